@@ -35,7 +35,9 @@ import org.junit.jupiter.api.Test;
 /** {@code docs/rule-reference.md} lists every fact with its fields and their types, every conclusion and every helper. */
 class RuleReferenceTest {
     private static final Path DOC = Path.of("docs/rule-reference.md");
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    /** A heading, or the row in bold with which a type begins within a table. */
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$|^\\| \\*\\*(\\w+)\\*\\* \\|.*$");
+
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| ([^|]+) \\| ([^|]+) \\|$");
     private static final Pattern CALL = Pattern.compile("(?m)(?<=^\\| |` )`(\\w+)\\(([^)]*)\\)`(?=.*\\|)");
     private static final Map<String, String> SECTIONS = new LinkedHashMap<>();
@@ -50,7 +52,7 @@ class RuleReferenceTest {
         int from = 0;
         while (heading.find()) {
             SECTIONS.put(String.valueOf(name), text.substring(from, heading.start()));
-            name = heading.group(1);
+            name = heading.group(1) == null ? heading.group(2) : heading.group(1);
             from = heading.end();
         }
         SECTIONS.put(name, text.substring(from));
