@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /**
  * Connects to hosts by name. Each connection looks the name up anew, as other programs on this host do: with the hosts
  * file and the name servers of the moment. Vert.x would read the name servers once, at its start, and try one address
- * of a name.
+ * of a name; with {@code vertx.disableDnsResolver} it would block the event loop, also of an embedding application.
  *
  * <p>A lookup blocks for as long as the name servers do not answer, so it runs on a thread of its own. There is one for
  * a name at a time, whose result all callers share. Thread-safe; results arrive on the caller's context.

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Numbered blocks of bytes under a name, kept in the memory of two members each. The methods block; an access to the map that
- * takes longer than a second is given up. Thread-safe.
+ * takes longer than a second is given up. Hazelcast takes several times as long for single entries. Thread-safe.
  */
 public final class ReplicatedBlocks {
     /** The Hazelcast map. */

@@ -14,6 +14,10 @@ import java.util.Optional;
 /**
  * A destination of notifications: the interface between Tocsin and an external service. Called on one event loop; must
  * not block.
+ *
+ * <p>{@link WebhookClient} sends by HTTP, and its {@code Answer.result()} decides by the status. Without it, connect by {@link
+ * ReceiverServices#connector} and check {@link ReceiverServices#fence} right before sending, so that one member delivers at a time.
+ * The values of an alert can contain anything: escape them for the service. Results must not quote secrets, see {@link Endpoint}.
  */
 public interface Receiver {
     /**

@@ -2,7 +2,10 @@ package io.tocsin.record;
 
 import io.tocsin.model.Telemetry;
 
-/** Encodes the entries of one file. {@link RecordingFileReader} has the inverse. */
+/**
+ * Encodes the entries of one file: each is its kind, the lane, the instant as a difference to the previous one, and the content of
+ * its kind. Numbers are varints. {@link RecordingFileReader} has the inverse.
+ */
 final class EntryWriter {
     static final int OPENED = 1;
     static final int PUT = 2;

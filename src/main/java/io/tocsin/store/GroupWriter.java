@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 
 /** Writes a group of commits and outcomes in one database transaction, fenced by the epochs of their leases. */
 final class GroupWriter {
-    /** Changes one row if the epoch is the cluster's, and none otherwise. */
+    /** Changes one row if the epoch is the cluster's, and none otherwise. A SELECT would let a former owner commit. */
     static final String FENCE = "UPDATE owner SET beat = beat + 1 WHERE cluster = ? AND epoch = ?";
 
     /** Matches one row if the epoch is the receiver's, and makes another process that claims the receiver wait. */

@@ -25,7 +25,10 @@ import org.kie.api.builder.Message;
 import org.kie.api.builder.ReleaseId;
 import org.kie.api.runtime.KieContainer;
 
-/** Compiles rule texts into a Drools module, with all rules in one package whatever their folders. */
+/**
+ * Compiles rule texts into a Drools module, with all rules in one package whatever their folders: Drools 10.2.0 silently loses a
+ * rule across packages.
+ */
 public final class RuleCompiler {
     private static final AtomicLong COUNT = new AtomicLong();
 

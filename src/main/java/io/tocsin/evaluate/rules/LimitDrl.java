@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Limit tables in DRL: the two rules that evaluate the rows of all tables, and the rules that one row stands for. */
+/**
+ * Limit tables in DRL: the two rules that evaluate the rows of all tables, and the rules that one row stands for. Rows are facts, as
+ * 500 generated rules take the compiler ten times as long as the shipped ones.
+ */
 public final class LimitDrl {
     /** The name under which {@link #rules} are compiled; no file of a folder can have it. */
     static final String FILE = "(table)";

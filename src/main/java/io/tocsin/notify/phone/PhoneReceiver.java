@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Calls a person, or sends an SMS. An attempt lasts until it is known whether the person was reached. A message stands for all
- * alerts that wait for the receiver, however many; those that it was not handed get its result when their turn comes.
+ * alerts that wait for the receiver, however many; those that it was not handed get its result when their turn comes. A call names
+ * what waits when it is taken, so the first alert of a storm rings at once and the same call stands for the rest.
  */
 public final class PhoneReceiver implements Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(PhoneReceiver.class);
