@@ -340,9 +340,15 @@ class ArchitectureTest {
     @Test
     void constructorWithMoreThanEightParametersHasAReason() {
         String row = "the columns of a stored row or document";
+        String released = "programs that start an appliance create it and read its components";
         String shown = "the fields of what is shown, each read by name";
         Map<String, String> reasons = Map.ofEntries(
                 Map.entry("Settings", "one component a section of the configuration; Appliance.start takes it"),
+                Map.entry("OidcSettings", released),
+                Map.entry("PostgresSettings", released),
+                Map.entry("ScrapeSettings", released),
+                Map.entry("WebhookSettings", released),
+                Map.entry("ExporterSettings$Computed", released),
                 Map.entry("LimitRow", "the columns of a limit table"),
                 Map.entry("RuleOutline", "the parts of a rule in its file"),
                 Map.entry("Preset", "the keys of the file of a preset"),

@@ -5,6 +5,7 @@ import io.tocsin.collect.checkin.CheckInSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.push.PushSettings;
 import io.tocsin.collect.scrape.ScrapeSettings;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -38,4 +39,24 @@ public record SourceSettings(
             AlertmanagerSettings.DEFAULT,
             PushSettings.DEFAULT,
             Map.of());
+
+    /** For programs that were written when a reload read the files of exporters from {@code origin}, which is ignored. */
+    public SourceSettings(
+            MappingSettings mapping,
+            ExporterSettings exporters,
+            List<ScrapeSettings> scrape,
+            AlertmanagerSettings alertmanager,
+            PushSettings push,
+            Map<String, CheckInSettings> checkIns,
+            ConfigSource origin) {
+        this(mapping, exporters, scrape, alertmanager, push, checkIns);
+    }
+
+    /** The argument for that constructor. It names no file; {@code Settings.origin} does. */
+    public ConfigSource origin() {
+        return new ConfigSource(null);
+    }
+
+    /** @param configFile a configuration file; null for none */
+    public record ConfigSource(Path configFile) {}
 }

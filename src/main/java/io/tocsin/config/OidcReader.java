@@ -37,10 +37,11 @@ final class OidcReader {
         return section.byDefault("label", host)
                 .with("scopes", scopes)
                 .with("roles", roles(section.section("roles"), host))
+                .with("roleClaim", section.section("roles").text("claim"))
                 .build(OidcSettings.class);
     }
 
-    private static OidcSettings.Roles roles(ConfigSection section, String host) {
+    private static Map<Role, List<String>> roles(ConfigSection section, String host) {
         Map<Role, List<String>> roles = new EnumMap<>(Role.class);
         for (Role role : List.of(Role.ADMIN, Role.RESPONDER, Role.VIEWER)) {
             List<String> values = section.list(role.wire());
@@ -58,6 +59,6 @@ final class OidcReader {
             section.problem(
                     "gives no role to anyone; write which groups have which, such as {admin: [ops], viewer: [\"*\"]}");
         }
-        return new OidcSettings.Roles(section.text("claim"), roles);
+        return roles;
     }
 }

@@ -40,10 +40,17 @@ final class ScrapeReader {
                 .with("job", entry.name())
                 .with("httpSd", entry.has("http_sd") ? httpSd(entry.section("http_sd")) : HttpDiscoverySettings.NONE)
                 .with("timeout", ProbesReader.timeout(entry, TIMEOUT))
+                .with("limits", limits(entry))
                 .build(ScrapeSettings.class);
         // the files may be written after the start
-        job.discovery().problemsOfFiles().forEach(problem -> entry.warning("files", Text.clean(problem)));
+        job.problemsOfFiles().forEach(problem -> entry.warning("files", Text.clean(problem)));
         return job;
+    }
+
+    private static ScrapeSettings.Limits limits(ConfigSection entry) {
+        return entry.with("samples", entry.value("sample_limit"))
+                .with("labels", entry.value("label_limit"))
+                .build(ScrapeSettings.Limits.class);
     }
 
     private static HttpDiscoverySettings httpSd(ConfigSection section) {

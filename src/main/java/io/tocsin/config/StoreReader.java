@@ -87,7 +87,8 @@ final class StoreReader {
         PostgresSettings server = section.with("host", url.host())
                 .with("port", url.port())
                 .with("database", url.database())
-                .with("login", new PostgresSettings.Login(url.user(), password == null ? url.password() : password))
+                .with("user", url.user())
+                .with("password", password == null ? url.password() : password)
                 .build(PostgresSettings.class);
         Duration connect = server.connectTimeout();
         if (connect.compareTo(Duration.ofMinutes(1)) > 0 || connect.toMillis() % 1000 != 0) {

@@ -168,6 +168,18 @@ public final class NotificationText {
         return lines(notification, ZoneOffset.UTC);
     }
 
+    /** What the alert says now and said when it fired, with the detail of the change or why it ended: for a short message. */
+    public static String message(Notification notification) {
+        Alert alert = notification.alert();
+        String said =
+                alert.message() + whenFired(alert).map(text -> "; " + text).orElse("");
+        if (notification.change() == ChangeKind.RESOLVED && alert.resolution() != null) {
+            return said + ". Resolved: " + ended(alert);
+        }
+        String detail = detail(notification);
+        return detail.isEmpty() ? said : said + " (" + detail + ")";
+    }
+
     private static String sentence(String text) {
         return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }

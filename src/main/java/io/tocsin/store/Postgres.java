@@ -138,9 +138,9 @@ public final class Postgres implements Database {
         source.setServerNames(new String[] {host.contains(":") ? "[" + host + "]" : host});
         source.setPortNumbers(new int[] {settings.port()});
         source.setDatabaseName(settings.database());
-        source.setUser(settings.login().user());
-        if (settings.login().password() != null) {
-            source.setPassword(settings.login().password().reveal());
+        source.setUser(settings.user());
+        if (settings.password() != null) {
+            source.setPassword(settings.password().reveal());
         }
         source.setSslMode(settings.tls().wire());
         if (settings.rootCert() != null) {

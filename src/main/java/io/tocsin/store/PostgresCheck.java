@@ -106,7 +106,7 @@ final class PostgresCheck {
             if (!found.getBoolean(7)) {
                 String schema = found.getString(6);
                 throw refusal(
-                        settings.login().user() + " may not create tables in "
+                        settings.user() + " may not create tables in "
                                 + (schema == null ? "any schema" : "schema " + Text.clean(schema)),
                         "make that role the owner of the database",
                         null);
@@ -142,23 +142,22 @@ final class PostgresCheck {
         return switch (state) {
             case "28P01" ->
                 refusal(
-                        "does not accept the password of " + settings.login().user(),
+                        "does not accept the password of " + settings.user(),
                         "check store.password, or the file that store.password_file names",
                         fault);
             case "3D000" ->
                 refusal(
                         "does not exist: the server has no database " + settings.database(),
-                        "create it, CREATE DATABASE " + settings.database() + " OWNER "
-                                + settings.login().user(),
+                        "create it, CREATE DATABASE " + settings.database() + " OWNER " + settings.user(),
                         fault);
             case "28000" ->
                 refusal(
-                        "refuses the login of " + settings.login().user() + " (" + text + ")",
+                        "refuses the login of " + settings.user() + " (" + text + ")",
                         "check the role and its lines in pg_hba.conf",
                         fault);
             case "42501" ->
                 refusal(
-                        "does not give " + settings.login().user() + " the necessary privileges (" + text + ")",
+                        "does not give " + settings.user() + " the necessary privileges (" + text + ")",
                         "make that role the owner of the database",
                         fault);
             case "53300" ->
@@ -171,7 +170,7 @@ final class PostgresCheck {
                 if (lower.contains("ssl") || lower.contains("certificate") || lower.contains("could not be verified")) {
                     yield encrypted(lower, text, fault);
                 }
-                if (lower.contains("password") && settings.login().password() == null) {
+                if (lower.contains("password") && settings.password() == null) {
                     yield refusal("asks for a password", "set store.password_file, or store.password", fault);
                 }
                 if (lower.contains("startup parameter")) {

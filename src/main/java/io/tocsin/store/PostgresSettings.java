@@ -13,7 +13,8 @@ import java.time.Duration;
  * @param host name or address, {@code db.example.org}, {@code ::1}
  * @param port 1 to 65535
  * @param database its name
- * @param login the role
+ * @param user the role
+ * @param password the role's password; null for none, or for that in {@code ~/.pgpass}
  * @param tls how connections are encrypted
  * @param rootCert the trusted certificates, PEM, for {@link Tls#VERIFY_FULL}; null for those that Java trusts
  * @param pool the most connections for reading, 1 to 100; one more writes
@@ -23,7 +24,8 @@ public record PostgresSettings(
         String host,
         int port,
         String database,
-        Login login,
+        String user,
+        Secret password,
         Tls tls,
         Path rootCert,
         int pool,
@@ -31,13 +33,11 @@ public record PostgresSettings(
     /** The default of {@link #port}. */
     public static final int PORT = 5432;
 
-    /**
-     * A role at the server.
-     *
-     * @param user its name
-     * @param password null for none, or for that in {@code ~/.pgpass}
-     */
-    public record Login(String user, Secret password) {}
+    /** The default of {@link #pool}. */
+    public static final int POOL = 4;
+
+    /** The default of {@link #connectTimeout}. */
+    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     /** Encryption of connections. */
     public enum Tls implements Wire {
@@ -59,13 +59,13 @@ public record PostgresSettings(
     /** The address without a password. */
     public String url() {
         String name = host.contains(":") ? "[" + host + "]" : host;
-        return "postgresql://" + login.user + "@" + name + ":" + port + "/" + database;
+        return "postgresql://" + user + "@" + name + ":" + port + "/" + database;
     }
 
     /** The address for PostgreSQL's own programs such as {@code pg_dump}: with the same encryption, without a password. */
     String libpqUrl() {
         String name = host.contains(":") ? "[" + host + "]" : host;
-        String url = "postgresql://" + encoded(login.user) + "@" + name + ":" + port + "/" + encoded(database);
+        String url = "postgresql://" + encoded(user) + "@" + name + ":" + port + "/" + encoded(database);
         if (tls == Tls.PREFER) {
             return url;
         }

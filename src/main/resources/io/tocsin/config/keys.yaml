@@ -121,9 +121,9 @@ configuration:
             {type: url, example: "https://login.example.org/realms/ops", about: has /.well-known/openid-configuration below it,
              required: "write the provider's https://… without /.well-known/…"}
           client_id:
-            {example: tocsin, required: write the id that the provider has for Tocsin, field: id,
+            {example: tocsin, required: write the id that the provider has for Tocsin,
              about: how the provider knows Tocsin}
-          client_secret: {secret: true, otherwise: "none, a public client", field: secret, about: Tocsin's password there}
+          client_secret: {secret: true, otherwise: "none, a public client", about: Tocsin's password there}
           label: {example: Example, otherwise: the issuer's host, about: 'the page shows "Log in with …"'}
           redirect:
             {example: "https://tocsin.example.org/login/oidc/callback", otherwise: the address that the browser uses,
@@ -381,8 +381,8 @@ configuration:
              about: the format of an answer with a wrong Content-Type}
           drop: {list: true, example: [go_*], about: names of metrics that are not wanted}
           body_size_limit: {type: number, default: 16777216, min: 1024, max: 268435456, field: body, about: bytes}
-          sample_limit: {type: number, default: 50000, min: 1, max: 1000000, field: sampleCount, about: samples of a target}
-          label_limit: {type: number, default: 64, min: 1, max: 64, field: labelCount, about: labels of a sample}
+          sample_limit: {type: number, default: 50000, min: 1, max: 1000000, about: samples of a target}
+          label_limit: {type: number, default: 64, min: 1, max: 64, about: labels of a sample}
           label_name_length_limit: {type: number, default: 256, min: 1, max: 256, field: labelName, about: characters}
           label_value_length_limit: {type: number, default: 4096, min: 1, max: 4096, field: labelValue, about: characters}
 

@@ -75,13 +75,15 @@ class LoginRoutesTest {
     private static OidcSettings oidc(String issuer, String redirect, Map<Role, List<String>> roles) {
         return new OidcSettings(
                 issuer,
-                new OidcSettings.Client(CLIENT, Secret.of("SECRETMARK")),
+                CLIENT,
+                Secret.of("SECRETMARK"),
                 "Example",
                 redirect,
                 List.of("openid", "profile", "email"),
                 null,
                 "preferred_username",
-                new OidcSettings.Roles("realm_access.roles", roles));
+                "realm_access.roles",
+                roles);
     }
 
     private void start(OidcSettings oidc, String... proxies) throws Exception {

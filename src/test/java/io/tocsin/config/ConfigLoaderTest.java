@@ -255,7 +255,8 @@ class ConfigLoaderTest {
                         "db.example.org",
                         5432,
                         "alerts",
-                        new PostgresSettings.Login("tocsin", Secret.of("SECRETMARK")),
+                        "tocsin",
+                        Secret.of("SECRETMARK"),
                         PostgresSettings.Tls.VERIFY_FULL,
                         null,
                         8,
@@ -270,10 +271,10 @@ class ConfigLoaderTest {
         String url = "postgres://a%40b:SECRETMARK%2F+%25@[::1]:6000/t%20t?sslmode=require";
         LoadedConfig loaded = load(null, Map.of(), Map.of("TOCSIN__STORE__URL", url));
         PostgresSettings server = loaded.settings().store().server();
-        assertThat(server.login().password().reveal()).isEqualTo("SECRETMARK/+%");
+        assertThat(server.password().reveal()).isEqualTo("SECRETMARK/+%");
         assertThat(server.host()).isEqualTo("::1");
         assertThat(server.port()).isEqualTo(6000);
-        assertThat(server.login().user()).isEqualTo("a@b");
+        assertThat(server.user()).isEqualTo("a@b");
         assertThat(server.database()).isEqualTo("t t");
         assertThat(server.tls()).isEqualTo(PostgresSettings.Tls.REQUIRE);
         assertThat(loaded.toString()).doesNotContain("SECRETMARK").contains("postgres://a%40b:***@[::1]:6000/t%20t");
@@ -281,7 +282,7 @@ class ConfigLoaderTest {
                 null,
                 Map.of("store.url", "postgresql://t@localhost/t"),
                 Map.of("TOCSIN__STORE__PASSWORD", "SECRETMARK"));
-        assertThat(variable.settings().store().server().login().password()).isEqualTo(Secret.of("SECRETMARK"));
+        assertThat(variable.settings().store().server().password()).isEqualTo(Secret.of("SECRETMARK"));
         assertThat(variable.toString()).doesNotContain("SECRETMARK");
     }
 
@@ -461,7 +462,7 @@ class ConfigLoaderTest {
                 load(file, Map.of(), Map.of("TOCSIN__HTTP__PORT", " 2000\n")).settings();
         assertThat(settings.http().host()).isEqualTo("127.0.0.1");
         assertThat(settings.http().port()).isEqualTo(2000);
-        assertThat(settings.store().server().login().password().reveal()).isEqualTo("geheim");
+        assertThat(settings.store().server().password().reveal()).isEqualTo("geheim");
         assertThat(((PagerDutySettings) settings.receivers().get(1))
                         .routingKey()
                         .reveal())
@@ -474,7 +475,7 @@ class ConfigLoaderTest {
                         collect: {probes: {disk: {node: n, component: c, command: [sh, -c, 'df "$DIR" ${MORE}']}}}
                         store: {url: 'postgresql://t@127.0.0.1/t', password: 'pa$SWORD'}
                         """), Map.of(), Map.of()).settings();
-        assertThat(settings.store().server().login().password().reveal()).isEqualTo("pa$SWORD");
+        assertThat(settings.store().server().password().reveal()).isEqualTo("pa$SWORD");
         assertThat(settings.probes()).singleElement().asString().contains("df \"$DIR\" ${MORE}");
         assertThat(problems(Map.of(), Map.of("TOCSIN__HTTP__HOST", "${HOSTNAME}"))
                         .problems())
@@ -527,7 +528,7 @@ class ConfigLoaderTest {
                 """);
         WebhookSettings ntfy = (WebhookSettings) loaded.settings().receivers().get(1);
         assertThat(ntfy.preset()).isEqualTo("ntfy");
-        assertThat(ntfy.request().body()).isNull();
+        assertThat(ntfy.body()).isNull();
         assertThat(loaded.settings().mistakes().get(0)).contains("did you mean {{message}}?");
     }
 

@@ -50,7 +50,7 @@ class ExportersConfigTest {
         ExporterSettings read = load();
         assertThat(read.drop()).containsExactly("shop_debug_*");
         Computed percent = read.computed().get(0);
-        assertThat(percent.sums().used())
+        assertThat(percent.used())
                 .isEqualTo(List.of(
                         List.of(
                                 new Term(

@@ -33,28 +33,27 @@ class ScrapeConfigTest {
     void targetsAreEnough() throws Exception {
         ScrapeSettings job = job("targets: [\"web-1:9100\"]");
         assertThat(job.job()).isEqualTo("node");
-        assertThat(job.discovery().targets()).containsExactly("web-1:9100");
+        assertThat(job.targets()).containsExactly("web-1:9100");
         assertThat(job.every()).isEqualTo(Duration.ofSeconds(15));
         assertThat(job.timeout()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(job.request().path()).isEqualTo("/metrics");
+        assertThat(job.path()).isEqualTo("/metrics");
         assertThat(job.limits()).isEqualTo(new ScrapeSettings.Limits(16 << 20, 50_000, 64, 256, 4096));
-        assertThat(job.request().headers()).isEmpty();
-        assertThat(job.samples().honorTimestamps()).isTrue();
-        assertThat(job.request().fallbackProtocol()).isNull();
+        assertThat(job.headers()).isEmpty();
+        assertThat(job.honorTimestamps()).isTrue();
+        assertThat(job.fallbackProtocol()).isNull();
     }
 
     @Test
     void timeStampsAndFormatsAreSetAsInPrometheus() throws Exception {
         ScrapeSettings job =
                 job("targets: [a], honor_timestamps: false, fallback_scrape_protocol: OpenMetricsText1.0.0");
-        assertThat(job.samples().honorTimestamps()).isFalse();
-        assertThat(job.request().fallbackProtocol()).isEqualTo(ScrapeProtocol.OPEN_METRICS);
+        assertThat(job.honorTimestamps()).isFalse();
+        assertThat(job.fallbackProtocol()).isEqualTo(ScrapeProtocol.OPEN_METRICS);
     }
 
     @Test
     void logInIsAHeaderAndNeverShown() throws Exception {
         assertThat(job("targets: [a], username: u, password: SECRETMARK")
-                        .request()
                         .headers()
                         .get("Authorization")
                         .reveal())
@@ -65,7 +64,6 @@ class ScrapeConfigTest {
                         .sources()
                         .scrape()
                         .get(0)
-                        .request()
                         .headers()
                         .get("authorization")
                         .reveal())
@@ -77,16 +75,12 @@ class ScrapeConfigTest {
     void serverThatListsTargetsHasALogInOfItsOwn() throws Exception {
         LoadedConfig config = load("http_sd: {url: \"https://cmdb/t?key=SECRETMARK,a\", token: SECRETMARK}");
         ScrapeSettings job = config.settings().sources().scrape().get(0);
-        assertThat(job.discovery().httpSd().urls()).containsExactly("https://cmdb/t?key=SECRETMARK,a");
-        assertThat(job.discovery().httpSd().every()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(job.discovery().httpSd().headers().get("Authorization").reveal())
-                .isEqualTo("Bearer SECRETMARK");
-        assertThat(job.request().headers()).isEmpty();
+        assertThat(job.httpSd().urls()).containsExactly("https://cmdb/t?key=SECRETMARK,a");
+        assertThat(job.httpSd().every()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(job.httpSd().headers().get("Authorization").reveal()).isEqualTo("Bearer SECRETMARK");
+        assertThat(job.headers()).isEmpty();
         assertThat(config.values().toString()).contains("https://cmdb/t?…").doesNotContain("SECRETMARK");
-        assertThat(job("http_sd: {url: [\"http://a\", \"http://b\"]}")
-                        .discovery()
-                        .httpSd()
-                        .urls())
+        assertThat(job("http_sd: {url: [\"http://a\", \"http://b\"]}").httpSd().urls())
                 .hasSize(2);
     }
 

@@ -207,7 +207,12 @@ class DeliveryTest {
                 Secret.of(chat.url()),
                 null,
                 service.name().toLowerCase(Locale.ROOT),
-                new WebhookSettings.Request("POST", Map.of(), null, null, Map.of("chat", Secret.of("-4711")), null),
+                "POST",
+                Map.of(),
+                null,
+                null,
+                Map.of("chat", Secret.of("-4711")),
+                null,
                 WordingSettings.BUILT_IN,
                 new WebhookSettings.LimitSettings(null, perDay));
     }

@@ -45,13 +45,12 @@ class MessagePreviewTest {
                         Secret.of(ADDRESS),
                         null,
                         "ntfy",
-                        new WebhookSettings.Request(
-                                "POST",
-                                Map.of("Authorization", Secret.of("Bearer SECRETMARK")),
-                                null,
-                                null,
-                                Map.of("team", Secret.of("SECRETMARK")),
-                                null),
+                        "POST",
+                        Map.of("Authorization", Secret.of("Bearer SECRETMARK")),
+                        null,
+                        null,
+                        Map.of("team", Secret.of("SECRETMARK")),
+                        null,
                         wording));
     }
 

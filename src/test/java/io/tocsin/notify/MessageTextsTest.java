@@ -123,7 +123,12 @@ class MessageTextsTest {
                         secret,
                         LINK,
                         receiver.equals("other") ? null : receiver,
-                        new WebhookSettings.Request("POST", Map.of(), null, null, Map.of("chat", secret), null),
+                        "POST",
+                        Map.of(),
+                        null,
+                        null,
+                        Map.of("chat", secret),
+                        null,
                         WordingSettings.BUILT_IN);
         };
     }

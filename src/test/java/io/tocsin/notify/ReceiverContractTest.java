@@ -52,7 +52,12 @@ class ReceiverContractTest {
                         Secret.of(url),
                         null,
                         null,
-                        new WebhookSettings.Request("POST", Map.of("X-Key", key), null, null, Map.of(), null),
+                        "POST",
+                        Map.of("X-Key", key),
+                        null,
+                        null,
+                        Map.of(),
+                        null,
                         WordingSettings.BUILT_IN)),
                 (url, services) -> new SmsReceiver(
                         new SmsSettings("r", Secret.of(url), "+43123456", WordingSettings.BUILT_IN), services));

@@ -65,7 +65,12 @@ class TestMessageVerticleTest {
                         Secret.of(chat.url()),
                         null,
                         null,
-                        new WebhookSettings.Request("POST", Map.of(), null, null, Map.of(), null),
+                        "POST",
+                        Map.of(),
+                        null,
+                        null,
+                        Map.of(),
+                        null,
                         WordingSettings.BUILT_IN));
         AnswerLinks links = new AnswerLinks(
                 SessionKey.of(AccountsSettings.NONE), Duration.ofHours(1), () -> SampleNotifications.T0, name -> name);

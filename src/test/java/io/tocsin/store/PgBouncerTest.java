@@ -53,7 +53,7 @@ class PgBouncerTest {
                 auth_type = any
                 pool_mode = %s
                 """.formatted(
-                        server.database(), server.port(), server.login().user(), port, mode));
+                        server.database(), server.port(), server.user(), port, mode));
         // it does not run as root, and neither does root in a namespace of its own have that name
         List<String> start = System.getProperty("user.name").equals("root")
                 ? List.of("unshare", "-U", program().orElseThrow().toString(), config.toString())
@@ -71,7 +71,8 @@ class PgBouncerTest {
                 server.host(),
                 port,
                 server.database(),
-                server.login(),
+                server.user(),
+                server.password(),
                 server.tls(),
                 server.rootCert(),
                 server.pool(),

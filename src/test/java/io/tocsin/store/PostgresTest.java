@@ -74,7 +74,8 @@ class PostgresTest {
                 s.host(),
                 port,
                 database,
-                new PostgresSettings.Login(user, Secret.of(password)),
+                user,
+                Secret.of(password),
                 s.tls(),
                 s.rootCert(),
                 s.pool(),
@@ -83,7 +84,15 @@ class PostgresTest {
 
     private static PostgresSettings with(PostgresSettings s, PostgresSettings.Tls tls) {
         return new PostgresSettings(
-                s.host(), s.port(), s.database(), s.login(), tls, s.rootCert(), s.pool(), s.connectTimeout());
+                s.host(),
+                s.port(),
+                s.database(),
+                s.user(),
+                s.password(),
+                tls,
+                s.rootCert(),
+                s.pool(),
+                s.connectTimeout());
     }
 
     private static void sql(PostgresSettings server, String... statements) throws SQLException {

@@ -94,7 +94,7 @@ class PostgresTlsTest {
     private static PostgresSettings by(String host, Tls tls, Path rootCert) {
         PostgresSettings s = database;
         return new PostgresSettings(
-                host, s.port(), s.database(), s.login(), tls, rootCert, s.pool(), s.connectTimeout());
+                host, s.port(), s.database(), s.user(), s.password(), tls, rootCert, s.pool(), s.connectTimeout());
     }
 
     private static boolean encrypted(PostgresSettings settings) throws SQLException {

@@ -10,23 +10,36 @@ import java.util.Map;
  * Section {@code accounts.oidc}: log-in at an OpenID Connect provider.
  *
  * @param issuer the provider's identifier, a URL below which its configuration is
- * @param client what Tocsin is at the provider
- * @param label what the page calls the provider
+ * @param clientId how the provider knows Tocsin
+ * @param clientSecret the password of Tocsin at the provider; null for a public client
+ * @param label what the page calls the provider, default the host of the issuer
  * @param redirect the address of this server to which the provider returns the browser; null for the one the browser uses
  * @param scopes what is asked for, {@code openid} among them
  * @param ca certificates that sign the provider's, PEM; null for those that Java trusts
  * @param userClaim the claim with the name of the user
- * @param roles who gets which role
+ * @param roleClaim the claim that decides the role; a dotted path for one within another, such as {@code realm_access.roles}
+ * @param roles the values of {@code roleClaim} that give a role; {@code *} stands for every user
  */
 public record OidcSettings(
         String issuer,
-        Client client,
+        String clientId,
+        Secret clientSecret,
         String label,
         String redirect,
         List<String> scopes,
         Path ca,
         String userClaim,
-        Roles roles) {
+        String roleClaim,
+        Map<Role, List<String>> roles) {
+    /** The default of {@link #scopes}. */
+    public static final List<String> SCOPES = List.of("openid", "profile", "email");
+
+    /** The default of {@link #userClaim}. */
+    public static final String USER_CLAIM = "preferred_username";
+
+    /** The default of {@link #roleClaim}. */
+    public static final String ROLE_CLAIM = "groups";
+
     /** The path of the address that providers return browsers to. */
     public static final String CALLBACK = "/login/oidc/callback";
 
@@ -35,32 +48,13 @@ public record OidcSettings(
 
     public OidcSettings {
         scopes = List.copyOf(scopes);
-    }
-
-    /**
-     * Tocsin as a client of the provider.
-     *
-     * @param id how the provider knows it
-     * @param secret its password; null for a public client
-     */
-    public record Client(String id, Secret secret) {}
-
-    /**
-     * Who gets which role.
-     *
-     * @param claim the claim that decides; a dotted path for one within another, such as {@code realm_access.roles}
-     * @param values the values of the claim that give a role; {@code *} stands for every user
-     */
-    public record Roles(String claim, Map<Role, List<String>> values) {
-        public Roles {
-            Map<Role, List<String>> copy = new EnumMap<>(Role.class);
-            values.forEach((role, each) -> copy.put(role, List.copyOf(each)));
-            values = copy;
-        }
+        Map<Role, List<String>> copy = new EnumMap<>(Role.class);
+        roles.forEach((role, values) -> copy.put(role, List.copyOf(values)));
+        roles = copy;
     }
 
     /** Changes with whatever decides who may log in and as what. */
     String fingerprint() {
-        return String.join("\n", issuer, client.id, userClaim, roles.claim, roles.values.toString());
+        return String.join("\n", issuer, clientId, userClaim, roleClaim, roles.toString());
     }
 }

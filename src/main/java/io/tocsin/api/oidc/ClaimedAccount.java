@@ -30,9 +30,9 @@ public record ClaimedAccount(String name, Role role, String found) {
      * @throws OidcException if they have no usable name
      */
     static ClaimedAccount of(JsonObject claims, OidcSettings settings) {
-        List<String> groups = values(claims, settings.roles().claim());
+        List<String> groups = values(claims, settings.roleClaim());
         Role role = HIGHEST_FIRST.stream()
-                .filter(each -> settings.roles().values().getOrDefault(each, List.of()).stream()
+                .filter(each -> settings.roles().getOrDefault(each, List.of()).stream()
                         .anyMatch(value -> value.equals(OidcSettings.EVERYONE) || groups.contains(value)))
                 .findFirst()
                 .orElse(null);
@@ -43,7 +43,7 @@ public record ClaimedAccount(String name, Role role, String found) {
     /** Whether the claims have all that decides name and role. */
     static boolean isComplete(JsonObject claims, OidcSettings settings) {
         return !values(claims, settings.userClaim()).isEmpty()
-                && !values(claims, settings.roles().claim()).isEmpty();
+                && !values(claims, settings.roleClaim()).isEmpty();
     }
 
     private static String name(JsonObject claims, OidcSettings settings) {
@@ -92,11 +92,11 @@ public record ClaimedAccount(String name, Role role, String found) {
     /** Why a user without a role cannot log in: the claim, its values and those that give a role. */
     public String refusal(OidcSettings settings) {
         String needed = HIGHEST_FIRST.stream()
-                .filter(each -> settings.roles().values().containsKey(each))
-                .flatMap(each -> settings.roles().values().get(each).stream())
+                .filter(each -> settings.roles().containsKey(each))
+                .flatMap(each -> settings.roles().get(each).stream())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return name + " has no role here: the claim " + settings.roles().claim() + " is " + found + "; expected one of "
+        return name + " has no role here: the claim " + settings.roleClaim() + " is " + found + "; expected one of "
                 + needed;
     }
 }

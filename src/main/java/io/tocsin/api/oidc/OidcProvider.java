@@ -104,14 +104,14 @@ public final class OidcProvider {
     private Future<OAuth2Auth> discover() {
         OAuth2Options options = new OAuth2Options()
                 .setSite(settings.issuer())
-                .setClientId(settings.client().id())
-                .setUseBasicAuthorization(settings.client().secret() == null
-                        || PLAIN.matcher(settings.client().id()
-                                        + settings.client().secret().reveal())
+                .setClientId(settings.clientId())
+                .setUseBasicAuthorization(settings.clientSecret() == null
+                        || PLAIN.matcher(settings.clientId()
+                                        + settings.clientSecret().reveal())
                                 .matches())
                 .setJWTOptions(new JWTOptions().setLeeway((int) IdToken.LEEWAY.toSeconds()));
-        if (settings.client().secret() != null) {
-            options.setClientSecret(settings.client().secret().reveal());
+        if (settings.clientSecret() != null) {
+            options.setClientSecret(settings.clientSecret().reveal());
         }
         Future<OAuth2Auth> found = OpenIDConnectAuth.discover(vertx, options);
         Future<OAuth2Auth> answer = inTime(found);
@@ -130,7 +130,7 @@ public final class OidcProvider {
         JsonObject claims = IdToken.unverified(user.principal().getString("id_token"));
         String problem = claims == null
                 ? "is missing or cannot be read; is openid among the scopes?"
-                : IdToken.problem(claims, settings.issuer(), settings.client().id(), attempt.nonce(), clock.get());
+                : IdToken.problem(claims, settings.issuer(), settings.clientId(), attempt.nonce(), clock.get());
         // present if a key of the provider signed the token
         JsonObject signed = user.attributes().getJsonObject("idToken");
         if (problem == null && !claims.equals(signed)) {
@@ -172,8 +172,8 @@ public final class OidcProvider {
         for (String secret : secrets) {
             text = text.replace(secret, "***");
         }
-        if (settings.client().secret() != null) {
-            text = settings.client().secret().redact(text);
+        if (settings.clientSecret() != null) {
+            text = settings.clientSecret().redact(text);
         }
         return Text.clean(Text.cut(text.strip(), SHOWN));
     }

@@ -51,9 +51,9 @@ final class SharedDatabase implements AutoCloseable {
         } catch (SQLException fault) {
             throw new BenchFault(
                     NOT_ALLOWED.equals(fault.getSQLState())
-                            ? server.url() + ": " + server.login().user()
+                            ? server.url() + ": " + server.user()
                                     + " may not create databases, and this needs one of its own; type ALTER ROLE \""
-                                    + server.login().user() + "\" CREATEDB there, or name another user"
+                                    + server.user() + "\" CREATEDB there, or name another user"
                             : server.url() + ": no database can be created (" + fault.getMessage() + ")");
         }
     }
@@ -71,10 +71,10 @@ final class SharedDatabase implements AutoCloseable {
         String host = server.host().contains(":") ? "[" + server.host() + "]" : server.host();
         variables.put(
                 "TOCSIN__STORE__URL",
-                "postgresql://" + encoded(server.login().user()) + "@" + host + ":" + server.port() + "/" + name);
+                "postgresql://" + encoded(server.user()) + "@" + host + ":" + server.port() + "/" + name);
         variables.put("TOCSIN__STORE__TLS", server.tls().wire());
-        if (server.login().password() != null) {
-            variables.put("TOCSIN__STORE__PASSWORD", server.login().password().reveal());
+        if (server.password() != null) {
+            variables.put("TOCSIN__STORE__PASSWORD", server.password().reveal());
         }
         return variables;
     }

@@ -239,20 +239,19 @@ final class ComputedGroup extends SeriesGroup {
 
     /** Null if there is none, as a counter has no rate yet, the source is inactive, or a value is not a number. */
     private Reading reading(Sums sums, SampleBatch batch, long at) {
-        double used = sums.largest(formula.sums().used());
-        double free = sums.largest(formula.sums().free());
-        double total = sums.take(formula.sums().total());
-        boolean madeUp = sums.take(formula.sums().totalIf()) <= 0;
-        boolean inactive = sums.take(formula.sums().active()) == 0;
-        double readOnly = sums.take(formula.sums().readOnly());
+        double used = sums.largest(formula.used());
+        double free = sums.largest(formula.free());
+        double total = sums.take(formula.total());
+        boolean madeUp = sums.take(formula.totalIf()) <= 0;
+        boolean inactive = sums.take(formula.active()) == 0;
+        double readOnly = sums.take(formula.readOnly());
         hadRoom |= free > 0;
         if (inactive || readOnly > 0 && free <= 0 && !hadRoom) {
             return null;
         }
         Head head = origin.head(batch.observed(at), batch.receivedAt(), batch.ttl(), seriesKey);
-        boolean share = !formula.sums().free().isEmpty()
-                || !formula.sums().total().isEmpty()
-                || formula.type() == Type.RESOURCE_USAGE;
+        boolean share =
+                !formula.free().isEmpty() || !formula.total().isEmpty() || formula.type() == Type.RESOURCE_USAGE;
         if (!share) {
             return Double.isFinite(used) ? value(head, used) : null;
         }
@@ -260,8 +259,8 @@ final class ComputedGroup extends SeriesGroup {
             highest = used > highest ? used : highest;
             total = total > 0 && !madeUp ? total : NetworkSpeed.assumed((long) highest);
         }
-        total = formula.sums().total().isEmpty() && !formula.sums().free().isEmpty() ? used + free : total;
-        used = formula.sums().used().isEmpty() ? total - free : used;
+        total = formula.total().isEmpty() && !formula.free().isEmpty() ? used + free : total;
+        used = formula.used().isEmpty() ? total - free : used;
         return total > 0 && Double.isFinite(used) && Double.isFinite(total) ? share(head, used, total) : null;
     }
 
@@ -275,7 +274,7 @@ final class ComputedGroup extends SeriesGroup {
                         value == 0 ? CheckResult.FAIL : CheckResult.PASS,
                         null,
                         details(value != 0),
-                        value == 0 ? formula.sums().used().get(0).get(0).metric() + " is 0" : null);
+                        value == 0 ? formula.used().get(0).get(0).metric() + " is 0" : null);
             default -> new Metric(head, formula.name(), value);
         };
     }

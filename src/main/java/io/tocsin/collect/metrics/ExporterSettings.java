@@ -85,7 +85,12 @@ public record ExporterSettings(
      * @param name the resource, the metric, the operation or the check
      * @param labels the labels of the reading, each with the label of the series that it is taken from. Series that differ in
      *     another label are added
-     * @param sums what it is computed from
+     * @param used what is in use; the largest of several sums counts. The value itself if neither free nor total is given
+     * @param free what is left; the largest of several sums counts. Empty if unknown
+     * @param total what there is; empty if it is the sum of used and free
+     * @param totalIf the total is believed only while this sum is above 0; may be empty
+     * @param active no reading while this sum is 0; may be empty
+     * @param readOnly no reading of something that has always been full while this sum is not 0; may be empty
      * @param onePer a label; of several readings whose series agree in it, only that with the shortest labels is kept; may be
      *     null
      * @param datasets series that match all of these are of datasets of ZFS, which {@code onePer} names; empty for none
@@ -95,7 +100,12 @@ public record ExporterSettings(
             Type type,
             String name,
             Map<String, String> labels,
-            Sums sums,
+            List<List<Term>> used,
+            List<List<Term>> free,
+            List<Term> total,
+            List<Term> totalIf,
+            List<Term> active,
+            List<Term> readOnly,
             String onePer,
             List<LabelMatcher> datasets,
             List<List<LabelMatcher>> except) {
@@ -110,47 +120,53 @@ public record ExporterSettings(
                 .map(metric -> new Term(metric, List.of(), false, true))
                 .toList();
 
+        /** With one sum for what is free, a total that is always believed, and no datasets. */
+        public Computed(
+                Type type,
+                String name,
+                Map<String, String> labels,
+                List<List<Term>> used,
+                List<Term> free,
+                List<Term> total,
+                List<Term> active,
+                List<Term> readOnly,
+                String onePer,
+                List<List<LabelMatcher>> except) {
+            this(
+                    type,
+                    name,
+                    labels,
+                    used,
+                    free.isEmpty() ? List.of() : List.of(free),
+                    total,
+                    List.of(),
+                    active,
+                    readOnly,
+                    onePer,
+                    List.of(),
+                    except);
+        }
+
         /** Whether it tells which targets answer. The last terms are then the series of {@link #OF_HOST}. */
         boolean ofTargets() {
             return type == Type.HEALTH_CHECK
-                    && sums.used.stream()
-                            .flatMap(List::stream)
-                            .map(Term::metric)
-                            .anyMatch(UP::equals);
+                    && used.stream().flatMap(List::stream).map(Term::metric).anyMatch(UP::equals);
         }
 
         /** All terms, in a fixed order. */
         public List<Term> terms() {
             return Stream.of(
-                            sums.used.stream().flatMap(List::stream),
-                            sums.free.stream().flatMap(List::stream),
-                            sums.total.stream(),
-                            sums.totalIf.stream(),
-                            sums.active.stream(),
-                            sums.readOnly.stream(),
+                            used.stream().flatMap(List::stream),
+                            free.stream().flatMap(List::stream),
+                            total.stream(),
+                            totalIf.stream(),
+                            active.stream(),
+                            readOnly.stream(),
                             ofTargets() ? HOST.stream() : Stream.<Term>empty())
                     .flatMap(terms -> terms)
                     .toList();
         }
     }
-
-    /**
-     * The sums of series that a reading is computed from.
-     *
-     * @param used what is in use; the largest of several sums counts. The value itself if neither free nor total is given
-     * @param free what is left; the largest of several sums counts. Empty if unknown
-     * @param total what there is; empty if it is the sum of used and free
-     * @param totalIf the total is believed only while this sum is above 0; may be empty
-     * @param active no reading while this sum is 0; may be empty
-     * @param readOnly no reading of something that has always been full while this sum is not 0; may be empty
-     */
-    public record Sums(
-            List<List<Term>> used,
-            List<List<Term>> free,
-            List<Term> total,
-            List<Term> totalIf,
-            List<Term> active,
-            List<Term> readOnly) {}
 
     /**
      * The sum of some series; that of a counter is its increase a second.

@@ -205,10 +205,10 @@ final class ScrapeJob {
 
     /** Calls {@code changed} if the files with certificates were replaced since the last call. */
     void checkCertificates(Runnable changed) {
-        if (settings.request().tls().ca() == null && settings.request().tls().cert() == null) {
+        if (settings.tls().ca() == null && settings.tls().cert() == null) {
             return;
         }
-        workers.executeBlocking(() -> modified(settings.request().tls()), false).onSuccess(times -> {
+        workers.executeBlocking(() -> modified(settings.tls()), false).onSuccess(times -> {
             boolean replaced = certificates != null && !times.equals(certificates);
             certificates = times;
             if (replaced) {

@@ -72,13 +72,13 @@ final class ScrapeRequest {
                             ACCEPT,
                             "X-Prometheus-Scrape-Timeout-Seconds",
                             Text.number(job.timeout().toMillis() / 1000.0)),
-                    job.request().headers(),
+                    job.headers(),
                     job.timeout(),
                     job.limits().body(),
                     "body_size_limit",
-                    type -> ScrapeProtocol.of(type, job.request().fallbackProtocol()) != null,
+                    type -> ScrapeProtocol.of(type, job.fallbackProtocol()) != null,
                     "text/plain or application/openmetrics-text; does the path serve metrics?"
-                            + (job.request().fallbackProtocol() == null ? " If so, set fallback_scrape_protocol" : ""));
+                            + (job.fallbackProtocol() == null ? " If so, set fallback_scrape_protocol" : ""));
         }
     }
 

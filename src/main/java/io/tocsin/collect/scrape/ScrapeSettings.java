@@ -3,6 +3,7 @@ package io.tocsin.collect.scrape;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -13,113 +14,143 @@ import java.util.TreeMap;
  * One entry of {@code collect.scrape}: targets that report their metrics in a format of Prometheus.
  *
  * @param job the entry's name, which is the label {@code job} and the name of the health check
- * @param discovery where its targets come from
+ * @param targets {@code host:port}, a host or a URL each
+ * @param files files with targets, as Prometheus' {@code file_sd_configs} reads them; the name may contain {@code *}
+ * @param dns names whose addresses are the targets: {@code host:port}, or the name of SRV records
+ * @param httpSd servers that list targets
  * @param every the interval
  * @param timeout the time limit of one scrape
- * @param request how a target is asked
- * @param samples what becomes of its answer
+ * @param scheme {@code http} or {@code https}, unless the target is a URL
+ * @param path the path with its query, unless the target is a URL with one
+ * @param tls how servers are verified
+ * @param headers headers of the requests, each value a secret; names ignore case
+ * @param labels labels of all samples, unless a file gives others
+ * @param honorLabels whether a label of the target's own replaces one of the job; otherwise it becomes {@code exported_…}
+ * @param drop names of metrics that are not wanted; {@code *} stands for any characters
  * @param limits what is taken of a target
+ * @param honorTimestamps whether the time stamps of samples count; otherwise each sample is of the time of its scrape
+ * @param fallbackProtocol the format of a response whose {@code Content-Type} names none; null to refuse it
  */
 public record ScrapeSettings(
         String job,
-        Discovery discovery,
+        List<String> targets,
+        List<String> files,
+        List<String> dns,
+        HttpDiscoverySettings httpSd,
         Duration every,
         Duration timeout,
-        Request request,
-        Samples samples,
-        Limits limits) {
-    /**
-     * Where the targets of a job come from.
-     *
-     * @param targets {@code host:port}, a host or a URL each
-     * @param files files with targets, as Prometheus' {@code file_sd_configs} reads them; the name may contain {@code *}
-     * @param dns names whose addresses are the targets: {@code host:port}, or the name of SRV records
-     * @param httpSd servers that list targets
-     */
-    public record Discovery(List<String> targets, List<String> files, List<String> dns, HttpDiscoverySettings httpSd) {
-        public Discovery {
-            targets = List.copyOf(targets);
-            files = List.copyOf(files);
-            dns = List.copyOf(dns);
-        }
-
-        /** What keeps the {@link #files} from giving targets now, a line each. Reads them, and blocks. */
-        public List<String> problemsOfFiles() {
-            List<TargetSource.Listing> read = files.stream()
-                    .map(name -> new TargetFiles(name).read(Map.of()))
-                    .toList();
-            List<String> problems = read.stream()
-                    .flatMap(one -> one.problems().stream())
-                    .distinct()
-                    .toList();
-            boolean onlyFiles =
-                    targets.isEmpty() && dns.isEmpty() && httpSd.urls().isEmpty();
-            if (!onlyFiles
-                    || files.isEmpty()
-                    || read.stream().anyMatch(one -> TargetSource.Listing.hasTargets(one.lists()))) {
-                return problems;
-            }
-            if (problems.isEmpty() && read.stream().allMatch(one -> one.lists().isEmpty())) {
-                problems = List.of(TargetFiles.noneMatches(files));
-            }
-            return problems.stream()
-                    .map(problem -> "nothing is scraped: " + problem)
-                    .toList();
-        }
-    }
-
-    /**
-     * How a target is asked.
-     *
-     * @param scheme {@code http} or {@code https}, unless the target is a URL
-     * @param path the path with its query, unless the target is a URL with one
-     * @param tls how servers are verified
-     * @param headers each value is a secret; names ignore case
-     * @param fallbackProtocol the format of a response whose {@code Content-Type} names none; null to refuse it
-     */
-    public record Request(
-            String scheme,
-            String path,
-            ClientTlsSettings tls,
-            Map<String, Secret> headers,
-            ScrapeProtocol fallbackProtocol) {
-        public Request {
-            Map<String, Secret> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-            all.putAll(headers);
-            headers = Collections.unmodifiableMap(all);
-        }
-    }
-
-    /**
-     * What becomes of the samples of a target.
-     *
-     * @param labels labels of all samples, unless a file gives others
-     * @param honorLabels whether a label of the target's own replaces one of the job; otherwise it becomes {@code exported_…}
-     * @param honorTimestamps whether their time stamps count; otherwise each sample is of the time of its scrape
-     * @param drop names of metrics that are not wanted; {@code *} stands for any characters
-     */
-    public record Samples(Map<String, String> labels, boolean honorLabels, boolean honorTimestamps, List<String> drop) {
-        public Samples {
-            labels = Map.copyOf(labels);
-            drop = List.copyOf(drop);
-        }
-    }
+        String scheme,
+        String path,
+        ClientTlsSettings tls,
+        Map<String, Secret> headers,
+        Map<String, String> labels,
+        boolean honorLabels,
+        List<String> drop,
+        Limits limits,
+        boolean honorTimestamps,
+        ScrapeProtocol fallbackProtocol) {
 
     /**
      * Limits for each target.
      *
      * @param body bytes of the metrics, decompressed
-     * @param sampleCount samples of a scrape
-     * @param labelCount labels of a sample, those of the target included
+     * @param samples samples of a scrape
+     * @param labels labels of a sample, those of the target included
      * @param labelName characters of the name of a label or metric
      * @param labelValue characters of the value of a label
      */
-    public record Limits(int body, int sampleCount, int labelCount, int labelName, int labelValue) {}
+    public record Limits(int body, int samples, int labels, int labelName, int labelValue) {
+        /** As much as large exporters report. */
+        public static final Limits DEFAULT = new Limits(16 << 20, 50_000, 64, 256, 4096);
+    }
 
-    /** Whether a target is scraped in the same way under other settings. */
+    public ScrapeSettings {
+        targets = List.copyOf(targets);
+        files = List.copyOf(files);
+        dns = List.copyOf(dns);
+        labels = Map.copyOf(labels);
+        drop = List.copyOf(drop);
+        Map<String, Secret> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        all.putAll(headers);
+        headers = Collections.unmodifiableMap(all);
+    }
+
+    /** A job without {@code http_sd} and a fallback protocol, whose time stamps count. */
+    public ScrapeSettings(
+            String job,
+            List<String> targets,
+            List<String> files,
+            List<String> dns,
+            Duration every,
+            Duration timeout,
+            String scheme,
+            String path,
+            ClientTlsSettings tls,
+            Map<String, Secret> headers,
+            Map<String, String> labels,
+            boolean honorLabels,
+            List<String> drop,
+            Limits limits) {
+        this(
+                job,
+                targets,
+                files,
+                dns,
+                HttpDiscoverySettings.NONE,
+                every,
+                timeout,
+                scheme,
+                path,
+                tls,
+                headers,
+                labels,
+                honorLabels,
+                drop,
+                limits,
+                true,
+                null);
+    }
+
+    /** What keeps the {@link #files} from giving targets now, a line each. Reads them, and blocks. */
+    public List<String> problemsOfFiles() {
+        List<TargetSource.Listing> read =
+                files.stream().map(name -> new TargetFiles(name).read(Map.of())).toList();
+        List<String> problems =
+                read.stream().flatMap(one -> one.problems().stream()).distinct().toList();
+        boolean onlyFiles = targets.isEmpty() && dns.isEmpty() && httpSd.urls().isEmpty();
+        if (!onlyFiles
+                || files.isEmpty()
+                || read.stream().anyMatch(one -> TargetSource.Listing.hasTargets(one.lists()))) {
+            return problems;
+        }
+        if (problems.isEmpty() && read.stream().allMatch(one -> one.lists().isEmpty())) {
+            problems = List.of(TargetFiles.noneMatches(files));
+        }
+        return problems.stream()
+                .map(problem -> "nothing is scraped: " + problem)
+                .toList();
+    }
+
+    /** Whether a target is scraped in the same way under other settings, wherever they find their targets. */
     boolean scrapesLike(ScrapeSettings other) {
-        return equals(new ScrapeSettings(
-                other.job, discovery, other.every, other.timeout, other.request, other.samples, other.limits));
+        return requests().equals(other.requests());
+    }
+
+    private List<Object> requests() {
+        return Arrays.asList(
+                job,
+                every,
+                timeout,
+                scheme,
+                path,
+                tls,
+                headers,
+                labels,
+                honorLabels,
+                drop,
+                limits,
+                honorTimestamps,
+                fallbackProtocol);
     }
 
     /** Why a text is not a target; empty if it is one. */

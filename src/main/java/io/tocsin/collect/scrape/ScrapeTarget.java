@@ -55,11 +55,9 @@ record ScrapeTarget(String job, TargetAddress address, Map<String, String> label
             Map<String, String> found,
             MappingSettings mapping,
             CollectorContext collector) {
-        TargetAddress address = TargetAddress.parse(
-                target,
-                found.getOrDefault(SCHEME, job.request().scheme()),
-                path(found, job.request().path()));
-        Map<String, String> labels = new TreeMap<>(job.samples().labels());
+        TargetAddress address =
+                TargetAddress.parse(target, found.getOrDefault(SCHEME, job.scheme()), path(found, job.path()));
+        Map<String, String> labels = new TreeMap<>(job.labels());
         labels.put("job", job.job());
         labels.put("instance", address.instance(collector.node()));
         labels.putAll(found);

@@ -259,8 +259,7 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     private HttpTarget connection(ScrapeSettings job, ScrapeTarget target) {
-        return new HttpTarget(
-                connector, target.address().url(), job.timeout(), job.request().tls());
+        return new HttpTarget(connector, target.address().url(), job.timeout(), job.tls());
     }
 
     /** Starts and stops the scrapers of a job as targets and placement are now. */

@@ -120,12 +120,12 @@ final class TargetDiscovery {
 
     private static List<TargetSource> sources(ScrapeSettings job, Scope scope) {
         List<TargetSource> all = new ArrayList<>();
-        job.discovery().dns().forEach(name -> all.add(scope.names().source(name)));
-        job.discovery().files().forEach(name -> all.add(new TargetFiles(name).source(scope.workers())));
-        for (String url : job.discovery().httpSd().urls()) {
+        job.dns().forEach(name -> all.add(scope.names().source(name)));
+        job.files().forEach(name -> all.add(new TargetFiles(name).source(scope.workers())));
+        for (String url : job.httpSd().urls()) {
             all.add(new TargetServer(
                             url,
-                            job.discovery().httpSd(),
+                            job.httpSd(),
                             scope.connector(),
                             scope.workers(),
                             scope.collector().bodyBytes())
@@ -165,14 +165,14 @@ final class TargetDiscovery {
         } else if (answered) {
             lists.addAll(replaced.values());
         }
-        List<TargetGroup> groups = groups(job.discovery().targets(), lists);
+        List<TargetGroup> groups = groups(job.targets(), lists);
         int count = groups.stream().mapToInt(group -> group.targets().size()).sum();
         if (count > MAX_TARGETS) {
             problems.add("found " + count + " targets, at most " + MAX_TARGETS
                     + " are scraped; divide them among several jobs");
         }
         if (answered && count == 0 && problems.isEmpty() && lists.stream().allMatch(Map::isEmpty)) {
-            problems.add(TargetFiles.noneMatches(job.discovery().files()));
+            problems.add(TargetFiles.noneMatches(job.files()));
         }
         List<ScrapeTarget> targets = targets(groups, problems::add);
         if (targets.stream().anyMatch(target -> target.address().lacksQuery())) {
@@ -229,6 +229,6 @@ final class TargetDiscovery {
     TargetLists lists() {
         Map<String, Map<String, List<TargetGroup>>> lists = new HashMap<>(replaced);
         sources.forEach(one -> lists.put(one.source.name(), one.listing.lists()));
-        return new TargetLists(job.discovery().targets(), lists);
+        return new TargetLists(job.targets(), lists);
     }
 }

@@ -101,9 +101,9 @@ final class TargetScraper {
         this.request = new ScrapeRequest(
                 ScrapeRequest.Wanted.metrics(job), http, scope.collector().bodyBytes());
         this.parser = newParser();
-        this.dropped = job.samples().drop().isEmpty()
+        this.dropped = job.drop().isEmpty()
                 ? null
-                : Pattern.compile(job.samples().drop().stream()
+                : Pattern.compile(job.drop().stream()
                         .map(name -> Pattern.quote(name).replace("*", "\\E.*\\Q"))
                         .collect(Collectors.joining("|")));
         this.ttl = job.every().multipliedBy(3).plus(job.timeout());
@@ -124,8 +124,8 @@ final class TargetScraper {
         return new ExpositionParser<>(
                 this::series,
                 scope.mapper().places(),
-                job.limits().sampleCount(),
-                job.samples().honorTimestamps() ? MetricSeries::isOld : null);
+                job.limits().samples(),
+                job.honorTimestamps() ? MetricSeries::isOld : null);
     }
 
     /** Converts the samples of the next scrape as the settings of exporters are then. */
@@ -214,8 +214,7 @@ final class TargetScraper {
 
     private Scraped read(ScrapeRequest.Answer answer) {
         ScrapeRequest.Body text = request.text(answer);
-        boolean openMetrics =
-                ScrapeProtocol.of(answer.type(), job.request().fallbackProtocol()) == ScrapeProtocol.OPEN_METRICS;
+        boolean openMetrics = ScrapeProtocol.of(answer.type(), job.fallbackProtocol()) == ScrapeProtocol.OPEN_METRICS;
         Instant now = scope.collector().now();
         SampleBatch batch = scope.mapper().batch(now, ttl).scraped();
         ParsedScrape parsed = parser.parse(text.bytes(), text.length(), openMetrics, now.toEpochMilli(), batch::add);
@@ -328,9 +327,9 @@ final class TargetScraper {
         if (dropped != null && dropped.matcher(name).matches()) {
             return null;
         }
-        Map<String, String> labels = target.labelsOf(own, job.samples().honorLabels());
+        Map<String, String> labels = target.labelsOf(own, job.honorLabels());
         check("name of the metric", name.length(), job.limits().labelName(), "label_name_length_limit");
-        check("number of labels of " + name, labels.size(), job.limits().labelCount(), "label_limit");
+        check("number of labels of " + name, labels.size(), job.limits().labels(), "label_limit");
         for (Map.Entry<String, String> label : own.entrySet()) {
             check(
                     "name of a label of " + name,

@@ -41,20 +41,16 @@ final class MessageWriter {
     MessageWriter(WebhookSettings settings) {
         Preset preset = Preset.of(settings.preset());
         headers.putAll(preset.headers());
-        for (Map.Entry<String, Secret> header : settings.request().headers().entrySet()) {
+        for (Map.Entry<String, Secret> header : settings.headers().entrySet()) {
             headers.put(header.getKey(), header.getValue().reveal());
         }
-        String body = settings.request().body() == null
-                ? preset.body()
-                : settings.request().body();
+        String body = settings.body() == null ? preset.body() : settings.body();
         String own = headers.remove(CONTENT_TYPE);
         boolean text =
                 own == null && settings.preset() == null && !JSON.matcher(body).lookingAt();
         contentType = own != null ? own : text ? "text/plain; charset=utf-8" : preset.contentType();
         medium = Medium.of(contentType);
-        TextFormat format = settings.request().format() == null
-                ? preset.format()
-                : settings.request().format();
+        TextFormat format = settings.format() == null ? preset.format() : settings.format();
         template = compiled(body, format);
         String plain = Medium.of(preset.contentType()) == medium ? preset.fallback() : TEXT;
         fallback = compiled(medium == Medium.FORM ? "text=" + TEXT : plain, format);

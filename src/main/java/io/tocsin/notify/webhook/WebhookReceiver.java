@@ -62,13 +62,10 @@ public final class WebhookReceiver implements Receiver {
         this.settings = settings;
         this.now = services.now();
         this.links = services.links(settings.link());
-        wording = new Wording(
-                settings.name(), settings.wording(), links, settings.request().fields());
+        wording = new Wording(settings.name(), settings.wording(), links, settings.fields());
         writer = new MessageWriter(settings);
         Secret[] secrets = Stream.of(
-                        settings.request().headers().values(),
-                        settings.request().fields().values(),
-                        signingKey(settings))
+                        settings.headers().values(), settings.fields().values(), signingKey(settings))
                 .flatMap(Collection::stream)
                 .toArray(Secret[]::new);
         endpoint = Endpoint.secret("receivers." + settings.name() + ".url", settings.url(), secrets);
@@ -80,9 +77,7 @@ public final class WebhookReceiver implements Receiver {
     }
 
     private static Collection<Secret> signingKey(WebhookSettings settings) {
-        return settings.request().signingKey() == null
-                ? List.of()
-                : List.of(settings.request().signingKey());
+        return settings.signingKey() == null ? List.of() : List.of(settings.signingKey());
     }
 
     @Override
@@ -114,7 +109,7 @@ public final class WebhookReceiver implements Receiver {
 
     @Override
     public String preview(Notification notification) {
-        Map<String, Secret> hidden = new HashMap<>(settings.request().fields());
+        Map<String, Secret> hidden = new HashMap<>(settings.fields());
         hidden.replaceAll((name, secret) -> Secret.of("***"));
         Map<String, Object> fields =
                 new Wording(settings.name(), settings.wording(), links, hidden).fields(notification);
@@ -124,9 +119,9 @@ public final class WebhookReceiver implements Receiver {
         } catch (RuntimeException mistake) {
             message = writer.plain(fields);
         }
-        StringBuilder text = new StringBuilder(settings.request().method()).append('\n');
+        StringBuilder text = new StringBuilder(settings.method()).append('\n');
         message.headers().forEach((name, value) -> {
-            boolean secret = settings.request().headers().keySet().stream().anyMatch(name::equalsIgnoreCase);
+            boolean secret = settings.headers().keySet().stream().anyMatch(name::equalsIgnoreCase);
             text.append(name).append(": ").append(secret ? "***" : value).append('\n');
         });
         return text.append('\n').append(message.body()).toString();
@@ -183,12 +178,11 @@ public final class WebhookReceiver implements Receiver {
         }
         boolean simple = message == null;
         Message sent = simple ? writer.plain(fields) : message;
-        if (settings.request().signingKey() != null) {
-            Signature.add(sent, settings.request().signingKey(), id, now.get());
+        if (settings.signingKey() != null) {
+            Signature.add(sent, settings.signingKey(), id, now.get());
         }
         String suffix = how;
-        return client.send(
-                settings.request().method(), sent.headers(), sent::body, answer -> classify(answer, simple, suffix));
+        return client.send(settings.method(), sent.headers(), sent::body, answer -> classify(answer, simple, suffix));
     }
 
     /** Whether the service refused the layout of the notification before. */

@@ -22,7 +22,12 @@ import java.util.stream.Stream;
  * @param url where messages are sent, a secret
  * @param link base address of Tocsin's page, for links to alerts; null for none
  * @param preset the service, one of {@link #presets}; null for another one
- * @param request what is sent
+ * @param method {@code POST}, {@code PUT} or {@code PATCH}
+ * @param headers templates of headers, which can contain secrets
+ * @param body the template of the body; null for that of the preset
+ * @param format how the service reads texts; null if as the preset says
+ * @param fields further texts for templates, which can be secrets, by name
+ * @param signingKey signs each message; null for no signature
  * @param wording the title and text of messages
  * @param limits replace those of the preset
  */
@@ -31,7 +36,12 @@ public record WebhookSettings(
         Secret url,
         String link,
         String preset,
-        Request request,
+        String method,
+        Map<String, Secret> headers,
+        String body,
+        TextFormat format,
+        Map<String, Secret> fields,
+        Secret signingKey,
         WordingSettings wording,
         LimitSettings limits)
         implements ReceiverSettings {
@@ -43,33 +53,52 @@ public record WebhookSettings(
      */
     public record LimitSettings(Integer perMinute, Integer perDay) {}
 
-    /**
-     * What is sent.
-     *
-     * @param method {@code POST}, {@code PUT} or {@code PATCH}
-     * @param headers templates of headers, which can contain secrets
-     * @param body the template of the body; null for that of the preset
-     * @param format how the service reads texts; null if as the preset says
-     * @param fields further texts for templates, which can be secrets, by name
-     * @param signingKey signs each message; null for no signature
-     */
-    public record Request(
+    public WebhookSettings {
+        headers = Map.copyOf(headers);
+        fields = Map.copyOf(fields);
+    }
+
+    /** With the limits of the preset. */
+    public WebhookSettings(
+            String name,
+            Secret url,
+            String link,
+            String preset,
+            String method,
+            Map<String, Secret> headers,
+            String body,
+            TextFormat format,
+            Map<String, Secret> fields,
+            Secret signingKey,
+            WordingSettings wording) {
+        this(
+                name,
+                url,
+                link,
+                preset,
+                method,
+                headers,
+                body,
+                format,
+                fields,
+                signingKey,
+                wording,
+                new LimitSettings(null, null));
+    }
+
+    /** With the built-in wording. */
+    public WebhookSettings(
+            String name,
+            Secret url,
+            String link,
+            String preset,
             String method,
             Map<String, Secret> headers,
             String body,
             TextFormat format,
             Map<String, Secret> fields,
             Secret signingKey) {
-        public Request {
-            headers = Map.copyOf(headers);
-            fields = Map.copyOf(fields);
-        }
-    }
-
-    /** With the limits of the preset. */
-    public WebhookSettings(
-            String name, Secret url, String link, String preset, Request request, WordingSettings wording) {
-        this(name, url, link, preset, request, wording, new LimitSettings(null, null));
+        this(name, url, link, preset, method, headers, body, format, fields, signingKey, WordingSettings.BUILT_IN);
     }
 
     /** The names of the services that need no template. */
@@ -80,11 +109,9 @@ public record WebhookSettings(
     /** Whether messages about one alert have the link to answer it. */
     public boolean hasAnswerLink() {
         Preset service = Preset.of(preset);
-        Stream<String> templates =
-                Stream.of(request.body == null ? service.body() : request.body, wording.title(), wording.text());
+        Stream<String> templates = Stream.of(body == null ? service.body() : body, wording.title(), wording.text());
         Stream<String> inHeaders = Stream.concat(
-                service.headers().values().stream(),
-                request.headers.values().stream().map(Secret::reveal));
+                service.headers().values().stream(), headers.values().stream().map(Secret::reveal));
         return Stream.concat(templates, inHeaders)
                 .anyMatch(template ->
                         template != null && (template.contains("answer_link") || template.contains("runbook_link")));
@@ -93,17 +120,16 @@ public record WebhookSettings(
     /** The mistakes in templates and fields; a plain message would be sent instead. */
     @Override
     public List<Mistake> mistakes() {
-        List<Mistake> mistakes = new ArrayList<>(wording.mistakes(request.fields));
+        List<Mistake> mistakes = new ArrayList<>(wording.mistakes(fields));
         Preset.of(preset).fields().forEach((field, what) -> {
-            if (!request.fields.containsKey(field)) {
+            if (!fields.containsKey(field)) {
                 mistakes.add(new Mistake("fields." + field, 1, "is missing; " + what));
             }
         });
-        request.headers.forEach((header, value) -> {
+        headers.forEach((header, value) -> {
             String template = value.reveal();
             if (template.contains("{{")
-                    && !TemplateCheck.faults(template, Medium.TEXT, request.fields)
-                            .isEmpty()) {
+                    && !TemplateCheck.faults(template, Medium.TEXT, fields).isEmpty()) {
                 // it can contain a secret, so it is not quoted
                 mistakes.add(new Mistake(
                         "headers." + header,
@@ -111,12 +137,12 @@ public record WebhookSettings(
                         "is not a valid template; docs/notifications.md#template-fields lists the fields"));
             }
         });
-        if (request.signingKey != null && !Signature.isKey(request.signingKey)) {
+        if (signingKey != null && !Signature.isKey(signingKey)) {
             mistakes.add(new Mistake("signing_key", 1, "begins with whsec_, but what follows is no Base64"));
         }
-        if (request.body != null) {
+        if (body != null) {
             Medium medium = new MessageWriter(this).medium();
-            TemplateCheck.faults(request.body, medium, request.fields)
+            TemplateCheck.faults(body, medium, fields)
                     .forEach(fault -> mistakes.add(new Mistake("body", fault.line(), fault.what())));
         }
         return mistakes;

@@ -20,13 +20,15 @@ class ClaimedAccountTest {
     private static OidcSettings settings(String roleClaim, Map<Role, List<String>> roles) {
         return new OidcSettings(
                 "https://login.example.org",
-                new OidcSettings.Client("tocsin", null),
+                "tocsin",
+                null,
                 "Example",
                 null,
                 List.of("openid", "profile", "email"),
                 null,
                 "preferred_username",
-                new OidcSettings.Roles(roleClaim, roles));
+                roleClaim,
+                roles);
     }
 
     /** Claims of Keycloak, Auth0, Entra, Google, and a single value. */

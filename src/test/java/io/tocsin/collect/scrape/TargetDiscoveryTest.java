@@ -82,11 +82,18 @@ class TargetDiscoveryTest {
             int bodyLimit) {
         return new ScrapeSettings(
                 name,
-                new ScrapeSettings.Discovery(targets, files, dns, HttpDiscoverySettings.NONE),
+                targets,
+                files,
+                dns,
                 every,
                 timeout,
-                new ScrapeSettings.Request("http", "/metrics", ClientTlsSettings.DEFAULT, Map.of(), null),
-                new ScrapeSettings.Samples(Map.of("rack", "r1"), false, true, List.of("go_*")),
+                "http",
+                "/metrics",
+                ClientTlsSettings.DEFAULT,
+                Map.of(),
+                Map.of("rack", "r1"),
+                false,
+                List.of("go_*"),
                 new ScrapeSettings.Limits(bodyLimit, 1000, 64, 256, 4096));
     }
 

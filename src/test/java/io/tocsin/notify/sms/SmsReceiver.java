@@ -37,8 +37,7 @@ public final class SmsReceiver implements Receiver {
 
     @Override
     public String preview(Notification notification) {
-        String text =
-                wording.text(notification).orElseGet(() -> String.join(", ", NotificationText.lines(notification)));
+        String text = wording.text(notification).orElseGet(() -> NotificationText.message(notification));
         return wording.headline(notification) + ": " + text;
     }
 

@@ -47,7 +47,12 @@ class PresetTest {
                 Secret.of(chat.url()),
                 "https://tocsin.example.org",
                 contract.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                new WebhookSettings.Request("POST", Map.of(), null, null, Map.of("chat", Secret.of("-100123")), null),
+                "POST",
+                Map.of(),
+                null,
+                null,
+                Map.of("chat", Secret.of("-100123")),
+                null,
                 wording);
     }
 

@@ -62,8 +62,12 @@ class WebhookReceiverTest {
                 Secret.of(chat.url()),
                 null,
                 null,
-                new WebhookSettings.Request(
-                        "PUT", headers, body, null, Map.of("queue", Secret.of("a \"b\"")), Secret.of(KEY)),
+                "PUT",
+                headers,
+                body,
+                null,
+                Map.of("queue", Secret.of("a \"b\"")),
+                Secret.of(KEY),
                 WordingSettings.BUILT_IN);
         return new WebhookReceiver(settings, ReceiverServices.of(new Connector(vertx), () -> now));
     }
