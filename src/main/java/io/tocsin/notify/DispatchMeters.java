@@ -63,7 +63,8 @@ final class DispatchMeters {
                 .tag("receiver", receiver)
                 .register(registry);
         Gauge.builder("tocsin_notification_oldest", oldest, held -> age(held.get(), now))
-                .description("Age of the oldest waiting notification")
+                .description(
+                        "Age of the oldest waiting notification; one that is planned for later is 0 s old until then")
                 .baseUnit("seconds")
                 .tag("receiver", receiver)
                 .register(registry);
@@ -106,7 +107,8 @@ final class DispatchMeters {
 
     /** Counts the result of one notification. */
     void outcome(String outcome) {
-        counter("tocsin_notifications", "Results of delivery attempts", outcome).increment();
+        counter("tocsin_notifications", "Results of delivery attempts; each notification in a digest counts", outcome)
+                .increment();
     }
 
     /** Records the duration of an attempt. */

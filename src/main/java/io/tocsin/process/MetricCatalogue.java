@@ -19,7 +19,7 @@ public final class MetricCatalogue {
     /** Name | help text | labels, each with its known values. */
     private static final String COUNTERS = """
             tocsin.http.refused | Refused requests | reason=busy,connections,connections of one client,credentials,csrf,host,intake limit,no request in time,origin,role,session ended,unreadable
-            tocsin_accounts_refused_total | Changed account files with mistakes |
+            tocsin_accounts_refused_total | Changed account files with mistakes; accounts on invalid lines are unchanged |
             tocsin_audit_entries_total | Audit log entries | action=reload; outcome=ok,refused,failed
             tocsin_audit_lost_total | Audit log entries that could not be stored | reason=stopped before the store was back,too many wait for the store
             tocsin_audit_retries_total | Repeated attempts to store audit log entries |
@@ -28,10 +28,10 @@ public final class MetricCatalogue {
             tocsin_collect_failures_total | Failed collection rounds | source=alertmanager,bus,host,http,otlp,remote_write; reason=threw
             tocsin_collect_rejected_total | Invalid messages | source=alertmanager,bus,http,otlp,remote_write; reason=broken,invalid,unreadable
             tocsin_collect_skipped_total | Collection rounds skipped because the previous one was still running, or because of too many bodies in memory | source=host
-            tocsin_collected_total | Messages received | source=alertmanager,bus,host,http,otlp,remote_write
+            tocsin_collected_total | Messages received from a source | source=alertmanager,bus,host,http,otlp,remote_write
             tocsin_forwarded_total | Readings forwarded to the owner of their cluster | outcome=not answered,taken
             tocsin_forwarded_twice_total | Forwarded readings that arrived again and were ignored |
-            tocsin_intake_refused_total | Readings that were refused | reason=more than telemetry.max_clusters,no member takes its cluster,not packed by a member,too many readings wait,too much waits for the store
+            tocsin_intake_refused_total | Readings refused because Tocsin is overloaded, a limit is reached, or no member owns their cluster | reason=more than telemetry.max_clusters,no member takes its cluster,not packed by a member,too many readings wait,too much waits for the store
             tocsin_lane_calls_refused_total | Queries and commands refused because a lane was stuck | reason=the lane was stuck in a rule
             tocsin_lane_threads_replaced_total | Lane threads that were replaced |
             tocsin_member_requests_refused_total | Invalid requests of other members | what=command,question
@@ -48,7 +48,7 @@ public final class MetricCatalogue {
             tocsin_rerouted_total | Readings forwarded again because the owner had changed |
             tocsin_config_reloads_total | Reloads of the configuration by result | result=failed,refused,taken,unchanged
             tocsin_rules_reloads_total | Rule reloads by result | result=failed,refused,taken,unchanged
-            tocsin_scrape_rejected_total | Lines of scrapes that were left out | reason=duplicate,future,invalid,old
+            tocsin_scrape_rejected_total | Lines of scrapes that were left out; future and old refer to their time stamps | reason=duplicate,future,invalid,old
             tocsin_scrapes_total | Scrapes of targets | outcome=fail,pass,timeout
             tocsin_series_refused_total | Refused requests for the last hour of a series | reason=too many wait
             tocsin_shelf_dropped_total | Replicated readings that the next owner could not read | reason=not packed by a member
@@ -56,10 +56,10 @@ public final class MetricCatalogue {
             tocsin_stream_cut_off | Streams closed because the client was too slow, by reason | reason=1 MB waits,does not read
             tocsin_stream_dropped | Readings not sent on streams, by reason | reason=more came within a second than are told
             tocsin_stream_refused | Streams refused, by reason | reason=too many,too many of one client
-            tocsin_tls_refused_total | Changed certificates with mistakes |
-            tocsin_watch_claims_failed_total | Failed attempts to take over a cluster |
-            tocsin_watch_failures_total | Failed evaluation steps |
-            tocsin_watchdog_total | Heartbeats of the watchdog, by outcome | outcome=elsewhere,failed,sent,stuck
+            tocsin_tls_refused_total | Changed certificates with mistakes; the previous one stays in use |
+            tocsin_watch_claims_failed_total | Failed attempts to take over a cluster; they are repeated |
+            tocsin_watch_failures_total | Failed evaluation steps; the cluster restarts from the store |
+            tocsin_watchdog_total | Heartbeats of the watchdog; stuck: a reading did not pass through Tocsin; elsewhere: another member sends | outcome=elsewhere,failed,sent,stuck
             tocsin_why_not_refused_total | Refused why-not requests | reason=too many wait
             """;
 
@@ -85,7 +85,11 @@ public final class MetricCatalogue {
     public static void register(MeterRegistry registry, ReceiverSettings receiver) {
         Tags tags = Tags.of("receiver", receiver.name());
         for (String outcome : List.of("failed", "retry", "sent", "skipped", "unsent")) {
-            counter(registry, "tocsin_notifications", "Results of delivery attempts", tags.and("outcome", outcome));
+            counter(
+                    registry,
+                    "tocsin_notifications",
+                    "Results of delivery attempts; each notification in a digest counts",
+                    tags.and("outcome", outcome));
         }
         counter(
                 registry,
@@ -99,8 +103,11 @@ public final class MetricCatalogue {
         rules.rules().stream()
                 .limit(MAX_RULES)
                 .map(RuleInfo::ref)
-                .forEach(rule ->
-                        counter(registry, "tocsin_rule_fired_total", "Rule firings", Tags.of("rule", rule.name())));
+                .forEach(rule -> counter(
+                        registry,
+                        "tocsin_rule_fired_total",
+                        "How often a rule matched; rules beyond 500 are counted together",
+                        Tags.of("rule", rule.name())));
     }
 
     /** Registers a gauge that stays 0, for a part that is switched off. */

@@ -86,7 +86,9 @@ final class ThreadCpuMetrics {
 
     private void bind(MeterRegistry registry, String part) {
         FunctionCounter.builder("tocsin_cpu_seconds_total", registry, any -> seconds(part))
-                .description("Processor time by what the threads are for")
+                .description(
+                        "Processor time by purpose: event_loops (HTTP, small requests, deliveries),"
+                                + " workers (large requests), lanes (rules and alerts), jvm (garbage collector, compiler) and others")
                 .tag("part", part)
                 .register(registry);
     }

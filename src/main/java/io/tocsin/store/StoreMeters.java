@@ -53,14 +53,15 @@ final class StoreMeters {
 
     private Counter transactions(String outcome) {
         return Counter.builder("tocsin_store_transactions")
-                .description("Writes, by outcome")
+                .description("Transactions: committed, fenced, failed, refused, or given up behind a failed one")
                 .tag("outcome", outcome)
                 .register(registry);
     }
 
     private Counter outbox(String reason) {
         return Counter.builder("tocsin_outbox_dropped")
-                .description("Notifications that are not delivered, by reason")
+                .description(
+                        "Notifications that are not delivered because a newer one replaced them, or they cannot be read")
                 .tag("reason", reason)
                 .register(registry);
     }
@@ -77,7 +78,7 @@ final class StoreMeters {
     /** Shows whether degraded mode is on. */
     void degraded(Supplier<Number> flag) {
         Gauge.builder("tocsin_store_degraded", flag)
-                .description("1 while the store is unavailable and alerts are sent before they are stored")
+                .description("1 while alerts are sent before they are stored, or the data folder cannot be written")
                 .register(registry);
     }
 

@@ -27,9 +27,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/metrics.md} names what is served and nothing else; the dashboard and the alerting rules ask for what it names. */
+/**
+ * The list of all metrics names what is served and nothing else, and each has a help text; the manual, the dashboard and the
+ * alerting rules name what it lists.
+ */
 class MetricsDocTest {
     private static final Path DOC = Path.of("docs/metrics.md");
+    private static final Path LIST = Path.of("src/test/resources/metrics.md");
     private static final Path DASHBOARD = Path.of("config/grafana/tocsin.json");
     private static final Path ALERTS = Path.of("config/prometheus/tocsin.yaml");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(tocsin_\\w+)` \\| (\\w+) \\| ([^|]*) \\|");
@@ -50,7 +54,7 @@ class MetricsDocTest {
 
     private static Map<String, Documented> documented() {
         Map<String, Documented> all = new TreeMap<>();
-        ROW.matcher(CodeBlocks.read(DOC)).results().forEach(row -> {
+        ROW.matcher(CodeBlocks.read(LIST)).results().forEach(row -> {
             Set<String> labels = Pattern.compile("\\w+")
                     .matcher(row.group(3))
                     .results()
@@ -194,6 +198,15 @@ class MetricsDocTest {
 
     private static List<String> dashboard() throws IOException {
         return new YAMLMapper().readTree(Files.readString(DASHBOARD)).findValuesAsText("expr");
+    }
+
+    @Test
+    void theManualNamesWhatThereIsAndAllThatAScrapeMayLack() {
+        Set<String> named = ASKED.matcher(CodeBlocks.read(DOC))
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
+        assertThat(named).containsAll(ONLY_IF_USED).isSubsetOf(documented.keySet());
     }
 
     @Test

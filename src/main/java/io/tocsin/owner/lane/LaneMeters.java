@@ -73,7 +73,7 @@ final class LaneMeters {
         Tags tags = Tags.of("lane", name);
         series = gauge("tocsin_series", "Series with their latest reading", tags);
         clusters = gauge("tocsin_clusters", "Clusters monitored by this lane", tags);
-        findings = gauge("tocsin_findings", "Findings that hold at present", tags);
+        findings = gauge("tocsin_findings", "Distinct problems that rules report at present", tags);
         uncommitted = gauge("tocsin_lane_uncommitted", "Steps that wait for their commit", tags);
         delay = Timer.builder("tocsin_evaluation_delay")
                 .description("Time from receiving a batch of telemetry to the end of its evaluation")
@@ -159,7 +159,7 @@ final class LaneMeters {
         if (known == null) {
             String shown = rules.size() < MAX_RULES ? name : "others";
             known = Counter.builder("tocsin_rule_fired_total")
-                    .description("Rule firings")
+                    .description("How often a rule matched; rules beyond 500 are counted together")
                     .tag("rule", shown)
                     .register(registry);
             if (rules.size() < MAX_RULES) {
@@ -172,7 +172,12 @@ final class LaneMeters {
     private Counter counter(String name) {
         String value = name.substring(name.indexOf('|') + 1);
         return switch (name.substring(0, name.indexOf('|'))) {
-            case "readings" -> counter("tocsin_readings_total", "Readings by outcome", Tags.of("outcome", value));
+            case "readings" ->
+                counter(
+                        "tocsin_readings_total",
+                        "Readings that reached a lane: taken, repeated (again),"
+                                + " late or outdated (older, superseded), or refused for lack of memory (full)",
+                        Tags.of("outcome", value));
             case "transitions" ->
                 counter("tocsin_alert_transitions_total", "Changes of alerts by kind", Tags.of("kind", value));
             case "timings" ->

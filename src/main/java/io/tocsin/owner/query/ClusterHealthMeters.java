@@ -34,8 +34,10 @@ final class ClusterHealthMeters {
 
     ClusterHealthMeters(MeterRegistry registry, int lane) {
         String name = Integer.toString(lane);
-        healthyNodes = new LabelledGauge(registry, "tocsin_healthy_nodes", "Healthy nodes of a monitored cluster");
-        totalNodes = new LabelledGauge(registry, "tocsin_total_nodes", "Nodes of a monitored cluster");
+        healthyNodes = new LabelledGauge(
+                registry, "tocsin_healthy_nodes", "Healthy nodes of a monitored cluster; NaN if unknown");
+        totalNodes = new LabelledGauge(
+                registry, "tocsin_total_nodes", "Nodes of a monitored cluster; NaN if its health is unknown");
         performance = new LabelledGauge(
                 registry,
                 "tocsin_performance",
