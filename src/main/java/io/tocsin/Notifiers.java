@@ -157,7 +157,7 @@ final class Notifiers implements AutoCloseable {
     private void keepWaysReady(Set<String> withBacklog) {
         Recipients present = recipients.get();
         Set<String> onCall =
-                present.of(present.schedules().keySet(), clock.instant()).keySet();
+                present.of(null, present.schedules().keySet(), clock.instant()).keySet();
         Stream.concat(withBacklog.stream(), onCall.stream())
                 .filter(WayKind::isWay)
                 .map(dispatchers::get)

@@ -7,8 +7,9 @@ import io.tocsin.model.Severity;
 import io.tocsin.port.Ports;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.History;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -28,27 +29,27 @@ final class AlertRoutes {
         this.figures = new PresentFiguresClient(ports);
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/alerts", Access.VIEWER, this::list),
-                Route.get("/api/v1/alerts/:id", Access.VIEWER, this::alert),
-                Route.get("/api/v1/alerts/:id/history", Access.VIEWER, this::history));
+                HttpRoute.get("/api/v1/alerts", Access.VIEWER, this::list)
+                        .parameters(
+                                "state",
+                                "severity",
+                                "cluster",
+                                "node",
+                                "alert_type",
+                                "key",
+                                "q",
+                                "id",
+                                "total",
+                                "limit",
+                                "cursor"),
+                HttpRoute.get("/api/v1/alerts/:id", Access.VIEWER, this::alert),
+                HttpRoute.get("/api/v1/alerts/:id/history", Access.VIEWER, this::history));
     }
 
     private void list(RoutingContext ctx) {
-        RequestParameters parameters = RequestParameters.of(
-                ctx,
-                "state",
-                "severity",
-                "cluster",
-                "node",
-                "alert_type",
-                "key",
-                "q",
-                "id",
-                "total",
-                "limit",
-                "cursor");
+        RequestParameters parameters = RequestParameters.of(ctx);
         Set<Severity> severities = parameters.constants("severity", Severity.values());
         History.Query query = new History.Query(
                 parameters.constants("state", AlertState.values()),
@@ -91,7 +92,6 @@ final class AlertRoutes {
     }
 
     private void alert(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         String id = ctx.pathParam("id");
         Responses.send(
                 ctx,
@@ -108,7 +108,6 @@ final class AlertRoutes {
     }
 
     private void history(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         String id = ctx.pathParam("id");
         Responses.send(
                 ctx,

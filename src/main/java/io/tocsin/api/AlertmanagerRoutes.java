@@ -13,8 +13,8 @@ import io.tocsin.port.SilenceRequests;
 import io.tocsin.port.StatusReport;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -51,17 +51,17 @@ final class AlertmanagerRoutes {
         this.since = sources.clock().instant();
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v2/status", Access.VIEWER, this::status),
-                Route.get("/api/v2/receivers", Access.VIEWER, this::receivers),
-                Route.get("/api/v2/alerts", Access.VIEWER, ctx -> alerts(ctx, OpenAlerts::alerts)),
-                Route.get("/api/v2/alerts/groups", Access.VIEWER, ctx -> alerts(ctx, OpenAlerts::groups)),
-                Route.get("/api/v2/silences", Access.VIEWER, this::silences),
-                Route.post("/api/v2/silences", Access.RESPONDER, this::addSilence)
+                HttpRoute.get("/api/v2/status", Access.VIEWER, this::status),
+                HttpRoute.get("/api/v2/receivers", Access.VIEWER, this::receivers),
+                HttpRoute.get("/api/v2/alerts", Access.VIEWER, ctx -> alerts(ctx, OpenAlerts::alerts)),
+                HttpRoute.get("/api/v2/alerts/groups", Access.VIEWER, ctx -> alerts(ctx, OpenAlerts::groups)),
+                HttpRoute.get("/api/v2/silences", Access.VIEWER, this::silences),
+                HttpRoute.post("/api/v2/silences", Access.RESPONDER, this::addSilence)
                         .audited("silence"),
-                Route.get("/api/v2/silence/:id", Access.VIEWER, this::silence),
-                Route.delete("/api/v2/silence/:id", Access.RESPONDER, this::expireSilence)
+                HttpRoute.get("/api/v2/silence/:id", Access.VIEWER, this::silence),
+                HttpRoute.delete("/api/v2/silence/:id", Access.RESPONDER, this::expireSilence)
                         .audited("expire_silence"));
     }
 

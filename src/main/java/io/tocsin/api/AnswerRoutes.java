@@ -21,9 +21,9 @@ import io.tocsin.model.Text;
 import io.tocsin.port.Answer;
 import io.tocsin.port.Refusals;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.UsedLink;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
@@ -93,10 +93,10 @@ final class AnswerRoutes {
         this.figures = new PresentFiguresClient(sources.ports());
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get(PATH, Access.LINK, ctx -> serve(ctx, this::show)),
-                Route.post(PATH, Access.LINK, ctx -> serve(ctx, this::answer)));
+                HttpRoute.get(PATH, Access.LINK, ctx -> serve(ctx, this::show)),
+                HttpRoute.post(PATH, Access.LINK, ctx -> serve(ctx, this::answer)));
     }
 
     /** Handles a request with a valid link. */

@@ -13,8 +13,8 @@ import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.AuditLog;
 import io.tocsin.store.RecordStore;
@@ -216,8 +216,8 @@ public final class ApiVerticle extends VerticleBase {
     private Handler<HttpServerRequest> unavailable() {
         Routes closed = new Routes(vertx);
         // a supervisor must not restart a member because its start takes long
-        closed.add(List.of(
-                Route.get("/-/healthy", Access.OPEN, ctx -> Responses.json(ctx, 200, JsonObject.of("healthy", true)))));
+        closed.add(List.of(HttpRoute.get(
+                "/-/healthy", Access.OPEN, ctx -> Responses.json(ctx, 200, JsonObject.of("healthy", true)))));
         HttpFault starting = HttpFault.busy("the appliance is starting; try again in a second");
         return closed.behind(
                 (ctx, route) -> route == null ? Future.failedFuture(starting) : Future.succeededFuture(),

@@ -2,8 +2,9 @@ package io.tocsin.api;
 
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,12 +25,13 @@ final class AuditRoutes {
         this.clock = clock;
     }
 
-    List<Route> routes() {
-        return List.of(Route.get("/api/v1/audit", Access.ADMIN, this::entries));
+    List<HttpRoute> routes() {
+        return List.of(HttpRoute.get("/api/v1/audit", Access.ADMIN, this::entries)
+                .parameters("actor", "action", "since", "limit", "cursor"));
     }
 
     private void entries(RoutingContext ctx) {
-        RequestParameters parameters = RequestParameters.of(ctx, "actor", "action", "since", "limit", "cursor");
+        RequestParameters parameters = RequestParameters.of(ctx);
         Duration since = parameters.duration("since", null);
         AuditLog.Query query = new AuditLog.Query(
                 parameters.text("actor"),

@@ -7,8 +7,8 @@ import io.tocsin.api.access.AuditWriter;
 import io.tocsin.api.access.Credentials;
 import io.tocsin.api.access.Identity;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
@@ -39,7 +39,7 @@ final class AuthorizationHandler {
      *
      * @param route null if there is none, which only an account is told
      */
-    Future<?> admit(RoutingContext ctx, Route route) {
+    Future<?> admit(RoutingContext ctx, HttpRoute route) {
         Caller caller = Caller.begin(ctx, proxies);
         Credentials.Result known = credentials(ctx);
         Future<Credentials.Result> result = known != null
@@ -71,7 +71,7 @@ final class AuthorizationHandler {
                 ctx.request().getHeader(HttpHeaders.AUTHORIZATION), cookie == null ? null : cookie.getValue());
     }
 
-    private void authorize(RoutingContext ctx, Caller caller, Route route) {
+    private void authorize(RoutingContext ctx, Caller caller, HttpRoute route) {
         if (route != null
                 && (route.access().anonymous()
                         || route.takesToken() && ctx.queryParams().contains("token"))) {
@@ -110,7 +110,7 @@ final class AuthorizationHandler {
         }
     }
 
-    private static String call(RoutingContext ctx, Route route) {
+    private static String call(RoutingContext ctx, HttpRoute route) {
         return ctx.request().method() + " " + route.template();
     }
 

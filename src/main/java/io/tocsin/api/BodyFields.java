@@ -4,6 +4,7 @@ import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Text;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.RequestBody;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -120,19 +121,6 @@ final class BodyFields {
     /** A duration above zero; null if it is missing or null. */
     Duration duration(String name) {
         String text = optional(name, 64);
-        return text == null ? null : positive(keys.written(json, name), text);
-    }
-
-    static Duration positive(String name, String text) {
-        Duration duration;
-        try {
-            duration = Text.duration(text);
-        } catch (IllegalArgumentException e) {
-            throw HttpFault.invalid(name + ": " + e.getMessage());
-        }
-        if (duration.isZero()) {
-            throw HttpFault.invalid(name + ": found " + HttpFault.quoted(text) + "; allowed: a duration above 0s");
-        }
-        return duration;
+        return text == null ? null : RequestParameters.positive(keys.written(json, name), text);
     }
 }

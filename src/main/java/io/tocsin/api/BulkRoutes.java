@@ -14,8 +14,8 @@ import io.tocsin.port.Ports;
 import io.tocsin.port.SilenceRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -47,12 +47,12 @@ final class BulkRoutes {
         this.auditor = auditor;
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.post("/api/v1/bulk/ack", Access.RESPONDER, this::ack).audited("ack"),
-                Route.post("/api/v1/bulk/resolve", Access.RESPONDER, this::resolve)
+                HttpRoute.post("/api/v1/bulk/ack", Access.RESPONDER, this::ack).audited("ack"),
+                HttpRoute.post("/api/v1/bulk/resolve", Access.RESPONDER, this::resolve)
                         .audited("resolve"),
-                Route.post("/api/v1/bulk/silence", Access.RESPONDER, this::silence)
+                HttpRoute.post("/api/v1/bulk/silence", Access.RESPONDER, this::silence)
                         .audited("silence"));
     }
 
@@ -135,7 +135,6 @@ final class BulkRoutes {
     }
 
     private static BodyFields fields(RoutingContext ctx, CommandKeys keys, String example) {
-        RequestParameters.of(ctx);
         return BodyFields.of(ctx, keys.with("alert_ids"), "{\"alert_ids\": [\"0123456789ab-1\"], " + example + "}");
     }
 

@@ -12,8 +12,8 @@ import io.tocsin.port.Refusals;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.BodyLimit;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestBody;
-import io.tocsin.serve.Route;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -57,11 +57,12 @@ final class CallbackRoutes {
         this.clock = clock;
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.post(PhoneCallbacks.PATH, Access.SIGNED, this::phone),
-                Route.post("/api/v1/slack/actions", Access.SIGNED, this::slack).body(BodyLimit.of(MAX_BYTES)),
-                Route.post("/api/v1/pagerduty/events", Access.SIGNED, this::pagerDuty)
+                HttpRoute.post(PhoneCallbacks.PATH, Access.SIGNED, this::phone),
+                HttpRoute.post("/api/v1/slack/actions", Access.SIGNED, this::slack)
+                        .body(BodyLimit.of(MAX_BYTES)),
+                HttpRoute.post("/api/v1/pagerduty/events", Access.SIGNED, this::pagerDuty)
                         .body(BodyLimit.of(MAX_BYTES)));
     }
 

@@ -5,6 +5,8 @@ import io.tocsin.api.access.Credentials;
 import io.tocsin.api.access.Identity;
 import io.tocsin.api.answer.Responder;
 import io.tocsin.port.Answer;
+import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.RequestParameters;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -134,5 +136,19 @@ final class Caller {
     /** An audit event about an account that the request names but does not authenticate. */
     AuditEvent auditEvent(String name, boolean verified, String action, AuditEvent.Outcome outcome, String detail) {
         return new AuditEvent(name, verified, action, null, outcome, detail, client, request);
+    }
+
+    /**
+     * The id in the path of a deletion, which names who makes it by its only parameter unless an account does.
+     *
+     * @param what is ended, for error texts
+     */
+    static String endedId(RoutingContext ctx, String actor, String what) {
+        String name = RequestParameters.of(ctx).text(actor);
+        if (name == null && !of(ctx).hasAccount()) {
+            throw HttpFault.invalid(actor + ": is missing; name who ends the " + what + ", as a parameter");
+        }
+        of(ctx).actingName(name, actor);
+        return RequestParameters.path(ctx, "id", what, MAX_NAME_LENGTH);
     }
 }

@@ -5,8 +5,9 @@ import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.StatusReport;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -34,30 +35,30 @@ final class ClusterRoutes {
         this.targets = ports.targets.caller();
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/clusters", Access.VIEWER, this::clusters),
-                Route.get("/api/v1/clusters/:cluster/health", Access.VIEWER, ctx -> state(ctx, Query::health)),
-                Route.get("/api/v1/clusters/:cluster/readings", Access.VIEWER, ctx -> state(ctx, Query::readings)),
-                Route.get("/api/v1/clusters/:cluster/nodes", Access.VIEWER, ctx -> state(ctx, Query::nodes)),
-                Route.get("/api/v1/clusters/:cluster/history", Access.VIEWER, this::history),
-                Route.get("/api/v1/series", Access.VIEWER, this::series),
-                Route.get("/api/v1/members", Access.VIEWER, ctx -> report(ctx, members)),
-                Route.get("/api/v1/targets", Access.VIEWER, ctx -> report(ctx, targets)));
+                HttpRoute.get("/api/v1/clusters", Access.VIEWER, this::clusters),
+                HttpRoute.get("/api/v1/clusters/:cluster/health", Access.VIEWER, ctx -> state(ctx, Query::health)),
+                HttpRoute.get("/api/v1/clusters/:cluster/readings", Access.VIEWER, ctx -> state(ctx, Query::readings)),
+                HttpRoute.get("/api/v1/clusters/:cluster/nodes", Access.VIEWER, ctx -> state(ctx, Query::nodes)),
+                HttpRoute.get("/api/v1/clusters/:cluster/history", Access.VIEWER, this::history)
+                        .parameters("since"),
+                HttpRoute.get("/api/v1/series", Access.VIEWER, this::series)
+                        .parameters("cluster", "node", "type", "since", "limit", "cursor"),
+                HttpRoute.get("/api/v1/members", Access.VIEWER, ctx -> Responses.send(ctx, members.get())),
+                HttpRoute.get("/api/v1/targets", Access.VIEWER, ctx -> Responses.send(ctx, targets.get())));
     }
 
     private void clusters(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         Responses.send(ctx, queries.ask(Query.clusters()));
     }
 
     private void history(RoutingContext ctx) {
-        Duration since = since(RequestParameters.of(ctx, "since"));
+        Duration since = since(RequestParameters.of(ctx));
         Responses.send(ctx, queries.ask(Query.history(cluster(ctx), since)));
     }
 
     private void state(RoutingContext ctx, Function<String, Query<?>> ofCluster) {
-        RequestParameters.of(ctx);
         Responses.send(ctx, queries.ask(ofCluster.apply(cluster(ctx))));
     }
 
@@ -66,7 +67,7 @@ final class ClusterRoutes {
     }
 
     private void series(RoutingContext ctx) {
-        RequestParameters parameters = RequestParameters.of(ctx, "cluster", "node", "type", "since", "limit", "cursor");
+        RequestParameters parameters = RequestParameters.of(ctx);
         String cursor = parameters.cursor();
         if (cursor != null && !SERIES_CURSOR.matcher(cursor).matches()) {
             throw RequestParameters.wrongCursor(cursor);
@@ -84,10 +85,5 @@ final class ClusterRoutes {
     private static Duration since(RequestParameters parameters) {
         Duration since = parameters.duration("since", DEFAULT_SINCE);
         return Duration.ofSeconds(Math.min(since.toSeconds(), MAX_SINCE.toSeconds()));
-    }
-
-    private static void report(RoutingContext ctx, StatusReport report) {
-        RequestParameters.of(ctx);
-        Responses.send(ctx, report.get());
     }
 }

@@ -6,8 +6,9 @@ import io.tocsin.port.Command;
 import io.tocsin.port.Commands;
 import io.tocsin.port.Ports;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.List;
@@ -30,22 +31,21 @@ final class CommandRoutes {
         this.commands = ports.commands.caller();
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack)
+                HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack)
                         .audited("ack"),
-                Route.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve)
+                HttpRoute.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve)
                         .audited("resolve"),
-                Route.post("/api/v1/clusters/:cluster/nodes/:node/forget", Access.RESPONDER, this::forget)
+                HttpRoute.post("/api/v1/clusters/:cluster/nodes/:node/forget", Access.RESPONDER, this::forget)
                         .audited("forget"),
-                Route.post("/api/v1/alerts/:id/hands-off", Access.RESPONDER, this::handsOff)
+                HttpRoute.post("/api/v1/alerts/:id/hands-off", Access.RESPONDER, this::handsOff)
                         .audited("hands_off"),
-                Route.post("/api/v1/clusters/:cluster/nodes/:node/hands-off", Access.RESPONDER, this::handsOffNode)
+                HttpRoute.post("/api/v1/clusters/:cluster/nodes/:node/hands-off", Access.RESPONDER, this::handsOffNode)
                         .audited("hands_off"));
     }
 
     private void ack(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         BodyFields fields = BodyFields.of(
                 ctx, CommandKeys.ACK, "{\"acknowledged_by\": \"ann\", \"message\": \"on it\", \"for\": \"2h\"}");
         send(ctx, acknowledgement(ctx, fields).apply(id(ctx)));
@@ -60,7 +60,6 @@ final class CommandRoutes {
     }
 
     private void resolve(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         BodyFields fields = BodyFields.of(ctx, CommandKeys.RESOLVE, "{\"resolved_by\": \"ann\"}");
         send(ctx, resolution(ctx, fields).apply(id(ctx)));
     }
@@ -72,7 +71,6 @@ final class CommandRoutes {
     }
 
     private void forget(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         Node node = Node.of(ctx);
         BodyFields fields =
                 BodyFields.of(ctx, CommandKeys.FORGET, "{\"forgotten_by\": \"ann\", \"message\": \"replaced\"}");
@@ -91,7 +89,6 @@ final class CommandRoutes {
     }
 
     private void handsOff(RoutingContext ctx, BiFunction<String, String, Command> command) {
-        RequestParameters.of(ctx);
         BodyFields fields =
                 BodyFields.of(ctx, CommandKeys.HANDS_OFF, "{\"requested_by\": \"ann\", \"message\": \"repairing it\"}");
         String reason = fields.optional("message", MAX_MESSAGE_LENGTH);

@@ -3,8 +3,9 @@ package io.tocsin.api;
 import io.tocsin.bus.TelemetryJson;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.Diagnostics;
 import io.tocsin.store.History;
 import io.vertx.core.buffer.Buffer;
@@ -23,15 +24,15 @@ final class DiagnosticRoutes {
         this.history = history;
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/diagnostics", Access.VIEWER, this::list),
-                Route.get("/api/v1/diagnostics/:id", Access.VIEWER, this::one));
+                HttpRoute.get("/api/v1/diagnostics", Access.VIEWER, this::list)
+                        .parameters("cluster", "type", "node", "alert_id", "limit", "cursor"),
+                HttpRoute.get("/api/v1/diagnostics/:id", Access.VIEWER, this::one));
     }
 
     private void list(RoutingContext ctx) {
-        RequestParameters parameters =
-                RequestParameters.of(ctx, "cluster", "type", "node", "alert_id", "limit", "cursor");
+        RequestParameters parameters = RequestParameters.of(ctx);
         Diagnostics.Query query = new Diagnostics.Query(
                 parameters.text("cluster"),
                 parameters.text("type"),
@@ -58,7 +59,6 @@ final class DiagnosticRoutes {
     }
 
     private void one(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         String id = ctx.pathParam("id");
         Responses.send(
                 ctx,

@@ -20,7 +20,8 @@ import io.tocsin.model.Limit;
 import io.tocsin.port.Ports;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
-import io.tocsin.serve.Route;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.Responses;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.Future;
@@ -160,7 +161,7 @@ final class HttpSecurity {
             }
 
             @Override
-            public Future<?> admit(RoutingContext ctx, Route route) {
+            public Future<?> admit(RoutingContext ctx, HttpRoute route) {
                 origins.check(ctx, route == null ? Access.ACCOUNT : route.access());
                 Future<?> admitted = roles.admit(ctx, route);
                 return limiter == null || route == null || route.overRateStatus() == 0
@@ -247,21 +248,13 @@ final class HttpSecurity {
     /** Answers data that is no HTTP request, and requests whose address or headers are too long; these reach no router. */
     private void refuseUnreadable(HttpServerRequest request) {
         Throwable cause = request.decoderResult().cause();
-        int status = cause instanceof TooLongHttpHeaderException
-                ? 431
-                : cause instanceof TooLongHttpLineException ? 414 : 400;
-        String error = switch (status) {
-            case 431 -> "headers and cookies: are too long; allowed: " + HEADER_BYTES + " bytes";
-            case 414 -> "the address: is too long; allowed: " + ADDRESS_BYTES + " bytes";
-            default -> "malformed HTTP request";
-        };
+        HttpFault fault = cause instanceof TooLongHttpHeaderException
+                ? new HttpFault(431, "headers and cookies: are too long; allowed: " + HEADER_BYTES + " bytes")
+                : cause instanceof TooLongHttpLineException
+                        ? new HttpFault(414, "the address: is too long; allowed: " + ADDRESS_BYTES + " bytes")
+                        : HttpFault.invalid("malformed HTTP request");
         registry.counter("tocsin.http.refused", "reason", "unreadable").increment();
-        request.response()
-                .setStatusCode(status)
-                .putHeader("Content-Type", "application/json")
-                .putHeader("Connection", "close")
-                .putHeader("X-Content-Type-Options", "nosniff")
-                .end(new JsonObject().put("error", error).toBuffer())
-                .onComplete(done -> request.connection().close());
+        OriginGuard.setHeaders(request.response().headers());
+        Responses.refuse(request, fault);
     }
 }

@@ -13,8 +13,8 @@ import io.tocsin.api.oidc.OidcProvider;
 import io.tocsin.model.Text;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
@@ -74,15 +74,14 @@ final class LoginRoutes {
         this.attempts = provider == null ? null : new LoginAttempts(access.sessions(), clock::instant);
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/login", Access.OPEN, this::ways),
-                Route.get(BEGIN, Access.OPEN, this::begin),
-                Route.get(OidcSettings.CALLBACK, Access.OPEN, this::finish));
+                HttpRoute.get("/api/v1/login", Access.OPEN, this::ways),
+                HttpRoute.get(BEGIN, Access.OPEN, this::begin),
+                HttpRoute.get(OidcSettings.CALLBACK, Access.OPEN, this::finish));
     }
 
     private void ways(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         OidcSettings oidc = access.oidc();
         Responses.json(
                 ctx,

@@ -8,8 +8,9 @@ import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -39,27 +40,30 @@ final class OnCallRoutes {
         this.onCall = ports.onCall.caller();
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/oncall", Access.VIEWER, this::list),
-                Route.get(CALENDARS + ":file", Access.VIEWER, this::calendar).orToken(),
-                Route.post("/api/v1/oncall/takeovers", Access.RESPONDER, this::take)
+                HttpRoute.get("/api/v1/oncall", Access.VIEWER, this::list).parameters("days"),
+                HttpRoute.get(CALENDARS + ":file", Access.VIEWER, this::calendar)
+                        .parameters("token")
+                        .orToken(),
+                HttpRoute.post("/api/v1/oncall/takeovers", Access.RESPONDER, this::take)
                         .audited("take_over"),
-                Route.delete("/api/v1/oncall/takeovers/:id", Access.RESPONDER, this::end)
+                HttpRoute.delete("/api/v1/oncall/takeovers/:id", Access.RESPONDER, this::end)
+                        .parameters("ended_by")
                         .audited("end_takeover"),
-                Route.post("/api/v1/oncall/feeds", Access.RESPONDER, this::addFeed)
+                HttpRoute.post("/api/v1/oncall/feeds", Access.RESPONDER, this::addFeed)
                         .audited("add_feed"),
-                Route.delete("/api/v1/oncall/feeds/:id", Access.RESPONDER, this::revokeFeed)
+                HttpRoute.delete("/api/v1/oncall/feeds/:id", Access.RESPONDER, this::revokeFeed)
+                        .parameters("revoked_by")
                         .audited("revoke_feed"));
     }
 
     private void list(RoutingContext ctx) {
-        int days = RequestParameters.of(ctx, "days").number("days", 14, 1, MOST_DAYS);
+        int days = RequestParameters.of(ctx).number("days", 14, 1, MOST_DAYS);
         Responses.send(ctx, onCall.list(Duration.ofDays(days)));
     }
 
     private void calendar(RoutingContext ctx) {
-        RequestParameters.of(ctx, "token");
         // as AuthorizationHandler reads it: an empty token is a wrong one
         String token = ctx.queryParams().get("token");
         String file = RequestParameters.path(ctx, "file", "calendar", MAX_NAME_LENGTH);
@@ -78,7 +82,6 @@ final class OnCallRoutes {
     }
 
     private void take(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         BodyFields fields = BodyFields.of(ctx, CommandKeys.TAKEOVER, EXAMPLE);
         Caller caller = Caller.of(ctx);
         JsonObject takeover = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
@@ -93,13 +96,12 @@ final class OnCallRoutes {
     }
 
     private void end(RoutingContext ctx) {
-        String id = RequestParameters.endedId(ctx, "ended_by", "takeover");
+        String id = Caller.endedId(ctx, "ended_by", "takeover");
         Responses.send(ctx, onCall.endTakeover(id));
     }
 
     /** The token leaves this class only in the answer; the store gets its hash. */
     private void addFeed(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         BodyFields fields = BodyFields.of(
                 ctx, CommandKeys.of("rota", "created_by"), "{\"rota\": \"oncall\", \"created_by\": \"ann\"}");
         Caller caller = Caller.of(ctx);
@@ -116,7 +118,7 @@ final class OnCallRoutes {
     }
 
     private void revokeFeed(RoutingContext ctx) {
-        String id = RequestParameters.endedId(ctx, "revoked_by", "feed");
+        String id = Caller.endedId(ctx, "revoked_by", "feed");
         Responses.send(ctx, onCall.revokeFeed(id));
     }
 

@@ -2,8 +2,8 @@ package io.tocsin.api;
 
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -21,15 +21,15 @@ final class PageRoutes {
         this.files = files;
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/", Access.OPEN, ctx -> send(ctx, files.index(), REVALIDATE)),
-                Route.get("/favicon.ico", Access.OPEN, ctx -> send(ctx, files.file("tocsin.svg"), REVALIDATE)),
-                Route.get("/manifest.webmanifest", Access.OPEN, ctx -> app(ctx, "manifest.webmanifest")),
-                Route.get("/service-worker.js", Access.OPEN, ctx -> app(ctx, "service-worker.js")),
-                Route.get("/icons/:icon", Access.OPEN, ctx -> app(ctx, "icons/" + ctx.pathParam("icon"))),
-                Route.get("/assets/:version/:file", Access.OPEN, ctx -> asset(ctx, ctx.pathParam("file"))),
-                Route.get(
+                HttpRoute.get("/", Access.OPEN, ctx -> send(ctx, files.index(), REVALIDATE)),
+                HttpRoute.get("/favicon.ico", Access.OPEN, ctx -> send(ctx, files.file("tocsin.svg"), REVALIDATE)),
+                HttpRoute.get("/manifest.webmanifest", Access.OPEN, ctx -> app(ctx, "manifest.webmanifest")),
+                HttpRoute.get("/service-worker.js", Access.OPEN, ctx -> app(ctx, "service-worker.js")),
+                HttpRoute.get("/icons/:icon", Access.OPEN, ctx -> app(ctx, "icons/" + ctx.pathParam("icon"))),
+                HttpRoute.get("/assets/:version/:file", Access.OPEN, ctx -> asset(ctx, ctx.pathParam("file"))),
+                HttpRoute.get(
                         "/assets/:version/lib/:file", Access.OPEN, ctx -> asset(ctx, "lib/" + ctx.pathParam("file"))));
     }
 

@@ -6,8 +6,9 @@ import io.tocsin.port.Ports;
 import io.tocsin.port.WayRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
@@ -31,18 +32,22 @@ final class PersonRoutes {
         this.ways = ports.wayRequests.caller();
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get(PATH, Access.VIEWER, this::show),
-                Route.post(PATH + "/ways", Access.RESPONDER, this::choose).audited("choose_ways"),
-                Route.delete(PATH + "/ways", Access.RESPONDER, ctx -> Responses.send(ctx, ways.resetWays(own(ctx))))
+                HttpRoute.get(PATH, Access.VIEWER, this::show),
+                HttpRoute.post(PATH + "/ways", Access.RESPONDER, this::choose).audited("choose_ways"),
+                HttpRoute.delete(PATH + "/ways", Access.RESPONDER, ctx -> Responses.send(ctx, ways.resetWays(own(ctx))))
                         .audited("reset_ways"),
-                Route.post(PATH + "/phone", Access.RESPONDER, this::sendCode).audited("send_code"),
-                Route.post(PATH + "/phone/confirm", Access.RESPONDER, this::confirm)
+                HttpRoute.post(PATH + "/phone", Access.RESPONDER, this::sendCode)
+                        .audited("send_code"),
+                HttpRoute.post(PATH + "/phone/confirm", Access.RESPONDER, this::confirm)
                         .audited("confirm_phone"),
-                Route.delete(PATH + "/phone", Access.RESPONDER, ctx -> Responses.send(ctx, ways.removeNumber(own(ctx))))
+                HttpRoute.delete(
+                                PATH + "/phone",
+                                Access.RESPONDER,
+                                ctx -> Responses.send(ctx, ways.removeNumber(own(ctx))))
                         .audited("remove_phone"),
-                Route.post(PATH + "/test", Access.RESPONDER, ctx -> Responses.send(ctx, ways.test(own(ctx))))
+                HttpRoute.post(PATH + "/test", Access.RESPONDER, ctx -> Responses.send(ctx, ways.test(own(ctx))))
                         .audited("test_ways"));
     }
 
@@ -100,7 +105,6 @@ final class PersonRoutes {
     }
 
     private static String person(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         return RequestParameters.path(ctx, "person", "person", MAX_NAME_LENGTH);
     }
 

@@ -10,8 +10,9 @@ import io.tocsin.port.Ports;
 import io.tocsin.port.PushDevices;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -44,13 +45,13 @@ final class PushRoutes {
         this.access = access;
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get(PATH, Access.VIEWER, this::list),
-                Route.post(PATH + "/devices", Access.RESPONDER, this::add).audited("add_device"),
-                Route.delete(PATH + "/devices/:id", Access.RESPONDER, this::remove)
+                HttpRoute.get(PATH, Access.VIEWER, this::list).parameters("person"),
+                HttpRoute.post(PATH + "/devices", Access.RESPONDER, this::add).audited("add_device"),
+                HttpRoute.delete(PATH + "/devices/:id", Access.RESPONDER, this::remove)
                         .audited("remove_device"),
-                Route.post(PATH + "/check", Access.VIEWER, this::check));
+                HttpRoute.post(PATH + "/check", Access.VIEWER, this::check));
     }
 
     /** Removes the devices of removed users from now on. */
@@ -65,7 +66,7 @@ final class PushRoutes {
 
     private void list(RoutingContext ctx) {
         Caller caller = Caller.of(ctx);
-        String person = RequestParameters.of(ctx, "person").text("person");
+        String person = RequestParameters.of(ctx).text("person");
         String self = caller.identity().name();
         if (!isAdmin(caller) && person != null && !person.equals(self)) {
             throw new HttpFault(403, "person: the devices of others need the role admin");
@@ -74,7 +75,6 @@ final class PushRoutes {
     }
 
     private void add(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         BodyFields fields =
                 BodyFields.of(ctx, CommandKeys.of("endpoint", "expirationTime", "keys", "name", "person"), EXAMPLE);
         Caller caller = Caller.of(ctx);
@@ -94,7 +94,6 @@ final class PushRoutes {
     }
 
     private void remove(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         Caller caller = Caller.of(ctx);
         String id = RequestParameters.path(ctx, "id", "device", MAX_NAME_LENGTH);
         Responses.send(
@@ -105,7 +104,6 @@ final class PushRoutes {
 
     /** Only the browser knows its endpoint, so whoever sends it is using that browser. */
     private void check(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         BodyFields fields = BodyFields.of(ctx, CommandKeys.of("endpoint"), "{\"endpoint\": \"https://…\"}");
         Responses.send(
                 ctx, devices.usedBy(endpoint(fields), Caller.of(ctx).identity().name()));

@@ -4,8 +4,9 @@ import io.tocsin.port.Ports;
 import io.tocsin.port.StatusReport;
 import io.tocsin.port.TestMessages;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.List;
@@ -26,20 +27,14 @@ final class ReceiverRoutes {
         this.tests = ports.testMessages.caller(TIMEOUT);
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/receivers", Access.VIEWER, this::list),
-                Route.post("/api/v1/receivers/:name/test", Access.ADMIN, this::test)
+                HttpRoute.get("/api/v1/receivers", Access.VIEWER, ctx -> Responses.send(ctx, receivers.get())),
+                HttpRoute.post("/api/v1/receivers/:name/test", Access.ADMIN, this::test)
                         .audited("test_receiver"));
     }
 
-    private void list(RoutingContext ctx) {
-        RequestParameters.of(ctx);
-        Responses.send(ctx, receivers.get());
-    }
-
     private void test(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         String name = RequestParameters.path(ctx, "name", "receiver", MAX_NAME_LENGTH);
         Caller.of(ctx).auditDetails(name, null);
         Responses.send(ctx, tests.send(name));

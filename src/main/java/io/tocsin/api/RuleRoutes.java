@@ -7,8 +7,9 @@ import io.tocsin.port.Query;
 import io.tocsin.port.RuleReloads;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -39,15 +40,16 @@ final class RuleRoutes {
         this.history = history;
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/rules", Access.VIEWER, this::rules),
-                Route.get("/api/v1/rules/:rule", Access.VIEWER, this::rule),
-                Route.post("/-/reload", Access.ADMIN, this::reload).audited("reload"));
+                HttpRoute.get("/api/v1/rules", Access.VIEWER, this::rules),
+                HttpRoute.get("/api/v1/rules/:rule", Access.VIEWER, this::rule),
+                HttpRoute.post("/-/reload", Access.ADMIN, this::reload)
+                        .parameters("force")
+                        .audited("reload"));
     }
 
     private void rules(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         Future<JsonObject> lastReload = reloads.last().otherwiseEmpty();
         Future<JsonObject> ofConfiguration = reloads.lastOfConfiguration().otherwiseEmpty();
         Responses.send(
@@ -58,7 +60,6 @@ final class RuleRoutes {
     }
 
     private void rule(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         String name = ctx.pathParam("rule");
         Responses.send(
                 ctx,
@@ -90,7 +91,7 @@ final class RuleRoutes {
     }
 
     private void reload(RoutingContext ctx) {
-        boolean force = RequestParameters.of(ctx, "force").flag("force", false);
+        boolean force = RequestParameters.of(ctx).flag("force", false);
         reloadAccess.run();
         reloader.reload(force)
                 .map(result -> {

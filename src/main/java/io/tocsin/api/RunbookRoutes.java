@@ -6,8 +6,9 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.History;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -26,12 +27,13 @@ final class RunbookRoutes {
         this.runbooks = runbooks;
     }
 
-    List<Route> routes() {
-        return List.of(Route.get("/api/v1/alerts/:id/runbook", Access.VIEWER, this::runbook));
+    List<HttpRoute> routes() {
+        return List.of(HttpRoute.get("/api/v1/alerts/:id/runbook", Access.VIEWER, this::runbook)
+                .parameters("file"));
     }
 
     private void runbook(RoutingContext ctx) {
-        String file = RequestParameters.of(ctx, "file").text("file");
+        String file = RequestParameters.of(ctx).text("file");
         String id = ctx.pathParam("id");
         Responses.send(
                 ctx,

@@ -1,8 +1,8 @@
 package io.tocsin.api;
 
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -28,13 +28,13 @@ final class ServiceRoutes {
         this.sources = sources;
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         Buffer description = resource("openapi.json");
         return List.of(
-                Route.get("/api/openapi.json", Access.VIEWER, ctx -> Responses.json(ctx, 200, description)),
-                Route.get("/-/healthy", Access.OPEN, this::healthy),
-                Route.get("/-/ready", Access.OPEN, this::ready),
-                Route.get("/metrics", Access.VIEWER, this::metrics));
+                HttpRoute.get("/api/openapi.json", Access.VIEWER, ctx -> Responses.json(ctx, 200, description)),
+                HttpRoute.get("/-/healthy", Access.OPEN, this::healthy),
+                HttpRoute.get("/-/ready", Access.OPEN, this::ready),
+                HttpRoute.get("/metrics", Access.VIEWER, this::metrics));
     }
 
     /** Process supervisors restart the appliance if this fails. */

@@ -8,8 +8,8 @@ import io.tocsin.api.access.PasswordVerifier;
 import io.tocsin.api.access.SessionRevocation;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Clock;
@@ -32,15 +32,14 @@ final class SessionRoutes {
         this.clock = clock;
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get(PATH, Access.ACCOUNT, this::current),
-                Route.post(PATH, Access.OPEN, this::login),
-                Route.delete(PATH, Access.ACCOUNT, this::logout).audited(SessionRevocation.ACTION));
+                HttpRoute.get(PATH, Access.ACCOUNT, this::current),
+                HttpRoute.post(PATH, Access.OPEN, this::login),
+                HttpRoute.delete(PATH, Access.ACCOUNT, this::logout).audited(SessionRevocation.ACTION));
     }
 
     private void current(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         Responses.json(ctx, 200, document(Caller.of(ctx).identity()));
     }
 
@@ -57,7 +56,6 @@ final class SessionRoutes {
     }
 
     private void login(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         if (!access.loginEnabled()) {
             throw new HttpFault(
                     409,
@@ -111,7 +109,6 @@ final class SessionRoutes {
     }
 
     private void logout(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         Identity identity = Caller.of(ctx).identity();
         if (identity.kind() == Identity.Kind.SESSION) {
             Caller.of(ctx).auditDetails(identity.sessionHash(), null);

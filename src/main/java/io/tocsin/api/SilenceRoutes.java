@@ -4,8 +4,8 @@ import io.tocsin.bus.CommandKeys;
 import io.tocsin.port.Ports;
 import io.tocsin.port.SilenceRequests;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -22,22 +22,17 @@ final class SilenceRoutes {
         this.silences = ports.silences.caller();
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/silences", Access.VIEWER, this::list),
-                Route.post("/api/v1/silences", Access.RESPONDER, this::add).audited("silence"),
-                Route.post("/api/v1/silence-preview", Access.RESPONDER, this::preview),
-                Route.delete("/api/v1/silences/:id", Access.RESPONDER, this::expire)
+                HttpRoute.get("/api/v1/silences", Access.VIEWER, ctx -> Responses.send(ctx, silences.list())),
+                HttpRoute.post("/api/v1/silences", Access.RESPONDER, this::add).audited("silence"),
+                HttpRoute.post("/api/v1/silence-preview", Access.RESPONDER, this::preview),
+                HttpRoute.delete("/api/v1/silences/:id", Access.RESPONDER, this::expire)
+                        .parameters("expired_by")
                         .audited("expire_silence"));
     }
 
-    private void list(RoutingContext ctx) {
-        RequestParameters.of(ctx);
-        Responses.send(ctx, silences.list());
-    }
-
     private void add(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         BodyFields fields = BodyFields.of(ctx, KEYS, EXAMPLE);
         Caller caller = Caller.of(ctx);
         JsonObject silence = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
@@ -46,7 +41,6 @@ final class SilenceRoutes {
     }
 
     private void preview(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         Responses.send(
                 ctx,
                 silences.preview(BodyFields.of(ctx, KEYS, "{\"matchers\": [\"node=n3\"]}")
@@ -54,6 +48,6 @@ final class SilenceRoutes {
     }
 
     private void expire(RoutingContext ctx) {
-        Responses.send(ctx, silences.expire(RequestParameters.endedId(ctx, "expired_by", "silence")));
+        Responses.send(ctx, silences.expire(Caller.endedId(ctx, "expired_by", "silence")));
     }
 }

@@ -1,8 +1,9 @@
 package io.tocsin.api;
 
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.AlertStatistics;
 import io.tocsin.store.History;
 import io.vertx.core.json.JsonArray;
@@ -31,12 +32,13 @@ final class StatisticsRoutes {
         this.clock = clock;
     }
 
-    List<Route> routes() {
-        return List.of(Route.get("/api/v1/stats", Access.VIEWER, this::stats));
+    List<HttpRoute> routes() {
+        return List.of(
+                HttpRoute.get("/api/v1/stats", Access.VIEWER, this::stats).parameters("since"));
     }
 
     private void stats(RoutingContext ctx) {
-        Duration window = RequestParameters.of(ctx, "since").duration("since", Duration.ofHours(24));
+        Duration window = RequestParameters.of(ctx).duration("since", Duration.ofHours(24));
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         Instant since = now.minus(window);
         Responses.send(ctx, reads.read(() -> encode(history.stats(since), since, now)));

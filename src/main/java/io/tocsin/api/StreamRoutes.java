@@ -2,7 +2,8 @@ package io.tocsin.api;
 
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
-import io.tocsin.serve.Route;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
@@ -21,12 +22,14 @@ final class StreamRoutes {
         this.hub = hub;
     }
 
-    List<Route> routes() {
-        return List.of(Route.get("/api/v1/stream", Access.VIEWER, this::stream).streaming());
+    List<HttpRoute> routes() {
+        return List.of(HttpRoute.get("/api/v1/stream", Access.VIEWER, this::stream)
+                .parameters("topics", "cluster", "node", "type", "last_event_id")
+                .streaming());
     }
 
     private void stream(RoutingContext ctx) {
-        RequestParameters parameters = RequestParameters.of(ctx, "topics", "cluster", "node", "type", "last_event_id");
+        RequestParameters parameters = RequestParameters.of(ctx);
         Set<StreamTopic> topics = parameters.constants("topics", StreamTopic.values());
         StreamFilter filter = new StreamFilter(
                 topics.isEmpty() ? DEFAULT_TOPICS : topics,

@@ -9,8 +9,9 @@ import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -68,26 +69,27 @@ final class WhyRoutes {
         this.figures = new PresentFiguresClient(ports);
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.of(
-                Route.get("/api/v1/alerts/:id/why", Access.VIEWER, this::why),
-                Route.get("/api/v1/rules/:rule/why-not", Access.VIEWER, this::whyNot),
-                Route.get("/api/v1/routes/test", Access.VIEWER, this::testRoutes));
+                HttpRoute.get("/api/v1/alerts/:id/why", Access.VIEWER, this::why),
+                HttpRoute.get("/api/v1/rules/:rule/why-not", Access.VIEWER, this::whyNot)
+                        .parameters("node", "cluster"),
+                HttpRoute.get("/api/v1/routes/test", Access.VIEWER, this::testRoutes)
+                        .parameters("label", "at"));
     }
 
     private void whyNot(RoutingContext ctx) {
-        RequestParameters parameters = RequestParameters.of(ctx, "node", "cluster");
+        RequestParameters parameters = RequestParameters.of(ctx);
         String rule = RequestParameters.path(ctx, "rule", "rule", 256);
         Responses.send(ctx, queries.ask(Query.whyNot(rule, parameters.text("node"), parameters.text("cluster"))));
     }
 
     private void testRoutes(RoutingContext ctx) {
-        RequestParameters parameters = RequestParameters.of(ctx, "label", "at");
+        RequestParameters parameters = RequestParameters.of(ctx);
         Responses.send(ctx, simulations.ask(Query.routeTest(parameters.texts("label"), parameters.text("at"))));
     }
 
     private void why(RoutingContext ctx) {
-        RequestParameters.of(ctx);
         String id = ctx.pathParam("id");
         Future<JsonObject> stored = reads.read(() -> why(AlertRoutes.stored(history, id)));
         Responses.send(

@@ -132,7 +132,7 @@ final class ReferenceCheck {
         List<String> named =
                 references.stream().map(ProductServices.Reference::name).toList();
         names.removeIf(name -> WayKind.isWay(name) || TargetName.of(name).isPresent());
-        names.removeAll(recipients(loaded).possibleReceivers(named));
+        names.removeAll(recipients(loaded).possibleReceivers(null, named));
         Set<String> routed = new TreeSet<>(named);
         routed.addAll(receivers(loaded));
         routed.removeIf(WayKind::isWay);

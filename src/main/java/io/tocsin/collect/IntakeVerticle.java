@@ -4,8 +4,8 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.clock.TimerClock;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestBody;
-import io.tocsin.serve.Route;
 import io.tocsin.serve.Routes;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -51,8 +51,8 @@ public final class IntakeVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    private Route route(Protocol.Endpoint endpoint) {
-        return Route.post(
+    private HttpRoute route(Protocol.Endpoint endpoint) {
+        return HttpRoute.post(
                         endpoint.path(),
                         Access.INGEST,
                         ctx -> take(ctx, endpoint.decoder())

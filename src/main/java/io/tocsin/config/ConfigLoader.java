@@ -242,7 +242,7 @@ public final class ConfigLoader {
         ZoneId readerZone = root.byDefault("time_zone", rules.zone()).value("time_zone");
         OnCallSettings onCall = onCallReader.read(root, rules.zone(), readerZone);
         List<ReceiverSettings> receivers = receiversReader.read(readerZone, onCallReader.receiverZones());
-        new TreeMap<>(onCall.persons())
+        new TreeMap<>(onCall.personSettings())
                 .forEach((name, person) ->
                         receivers.addAll(WayServiceSettings.settings(wayServices, name, person.zone())));
         HttpReader.checkSharedKey(

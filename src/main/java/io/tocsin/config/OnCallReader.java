@@ -36,7 +36,7 @@ public final class OnCallReader {
     private final Map<String, String> routedLike;
     private final Set<String> receivers;
     private final Map<String, List<Contact>> people = new LinkedHashMap<>();
-    private final Map<String, PersonSettings> persons = new LinkedHashMap<>();
+    private final Map<String, PersonSettings> personSettings = new LinkedHashMap<>();
     private final Set<WayKind> ways;
     private final Map<String, ZoneId> receiverZones = new LinkedHashMap<>();
 
@@ -73,7 +73,7 @@ public final class OnCallReader {
             if (section.has("zone")) {
                 rotas.values().forEach(this::addReceiverZones);
             }
-            return new OnCallSettings(routedLike, people, rotas, persons);
+            return new OnCallSettings(routedLike, people, rotas, personSettings);
         }
     }
 
@@ -94,7 +94,7 @@ public final class OnCallReader {
     private void person(String name, ConfigSection entry, ZoneId usualZone) {
         PersonReader reader = new PersonReader(name, entry, ways);
         PersonSettings person = reader.read(receivers, usualZone);
-        persons.put(name, person);
+        personSettings.put(name, person);
         people.put(name, reader.expected());
         if (entry.has("time_zone")) {
             person.contacts().forEach(contact -> receiverZones.putIfAbsent(contact.receiver(), person.zone()));

@@ -200,7 +200,9 @@ public final class NotificationPlanner {
             if (!firing || skippedBy != null) {
                 return Set.of();
             }
-            return main == null ? newlyRouted() : recipients.of(routes, now).keySet();
+            return main == null
+                    ? newlyRouted()
+                    : recipients.of(life.alert(), routes, now).keySet();
         }
         if (needsNoAction()) {
             return heard;
@@ -227,7 +229,8 @@ public final class NotificationPlanner {
         Set<String> heard = life.tracking().heard();
         Set<String> unheard = new TreeSet<>(routes);
         unheard.removeIf(name -> recipients.isOnCall(name) && heard.contains(name));
-        Set<String> receivers = new TreeSet<>(recipients.of(unheard, now).keySet());
+        Set<String> receivers =
+                new TreeSet<>(recipients.of(life.alert(), unheard, now).keySet());
         receivers.removeAll(heard);
         return receivers;
     }
@@ -291,7 +294,7 @@ public final class NotificationPlanner {
             names.stream()
                     .filter(recipients::isOnCall)
                     .filter(name -> !Collections.disjoint(
-                            recipients.of(Set.of(name), now).keySet(), notified))
+                            recipients.of(life.alert(), Set.of(name), now).keySet(), notified))
                     .forEach(heard::add);
         }
         Set<String> unreached =

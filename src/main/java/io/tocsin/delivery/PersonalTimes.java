@@ -27,7 +27,7 @@ final class PersonalTimes {
         this.names = names;
         this.recipients = recipients;
         this.now = now;
-        this.addressed = recipients.of(names, now);
+        this.addressed = recipients.of(alert, names, now);
     }
 
     /** The receivers behind the names. */
@@ -66,7 +66,7 @@ final class PersonalTimes {
 
     /** When receivers are reminded, after these notifications have been planned; the same map if nothing changes. */
     Map<String, Instant> reminders(Map<String, Instant> before, List<Notification> planned) {
-        Map<String, Duration> intervals = planned.isEmpty() ? Map.of() : recipients.intervals(names, now);
+        Map<String, Duration> intervals = planned.isEmpty() ? Map.of() : recipients.intervals(alert, names, now);
         if (intervals.isEmpty()) {
             return before;
         }

@@ -52,7 +52,7 @@ public final class Rerouting {
     public Rerouting(
             Life life, Set<String> routes, Recipients recipients, Map<String, RemovedReceiver> removed, Instant now) {
         this.life = life;
-        this.recipients = recipients.about(life.alert());
+        this.recipients = recipients;
         this.now = now;
         this.heard = new HashSet<>(life.tracking().heard());
         this.reminders = new HashMap<>(life.tracking().reminders());
@@ -94,8 +94,8 @@ public final class Rerouting {
         Alert alert = life.alert();
         Set<String> continuing = new HashSet<>();
         left.values().forEach(one -> continuing.addAll(one.sameIncidents()));
-        Set<String> shared = recipients.withoutPeople(names);
-        for (String receiver : recipients.of(names, now).keySet()) {
+        Set<String> shared = recipients.withoutPeople(life.alert(), names);
+        for (String receiver : recipients.of(life.alert(), names, now).keySet()) {
             boolean hasIncident = continuing.contains(receiver);
             boolean told =
                     alert.acknowledged() && (hasIncident || shared.contains(receiver) && alert.suppression() == null);

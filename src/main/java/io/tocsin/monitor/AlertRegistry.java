@@ -202,8 +202,8 @@ public final class AlertRegistry {
     private Life reportLater(Life life, Instant now) {
         Set<String> receivers = recipients
                 .get()
-                .about(life.alert())
-                .withoutPeople(session.concluded().routes(life.alert().id()));
+                .withoutPeople(
+                        life.alert(), session.concluded().routes(life.alert().id()));
         receivers.removeAll(incidentReceivers);
         receivers.removeAll(life.tracking().heard());
         Suppression present = silences().find(life.alert(), now);
@@ -264,8 +264,7 @@ public final class AlertRegistry {
     void passIncidentsOn(Recipients recipients, Set<String> incidentReceivers, Instant now) {
         incidents.passOn(
                 cause -> recipients
-                        .about(cause)
-                        .of(session.concluded().routes(cause.id()), now)
+                        .of(cause, session.concluded().routes(cause.id()), now)
                         .keySet(),
                 incidentReceivers,
                 now);

@@ -96,19 +96,19 @@ final class EscalationPlanner {
     boolean reachesAnother(Signal.Escalate level, Instant now) {
         List<String> names =
                 level.escalations().stream().flatMap(one -> one.to().stream()).toList();
-        return recipients.get().of(names, now).keySet().stream()
+        return recipients.get().of(null, names, now).keySet().stream()
                 .anyMatch(receiver -> !recipients.get().belongsTo(receiver, level.by()));
     }
 
     /** Whether names are meant to lead to people, and lead to no receiver. Names that are not configured are only displayed. */
     private boolean isVacant(List<String> names, Instant now) {
         return names.stream().anyMatch(recipients.get()::isOnCall)
-                && recipients.get().of(names, now).isEmpty();
+                && recipients.get().of(null, names, now).isEmpty();
     }
 
     /** Whether names reach someone, or one of them is a further rota, after which a later level may. */
     private boolean addsSomeone(Life life, List<String> names, Instant now) {
-        return !recipients.get().of(names, now).isEmpty()
+        return !recipients.get().of(null, names, now).isEmpty()
                 || names.stream()
                         .anyMatch(name -> recipients.get().isOnCall(name)
                                 && !life.tracking().escalatedTo().contains(name));

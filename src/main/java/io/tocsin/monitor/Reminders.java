@@ -62,7 +62,7 @@ final class Reminders {
                 .filter(life -> !life.tracking().reminders().isEmpty()
                         && life.alert().state() == AlertState.FIRING
                         && life.alert().suppression() == null)
-                .flatMap(life -> wanted(life, recipients.about(life.alert()), now).stream())
+                .flatMap(life -> wanted(life, recipients, now).stream())
                 .toList();
         Set<String> dueReceivers = new HashSet<>();
         wanted.stream()
@@ -107,7 +107,7 @@ final class Reminders {
         Set<String> names = new HashSet<>(routes.apply(life.alert().id()));
         names.addAll(life.tracking().escalatedTo());
         names.removeIf(name -> !recipients.isOnCall(name));
-        Map<String, Duration> intervals = recipients.intervals(names, now);
+        Map<String, Duration> intervals = recipients.intervals(life.alert(), names, now);
         boolean normal = life.tracking().isNormal();
         List<Planned> wanted = new ArrayList<>();
         life.tracking().reminders().forEach((receiver, at) -> {
@@ -116,7 +116,8 @@ final class Reminders {
                 wanted.add(new Planned(life, receiver, at, normal ? Set.of() : Set.of(receiver), every));
                 return;
             }
-            Set<String> addressed = new HashSet<>(recipients.of(names, now).keySet());
+            Set<String> addressed =
+                    new HashSet<>(recipients.of(life.alert(), names, now).keySet());
             if (!names.isEmpty() && !addressed.contains(receiver)) {
                 addressed.removeIf(one -> !recipients.isPersonal(one) || needsNoReminder(life, one, intervals));
                 wanted.add(new Planned(life, receiver, at, normal ? Set.of() : addressed, null));

@@ -215,13 +215,15 @@ final class StepBuilder {
             List<Transaction.Change> changes,
             List<Notification> notifications,
             List<NumberedChange> published) {
-        Recipients recipients = monitor.recipients().about(alert.life.alert());
+        Recipients recipients = monitor.recipients();
         alert.changes.replaceAll(one -> one.withPeople(recipients, monitor.now()));
         List<Transition> transitions = alert.transitions();
         Set<String> routes =
                 monitor.session().concluded().routes(alert.life.alert().id());
         Set<Route> grouped = recipients.grouped(
-                monitor.session().concluded().grouped(alert.life.alert().id()), monitor.now());
+                alert.life.alert(),
+                monitor.session().concluded().grouped(alert.life.alert().id()),
+                monitor.now());
         if (!transitions.isEmpty()) {
             Life shown = monitor.registry().withConsequences(alert.life);
             if (!grouped.isEmpty() && transitions.stream().anyMatch(one -> one.kind() == ChangeKind.FIRED)) {

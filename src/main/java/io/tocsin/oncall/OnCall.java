@@ -98,7 +98,7 @@ public final class OnCall implements Supplier<Recipients> {
 
     /** How a person is reached; empty unless the person is under {@code oncall.people}. */
     public Optional<PersonWays> ways(String person) {
-        return Optional.ofNullable(settings.persons().get(person))
+        return Optional.ofNullable(settings.personSettings().get(person))
                 .map(configured -> new PersonWays(person, configured, ways.getOrDefault(person, StoredWays.NONE)));
     }
 

@@ -30,13 +30,13 @@ import java.util.regex.Pattern;
  * @param routedLike by receiver, the name whose notifications it gets too: the key {@code routed_like}
  * @param people by name, the receivers that reach a person, in order
  * @param rotas by name, who is on call when
- * @param persons by name, the entries of {@code oncall.people}
+ * @param personSettings by name, what {@code oncall.people} says of a person
  */
 public record OnCallSettings(
         Map<String, String> routedLike,
         Map<String, List<Contact>> people,
         Map<String, Rota> rotas,
-        Map<String, PersonSettings> persons) {
+        Map<String, PersonSettings> personSettings) {
     /** Rules name receivers only. */
     public static final OnCallSettings NONE = new OnCallSettings(Map.of(), Map.of(), Map.of());
 
@@ -44,7 +44,7 @@ public record OnCallSettings(
         routedLike = Map.copyOf(routedLike);
         people = Map.copyOf(people);
         rotas = new LinkedHashMap<>(rotas);
-        persons = Map.copyOf(persons);
+        personSettings = Map.copyOf(personSettings);
     }
 
     /** People have receivers, and nothing else. */
@@ -105,7 +105,7 @@ public record OnCallSettings(
 
     /** The same with other rotas. */
     public OnCallSettings withRotas(Map<String, Rota> others) {
-        return new OnCallSettings(routedLike, people, others, persons);
+        return new OnCallSettings(routedLike, people, others, personSettings);
     }
 
     /**
@@ -117,7 +117,7 @@ public record OnCallSettings(
     OnCallSettings with(Map<String, StoredWays> stored) {
         Map<String, List<Contact>> working = new HashMap<>(people);
         Map<String, PersonSettings> chosen = new HashMap<>();
-        persons.forEach((name, person) -> {
+        personSettings.forEach((name, person) -> {
             PersonWays ways = new PersonWays(name, person, stored.getOrDefault(name, StoredWays.NONE));
             working.put(name, ways.working());
             chosen.put(name, person.with(ways.quietHours()));

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 
 /**
  * Resolves the names that rules route and escalate to: a receiver, else a rota, else a person, and the receivers that are
- * routed like that name. Immutable, so any thread may use it.
+ * routed like that name. A receiver with a label in its target leads to the {@link TargetName} of an alert's value, so
+ * methods that return receivers take the alert; null asks about the configuration alone. Immutable, so any thread may use it.
  */
 public final class Recipients {
     private final Set<String> receivers;
@@ -38,9 +39,6 @@ public final class Recipients {
 
     /** The label in the target of a receiver, by the receiver. */
     private final Map<String, String> targetLabels;
-
-    /** The alert that this is {@link #about}; null for none. */
-    private final Alert alert;
 
     /** Names of receivers, and nothing else. */
     public Recipients(Set<String> receivers) {
@@ -60,7 +58,7 @@ public final class Recipients {
         this.alike = new HashMap<>();
         this.personal = new HashMap<>();
         this.targetLabels = new HashMap<>();
-        this.alert = null;
+
         receivers.forEach(name -> TargetName.of(name).ifPresent(one -> targetLabels.put(one.receiver(), one.label())));
         for (String receiver : settings.routedLike().keySet()) {
             Set<String> passed = new HashSet<>(Set.of(receiver));
@@ -82,22 +80,7 @@ public final class Recipients {
         }
     }
 
-    private Recipients(Recipients all, Alert alert) {
-        this.receivers = all.receivers;
-        this.settings = all.settings;
-        this.schedules = all.schedules;
-        this.alike = all.alike;
-        this.personal = all.personal;
-        this.targetLabels = all.targetLabels;
-        this.alert = alert;
-    }
-
-    /** The same for one alert: a receiver with a label in its target leads to the {@link TargetName} of the alert's value. */
-    public Recipients about(Alert alert) {
-        return targetLabels.isEmpty() ? this : new Recipients(this, alert);
-    }
-
-    private String target(String receiver) {
+    private String target(Alert alert, String receiver) {
         String label = alert == null ? null : targetLabels.get(receiver);
         String derived =
                 label == null ? receiver : new TargetName(receiver, label, MatcherSet.label(alert, label)).toString();
@@ -195,11 +178,11 @@ public final class Recipients {
     public boolean leadsToReceiver(String name, Instant at) {
         return receivers.contains(name)
                 || alike.containsKey(name)
-                || isOnCall(name) && !of(List.of(name), at).isEmpty();
+                || isOnCall(name) && !of(null, List.of(name), at).isEmpty();
     }
 
     /** The same groups by the receivers that their names lead to. */
-    public Set<Route> grouped(Set<Route> routes, Instant at) {
+    public Set<Route> grouped(Alert alert, Set<Route> routes, Instant at) {
         if (routes.isEmpty()
                 || routes.stream()
                         .noneMatch(route -> alike.containsKey(route.receiver())
@@ -209,7 +192,7 @@ public final class Recipients {
         }
         Set<Route> found = new HashSet<>();
         for (Route route : routes) {
-            of(Set.of(route.receiver()), at)
+            of(alert, Set.of(route.receiver()), at)
                     .keySet()
                     .forEach(receiver ->
                             found.add(new Route(route.alertId(), receiver, route.grouping(), route.group())));
@@ -218,41 +201,41 @@ public final class Recipients {
     }
 
     /** The receivers that names lead to, without those of people on call. */
-    public Set<String> withoutPeople(Collection<String> names) {
+    public Set<String> withoutPeople(Alert alert, Collection<String> names) {
         Set<String> found = new TreeSet<>(names);
         found.retainAll(receivers);
         names.forEach(name -> found.addAll(alike.getOrDefault(name, Set.of())));
-        return found.stream().map(this::target).collect(Collectors.toCollection(TreeSet::new));
+        return found.stream().map(name -> target(alert, name)).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The receivers that names lead to at an instant, each with how long its notification waits for an acknowledgement. */
-    public Map<String, Duration> of(Collection<String> names, Instant at) {
+    public Map<String, Duration> of(Alert alert, Collection<String> names, Instant at) {
         Map<String, Duration> found = new TreeMap<>();
         for (String name : names) {
             if (receivers.contains(name)) {
-                found.put(target(name), Duration.ZERO);
+                found.put(target(alert, name), Duration.ZERO);
             } else if (isOnCall(name)) {
                 String person = person(name, at);
                 for (Contact contact : person == null ? List.<Contact>of() : contacts(person)) {
                     found.merge(
-                            target(contact.receiver()),
+                            target(alert, contact.receiver()),
                             contact.after(),
                             (one, other) -> one.compareTo(other) < 0 ? one : other);
                 }
             }
-            alike.getOrDefault(name, Set.of()).forEach(receiver -> found.put(target(receiver), Duration.ZERO));
+            alike.getOrDefault(name, Set.of()).forEach(receiver -> found.put(target(alert, receiver), Duration.ZERO));
         }
         return found;
     }
 
     /** The receivers that names lead to at an instant and that their people want repeated, each with its interval. */
-    public Map<String, Duration> intervals(Collection<String> names, Instant at) {
+    public Map<String, Duration> intervals(Alert alert, Collection<String> names, Instant at) {
         Map<String, Duration> found = new TreeMap<>();
         for (String name : names) {
             String person = isOnCall(name) ? person(name, at) : null;
             for (Contact contact : person == null ? List.<Contact>of() : contacts(person)) {
                 if (contact.every() != null) {
-                    found.putIfAbsent(target(contact.receiver()), contact.every());
+                    found.putIfAbsent(target(alert, contact.receiver()), contact.every());
                 }
             }
         }
@@ -262,20 +245,20 @@ public final class Recipients {
     /** When the quiet hours of a receiver's person end; null if the instant is in none, or the receiver is not one person's. */
     public Instant quietUntil(String receiver, Instant at) {
         return personOf(receiver)
-                .map(settings.persons()::get)
+                .map(settings.personSettings()::get)
                 .map(PersonSettings::quietHours)
                 .map(hours -> hours.endAfter(at))
                 .orElse(null);
     }
 
     /** All receivers that names can lead to at any time. */
-    public Set<String> possibleReceivers(Collection<String> names) {
-        Set<String> found = new TreeSet<>(of(names, Instant.EPOCH).keySet());
+    public Set<String> possibleReceivers(Alert alert, Collection<String> names) {
+        Set<String> found = new TreeSet<>(of(alert, names, Instant.EPOCH).keySet());
         for (String name : names) {
             if (isOnCall(name) && schedules.containsKey(name)) {
                 settings.rotas().get(name).people(this::reaches).stream()
                         .flatMap(person -> contacts(person).stream())
-                        .forEach(contact -> found.add(target(contact.receiver())));
+                        .forEach(contact -> found.add(target(alert, contact.receiver())));
             }
         }
         return found;

@@ -52,7 +52,9 @@ public final class PersonStore {
                         Text.clean(Text.cut(person, 80)) + " is not under oncall.people in the configuration"
                                 + DidYouMean.of(
                                                 person,
-                                                onCall.settings().persons().keySet())
+                                                onCall.settings()
+                                                        .personSettings()
+                                                        .keySet())
                                         .map(near -> "; did you mean " + near + "?")
                                         .orElse("")));
     }

@@ -1,6 +1,7 @@
 package io.tocsin.owner;
 
 import io.tocsin.bus.CommandKeys;
+import io.tocsin.model.Limit;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.OnCallSettings;
@@ -21,7 +22,9 @@ import java.util.UUID;
 /** Reads and checks the request to take over. Errors are {@link IllegalArgumentException}s for its sender. */
 record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients recipients, Instant now) {
     private static final int MAX_NAME = 256;
-    private static final Duration LONGEST = Duration.ofDays(366);
+
+    @Limit("days of a takeover")
+    private static final int LONGEST_DAYS = 366;
 
     /** The rota that the shipped rules name. */
     private static final String USUAL = "oncall";
@@ -33,7 +36,7 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
         Instant startsAt = body.getValue(key("from")) == null ? present : time(key("from"), rota, present);
         startsAt = startsAt.isBefore(present) ? present : startsAt;
         Instant endsAt = end(rota, startsAt);
-        if (!endsAt.isAfter(startsAt) || endsAt.isAfter(startsAt.plus(LONGEST))) {
+        if (!endsAt.isAfter(startsAt) || endsAt.isAfter(startsAt.plus(Duration.ofDays(LONGEST_DAYS)))) {
             throw new IllegalArgumentException(
                     key("until") + ": " + endsAt + " is not within a year after " + startsAt);
         }

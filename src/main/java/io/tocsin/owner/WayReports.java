@@ -40,7 +40,7 @@ final class WayReports implements Ways {
 
     @Override
     public Future<List<String>> withNumber(String number) {
-        return Future.succeededFuture(onCall.settings().persons().keySet().stream()
+        return Future.succeededFuture(onCall.settings().personSettings().keySet().stream()
                 .filter(person -> onCall.ways(person)
                         .map(PersonWays::number)
                         .filter(number::equals)

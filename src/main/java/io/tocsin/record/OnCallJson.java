@@ -38,7 +38,7 @@ public final class OnCallJson {
         JsonObject people = new JsonObject();
         new TreeMap<>(settings.people()).forEach((name, contacts) -> people.put(name, write(contacts)));
         JsonObject quiet = new JsonObject();
-        new TreeMap<>(settings.persons()).forEach((name, person) -> {
+        new TreeMap<>(settings.personSettings()).forEach((name, person) -> {
             QuietHours hours = person.quietHours();
             if (hours != null) {
                 quiet.put(
@@ -134,18 +134,18 @@ public final class OnCallJson {
         for (String name : contacts.fieldNames()) {
             people.put(name, contacts(contacts.getJsonArray(name)));
         }
-        Map<String, PersonSettings> persons = new LinkedHashMap<>();
+        Map<String, PersonSettings> personSettings = new LinkedHashMap<>();
         JsonObject quiet = json.getJsonObject("quiet_hours", new JsonObject());
         for (String name : quiet.fieldNames()) {
             ZoneId zone = ZoneId.of(quiet.getJsonObject(name).getString("zone"));
             QuietHours hours = QuietHours.parse(quiet.getJsonObject(name).getString("hours"), zone);
-            persons.put(name, new PersonSettings(null, people.get(name), hours, zone, Set.of()));
+            personSettings.put(name, new PersonSettings(null, people.get(name), hours, zone, Set.of()));
         }
         Map<String, Rota> rotas = new LinkedHashMap<>();
         for (Rota rota : objects(json.getJsonArray("rotas"), OnCallJson::rota)) {
             rotas.put(rota.name(), rota);
         }
-        return new OnCallSettings(routedLike, people, rotas, persons);
+        return new OnCallSettings(routedLike, people, rotas, personSettings);
     }
 
     /** The rota that {@link #write(Rota)} has written. */

@@ -2,7 +2,7 @@ package io.tocsin.serve;
 
 import io.tocsin.model.Wire;
 
-/** Who may call a {@link Route}. */
+/** Who may call a {@link HttpRoute}. */
 public enum Access implements Wire {
     /** Everybody. */
     OPEN,

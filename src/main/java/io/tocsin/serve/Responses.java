@@ -10,6 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -31,6 +32,8 @@ public final class Responses {
 
     private static final String WARNINGS = "tocsin.warnings";
 
+    private static final String JSON = "application/json";
+
     private Responses() {}
 
     /** Answers 200 with the result as JSON, or with the error of a failed future. A {@link Buffer} is sent as it is. */
@@ -51,23 +54,33 @@ public final class Responses {
 
     /** Answers with a value as JSON. */
     public static void json(RoutingContext ctx, int status, Object value) {
-        write(ctx, status, "application/json", value instanceof Buffer buffer ? buffer : Json.encodeToBuffer(value));
+        write(ctx, status, JSON, value instanceof Buffer buffer ? buffer : Json.encodeToBuffer(value));
     }
 
     /** Answers unless the client is gone; HEAD gets the headers alone. */
     public static void write(RoutingContext ctx, int status, String type, Buffer body) {
-        HttpServerResponse response = ctx.response();
-        if (response.ended() || response.closed()) {
-            return;
+        if (!ctx.response().ended() && !ctx.response().closed()) {
+            write(ctx.request(), status, type, body);
         }
-        response.setStatusCode(status)
+    }
+
+    /** Answers a request that is not valid HTTP, and so reaches no route, and closes its connection. */
+    public static void refuse(HttpServerRequest request, HttpFault fault) {
+        request.response().putHeader(HttpHeaders.CONNECTION, "close");
+        write(
+                        request,
+                        fault.status(),
+                        JSON,
+                        JsonObject.of("error", fault.getMessage()).toBuffer())
+                .onComplete(done -> request.connection().close());
+    }
+
+    private static Future<Void> write(HttpServerRequest request, int status, String type, Buffer body) {
+        HttpServerResponse response = request.response()
+                .setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, type)
                 .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
-        if (ctx.request().method().equals(HttpMethod.HEAD)) {
-            response.end();
-        } else {
-            response.end(body);
-        }
+        return request.method().equals(HttpMethod.HEAD) ? response.end() : response.end(body);
     }
 
     /** Answers without a body, unless the client is gone. */
@@ -97,7 +110,7 @@ public final class Responses {
         if (fault.status() == 413 || fault.status() == 408) {
             ctx.response().putHeader(HttpHeaders.CONNECTION, "close");
         }
-        Route route = Routes.admitted(ctx);
+        HttpRoute route = Routes.admitted(ctx);
         (route == null ? ErrorForm.JSON : route.errors).write(ctx, fault.status(), fault.getMessage());
     }
 
@@ -145,7 +158,7 @@ public final class Responses {
     }
 
     private static String request(RoutingContext ctx) {
-        Route route = Routes.admitted(ctx);
+        HttpRoute route = Routes.admitted(ctx);
         // the path of a link is a secret, and a request without a route may be one
         String path = route == null
                 ? "request"

@@ -32,11 +32,11 @@ public final class Routes {
          *
          * @param route null if there is none; the request is then answered with 404 or 405
          */
-        Future<?> admit(RoutingContext ctx, Route route);
+        Future<?> admit(RoutingContext ctx, HttpRoute route);
     }
 
     private final Router router;
-    private final Map<Route, io.vertx.ext.web.Route> rows = new ConcurrentHashMap<>();
+    private final Map<HttpRoute, io.vertx.ext.web.Route> rows = new ConcurrentHashMap<>();
     private Guard guard;
     private TimerClock clock;
 
@@ -48,8 +48,8 @@ public final class Routes {
     }
 
     /** Serves these rows until the returned action is run. */
-    public Runnable add(List<Route> routes) {
-        for (Route route : routes) {
+    public Runnable add(List<HttpRoute> routes) {
+        for (HttpRoute route : routes) {
             var matched = router.route(route.path);
             route.methods().forEach(matched::method);
             rows.put(route, matched.handler(ctx -> serve(ctx, route)));
@@ -58,7 +58,7 @@ public final class Routes {
     }
 
     /** The rows that are served, in no order. */
-    public Set<Route> all() {
+    public Set<HttpRoute> all() {
         return Set.copyOf(rows.keySet());
     }
 
@@ -70,7 +70,7 @@ public final class Routes {
     }
 
     /** The row of a request that the guard has admitted; else null. */
-    static Route admitted(RoutingContext ctx) {
+    static HttpRoute admitted(RoutingContext ctx) {
         return ctx.get(ADMITTED);
     }
 
@@ -83,7 +83,7 @@ public final class Routes {
         ctx.next();
     }
 
-    private void serve(RoutingContext ctx, Route route) {
+    private void serve(RoutingContext ctx, HttpRoute route) {
         Future<?> admitted = guard.admit(ctx, route);
         if (!admitted.isComplete()) {
             ctx.request().pause();
@@ -92,13 +92,16 @@ public final class Routes {
         }
         admitted.compose(done -> route == null ? Future.failedFuture(unknown(ctx)) : read(ctx, route))
                 .map(body -> {
+                    if (route.parameters != null) {
+                        RequestParameters.refuseUnknown(ctx, route.parameters);
+                    }
                     route.handler.handle(ctx);
                     return null;
                 })
                 .onFailure(ctx::fail);
     }
 
-    private Future<?> read(RoutingContext ctx, Route route) {
+    private Future<?> read(RoutingContext ctx, HttpRoute route) {
         ctx.put(ADMITTED, route);
         return route.body == null ? Future.succeededFuture() : new RequestBody(ctx, route.body).read(clock);
     }
@@ -108,7 +111,7 @@ public final class Routes {
         String path = ctx.normalizedPath();
         Set<String> methods = new TreeSet<>();
         Set<String> paths = new TreeSet<>();
-        for (Route route : rows.keySet()) {
+        for (HttpRoute route : rows.keySet()) {
             paths.add(route.template());
             if (matches(route.template().split("/"), path.split("/"))) {
                 route.methods().forEach(method -> methods.add(method.name()));

@@ -37,7 +37,7 @@ public record CriticalRouting(RuleSet rules, ZoneId zone, Instant now, List<Aler
      */
     public record Receivers(Recipients recipients, Set<String> logs) {
         private boolean reachSomebody(Set<String> names) {
-            return !logs.containsAll(recipients.possibleReceivers(names));
+            return !logs.containsAll(recipients.possibleReceivers(null, names));
         }
     }
 

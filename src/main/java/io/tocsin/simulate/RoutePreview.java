@@ -303,8 +303,8 @@ public final class RoutePreview {
     }
 
     private JsonObject to(Named named, Map<String, Notification> sent) {
-        Recipients recipients = setup.recipients.about(alert);
-        Set<String> behind = recipients.of(List.of(named.name), now()).keySet();
+        Recipients recipients = setup.recipients;
+        Set<String> behind = recipients.of(alert, List.of(named.name), now()).keySet();
         JsonArray receivers = new JsonArray();
         behind.stream()
                 .filter(sent::containsKey)

@@ -1,6 +1,7 @@
 package io.tocsin.store;
 
 import io.tocsin.model.Limit;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
@@ -32,4 +33,11 @@ public interface DocumentStore {
 
     /** All documents by name. Blocks. */
     Map<String, String> all();
+
+    /** The documents that contain a text, by name. Blocks. */
+    default Map<String, String> containing(String text) {
+        Map<String, String> found = new HashMap<>(all());
+        found.values().removeIf(document -> !document.contains(text));
+        return found;
+    }
 }

@@ -12,6 +12,8 @@ import java.util.function.UnaryOperator;
 final class SqlDocuments implements DocumentStore {
     private static final String ONE = "SELECT document, version FROM %s WHERE name = ?";
     private static final String ALL = "SELECT name, document FROM %s ORDER BY name";
+
+    private static final String CONTAINING = "SELECT name, document FROM %s WHERE REPLACE(document, ?, '') <> document";
     private static final String ADD = """
             INSERT INTO %1$s (name, document, version)
             SELECT ?, ?, 1 WHERE (SELECT COUNT(*) FROM %1$s) < ?
@@ -79,9 +81,18 @@ final class SqlDocuments implements DocumentStore {
 
     @Override
     public Map<String, String> all() {
+        return documents(ALL);
+    }
+
+    @Override
+    public Map<String, String> containing(String text) {
+        return documents(CONTAINING, text);
+    }
+
+    private Map<String, String> documents(String query, Object... arguments) {
         return reader.read("reading the " + kind + "s", h -> {
             Map<String, String> documents = new LinkedHashMap<>();
-            h.createQuery(ALL.formatted(table))
+            h.select(query.formatted(table), arguments)
                     .map((row, context) -> Map.entry(row.getString(1), row.getString(2)))
                     .forEach(one -> documents.put(one.getKey(), one.getValue()));
             return documents;

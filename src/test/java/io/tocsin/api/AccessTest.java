@@ -9,7 +9,7 @@ import io.tocsin.bus.Address;
 import io.tocsin.clock.ManualClock;
 import io.tocsin.port.WayRequests;
 import io.tocsin.serve.Access;
-import io.tocsin.serve.Route;
+import io.tocsin.serve.HttpRoute;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -77,7 +77,7 @@ class AccessTest {
     /** Every served call, as {@code GET /api/v1/alerts/{id}}. */
     private List<String> served() {
         Set<String> calls = new TreeSet<>();
-        for (Route route : api.routes.all()) {
+        for (HttpRoute route : api.routes.all()) {
             route.methods().forEach(method -> calls.add(method + " " + route.template()));
         }
         return new ArrayList<>(calls);
@@ -137,7 +137,7 @@ class AccessTest {
     void everyRoleMayMakeOnlyItsCalls() throws Exception {
         api.start(accounts.http());
         for (String call : served()) {
-            Route route = api.calls().get(call.replace("HEAD", "GET"));
+            HttpRoute route = api.calls().get(call.replace("HEAD", "GET"));
             for (Role role : Role.values()) {
                 int status = route.streams()
                         ? begin(call, token(role.wire()))
@@ -210,8 +210,8 @@ class AccessTest {
     @Test
     void routeAddedAfterTheStartIsGuardedToo() throws Exception {
         api.start(accounts.http());
-        Runnable remove = api.routes.add(
-                List.of(Route.get("/later", Access.ADMIN, ctx -> ctx.response().end())));
+        Runnable remove = api.routes.add(List.of(
+                HttpRoute.get("/later", Access.ADMIN, ctx -> ctx.response().end())));
 
         assertThat(request("GET /later").statusCode()).isEqualTo(401);
         assertThat(request("GET /later", token("viewer")).statusCode()).isEqualTo(403);

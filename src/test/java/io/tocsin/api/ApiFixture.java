@@ -41,7 +41,7 @@ import io.tocsin.port.Command;
 import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.TestPorts;
-import io.tocsin.serve.Route;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.AuditLog;
 import io.tocsin.store.MemoryRecords;
@@ -142,7 +142,7 @@ final class ApiFixture implements AutoCloseable {
     }
 
     /** The served routes by their call, such as {@code GET /api/v1/alerts/{id}}; HEAD is left out. */
-    Map<String, Route> calls() {
+    Map<String, HttpRoute> calls() {
         return routes.all().stream()
                 .collect(Collectors.toMap(route -> route.methods().get(0) + " " + route.template(), route -> route));
     }

@@ -4,9 +4,9 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.clock.TimerClock;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.tocsin.serve.Routes;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -84,31 +84,31 @@ public final class FakeAppliance implements AutoCloseable {
         Routes routes = new Routes(VERTX);
         routes.add(new PageRoutes(PageFiles.read()).routes());
         routes.add(List.of(
-                Route.get("/api/v1/stream", Access.VIEWER, ctx -> {
+                HttpRoute.get("/api/v1/stream", Access.VIEWER, ctx -> {
                     if (streamServed) {
                         stream.open(ctx);
                     } else {
                         found(ctx, null);
                     }
                 }),
-                Route.get("/api/v1/alerts", Access.VIEWER, this::list),
-                Route.get("/api/v1/alerts/:id", Access.VIEWER, ctx -> found(ctx, alerts.get(ctx.pathParam("id")))),
-                Route.post("/api/v1/alerts/:id/ack", Access.RESPONDER, ctx -> change(ctx, acknowledgement(ctx))),
-                Route.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve),
-                Route.post("/api/v1/bulk/ack", Access.RESPONDER, ctx -> changeAll(ctx, acknowledgement(ctx), null)),
-                Route.post(
+                HttpRoute.get("/api/v1/alerts", Access.VIEWER, this::list),
+                HttpRoute.get("/api/v1/alerts/:id", Access.VIEWER, ctx -> found(ctx, alerts.get(ctx.pathParam("id")))),
+                HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, ctx -> change(ctx, acknowledgement(ctx))),
+                HttpRoute.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve),
+                HttpRoute.post("/api/v1/bulk/ack", Access.RESPONDER, ctx -> changeAll(ctx, acknowledgement(ctx), null)),
+                HttpRoute.post(
                         "/api/v1/bulk/resolve",
                         Access.RESPONDER,
                         ctx -> changeAll(ctx, resolution(ctx), resolveRefusal)),
-                Route.post("/api/v1/silences", Access.RESPONDER, this::silence),
-                Route.delete("/api/v1/silences/:id", Access.RESPONDER, this::expireSilence),
-                Route.get("/api/v1/session", Access.ACCOUNT, ctx -> Responses.json(ctx, 200, session)),
-                Route.post("/api/v1/session", Access.OPEN, this::logIn),
-                Route.delete("/api/v1/session", Access.ACCOUNT, ctx -> {
+                HttpRoute.post("/api/v1/silences", Access.RESPONDER, this::silence),
+                HttpRoute.delete("/api/v1/silences/:id", Access.RESPONDER, this::expireSilence),
+                HttpRoute.get("/api/v1/session", Access.ACCOUNT, ctx -> Responses.json(ctx, 200, session)),
+                HttpRoute.post("/api/v1/session", Access.OPEN, this::logIn),
+                HttpRoute.delete("/api/v1/session", Access.ACCOUNT, ctx -> {
                     session = session.copy().putNull("user").putNull("role");
                     ctx.response().setStatusCode(204).end();
                 }),
-                Route.get("/api/*", Access.VIEWER, this::other)));
+                HttpRoute.get("/api/*", Access.VIEWER, this::other)));
         Handler<HttpServerRequest> router = routes.behind(this::gate, TimerClock.of(VERTX, Clock.systemUTC()));
         lendsServer = port == 0;
         Server idle = lendsServer ? IDLE.poll() : null;
@@ -198,7 +198,7 @@ public final class FakeAppliance implements AutoCloseable {
     }
 
     /** With accounts, requires a session, and its CSRF token for commands. */
-    private Future<Void> gate(RoutingContext ctx, Route route) {
+    private Future<Void> gate(RoutingContext ctx, HttpRoute route) {
         boolean harmless = ctx.request().method().equals(HttpMethod.GET);
         boolean logsIn = ctx.request().path().endsWith("/login")
                 || !harmless && ctx.request().path().endsWith("/session") && session.getString("user") == null;

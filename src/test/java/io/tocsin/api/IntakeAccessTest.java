@@ -9,7 +9,7 @@ import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.notify.LogCapture;
-import io.tocsin.serve.Route;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -195,7 +195,7 @@ class IntakeAccessTest {
                 .isEqualTo(200);
         assertThat(API.get("/api/v1/checkin/weekly?token=" + token).statusCode())
                 .isEqualTo(401);
-        for (Route route : API.routes.all()) {
+        for (HttpRoute route : API.routes.all()) {
             if (route.template().startsWith("/api/v1/checkin/")) {
                 continue;
             }

@@ -3,7 +3,7 @@ package io.tocsin.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.api.access.OidcSettings;
 import io.tocsin.api.access.Role;
@@ -387,7 +387,7 @@ class LoginRoutesTest {
     void passwordsWorkWhileTheProviderIsAway() throws Exception {
         TestAccounts accounts = new TestAccounts(folder);
         AccountsSettings files = accounts.settings();
-        String issuer = "http://127.0.0.1:" + Ports.free() + "/ops";
+        String issuer = "http://127.0.0.1:" + FreePorts.free() + "/ops";
         api.start(new HttpSettings(
                 "127.0.0.1",
                 0,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.serve.Access;
-import io.tocsin.serve.Route;
+import io.tocsin.serve.HttpRoute;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -54,7 +54,7 @@ class OriginGuardTest {
 
     @Test
     void routesOfOtherVerticlesAreGuardedToo() throws Exception {
-        api.routes.add(List.of(Route.post(
+        api.routes.add(List.of(HttpRoute.post(
                 "/api/v1/telemetry", Access.INGEST, ctx -> ctx.response().end())));
         api.start();
 

@@ -3,7 +3,7 @@ package io.tocsin.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.cli.demo.DemoStory;
 import java.nio.file.Files;
@@ -697,7 +697,7 @@ class ClientCommandsTest {
 
     /** Nothing listens there; the port of a closed server may soon be that of another test. */
     private static String unusedAddress() {
-        return "http://127.0.0.1:" + Ports.free();
+        return "http://127.0.0.1:" + FreePorts.free();
     }
 
     private void alerts(String... alerts) {

@@ -73,7 +73,12 @@ class OnCallConfigTest {
     void quietHoursFollowTheWallClockOfThePerson(String hours, Instant at, Instant end) throws Exception {
         LoadedConfig loaded =
                 load("oncall: {people: {ann: {time_zone: Europe/Vienna, quiet_hours: \"" + hours + "\"}}}");
-        assertThat(loaded.settings().onCall().persons().get("ann").quietHours().endAfter(at))
+        assertThat(loaded.settings()
+                        .onCall()
+                        .personSettings()
+                        .get("ann")
+                        .quietHours()
+                        .endAfter(at))
                 .isEqualTo(end);
     }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.tocsin.Appliance;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import java.io.IOException;
@@ -99,7 +99,7 @@ class MetricsDocTest {
 
     @Test
     void whatAnApplianceServesIsAsDocumented(@TempDir Path home) throws Exception {
-        String port = Integer.toString(Ports.free());
+        String port = Integer.toString(FreePorts.free());
         Map<String, String> sets = Map.of(
                 "http.port",
                 "0",

@@ -2,7 +2,7 @@ package io.tocsin.fake;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
@@ -69,7 +69,7 @@ final class FakeServer {
                 .webSocketHandler(socket -> sockets.accept(socket));
         try {
             // once it is stopped, no other server gets this port
-            server = created.listen(Ports.free(), "127.0.0.1")
+            server = created.listen(FreePorts.free(), "127.0.0.1")
                     .toCompletionStage()
                     .toCompletableFuture()
                     .get(60, TimeUnit.SECONDS);
@@ -90,7 +90,7 @@ final class FakeServer {
     void stop() {
         int port = server.actualPort();
         server.close().toCompletionStage().toCompletableFuture().join();
-        Ports.awaitClosed(port);
+        FreePorts.awaitClosed(port);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.tocsin.fake;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
@@ -32,7 +32,7 @@ public final class ForwardProxy {
         this.server = vertx.createHttpServer()
                 .requestHandler(this::take)
                 // once it is stopped, no other server gets this port
-                .listen(Ports.free(), "127.0.0.1")
+                .listen(FreePorts.free(), "127.0.0.1")
                 .await(60, TimeUnit.SECONDS);
     }
 
@@ -101,6 +101,6 @@ public final class ForwardProxy {
     public void stop() throws Exception {
         int port = port();
         server.close().await(60, TimeUnit.SECONDS);
-        Ports.awaitClosed(port);
+        FreePorts.awaitClosed(port);
     }
 }

@@ -3,7 +3,7 @@ package io.tocsin.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.docker.Dockerfile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +63,7 @@ class DockerLayoutIT {
             "jdk.jstatd");
 
     private final Dockerfile image = Dockerfile.read();
-    private final int port = Ports.free();
+    private final int port = FreePorts.free();
 
     @TempDir
     Path root;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import io.tocsin.Appliance;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.docs.CodeBlocks;
@@ -38,7 +38,7 @@ class ForeignApplicationTest {
     @TempDir
     static Path folder;
 
-    private final int port = Ports.free();
+    private final int port = FreePorts.free();
     private Appliance tocsin;
     private HttpCaller http;
     private Vertx foreign;
@@ -76,7 +76,7 @@ class ForeignApplicationTest {
 
     private Vertx join() {
         Config hazelcast = ConfigUtil.loadConfig().setClusterName("tocsin");
-        var network = hazelcast.getNetworkConfig().setPort(Ports.free());
+        var network = hazelcast.getNetworkConfig().setPort(FreePorts.free());
         network.getInterfaces().setEnabled(true).addInterface("127.0.0.1");
         network.getJoin().getMulticastConfig().setEnabled(false);
         network.getJoin().getTcpIpConfig().setEnabled(true).addMember("127.0.0.1:" + port);

@@ -3,7 +3,7 @@ package io.tocsin.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class HostAndProbesIT {
     void ownHostAndProbesAreMonitored() throws IOException {
         Vertx vertx = Vertx.vertx();
         AtomicInteger status = new AtomicInteger(200);
-        int port = Ports.free();
+        int port = FreePorts.free();
         vertx.createHttpServer()
                 .requestHandler(request ->
                         request.response().setStatusCode(status.get()).end("fine"))

@@ -2,7 +2,7 @@ package io.tocsin.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ class LauncherIT {
     @Test
     void unreachableApplianceIsReported() {
         PackagedJar.Result result =
-                LocalAppliance.command(Map.of(), "status", "--url", "http://127.0.0.1:" + Ports.free());
+                LocalAppliance.command(Map.of(), "status", "--url", "http://127.0.0.1:" + FreePorts.free());
         assertThat(result.code()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
         assertThat(result.err()).contains("127.0.0.1").doesNotContain("Exception");

@@ -1,6 +1,6 @@
 package io.tocsin.it;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ final class MemberNetwork implements AutoCloseable {
         String port = store.replaceAll(".*:(\\d+)/.*", "$1");
         for (int i = 0; i < members.size(); i++) {
             ProcessAppliance member = members.get(i);
-            int bus = Ports.free();
+            int bus = FreePorts.free();
             int database = forward(i, new ServerSocket(0, 50, loopback(1)), DATABASE, Integer.parseInt(port));
             forward(null, new ServerSocket(member.busPort(), 50, loopback(1)), i, member.busPort());
             forward(null, new ServerSocket(bus, 50, loopback(1)), i, bus);

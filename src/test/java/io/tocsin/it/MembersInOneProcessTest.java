@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.tocsin.Appliance;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePushService;
@@ -396,7 +396,7 @@ class MembersInOneProcessTest {
 
     private void join() {
         Config hazelcast = ConfigUtil.loadConfig().setClusterName("company-" + ports.get(0));
-        var network = hazelcast.getNetworkConfig().setPort(Ports.free());
+        var network = hazelcast.getNetworkConfig().setPort(FreePorts.free());
         network.getInterfaces().setEnabled(true).addInterface("127.0.0.1");
         network.getJoin().getMulticastConfig().setEnabled(false);
         network.getJoin().getTcpIpConfig().setEnabled(true).addMember(address(0));

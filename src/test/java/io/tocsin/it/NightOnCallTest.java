@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.bus.Address;
 import io.tocsin.clock.ManualClock;
 import io.tocsin.config.ConfigLoader;
@@ -54,7 +54,7 @@ class NightOnCallTest {
     private final Vertx vertx = Vertx.vertx();
     private final FakeTwilio twilio = new FakeTwilio(vertx, clock::instant);
     private final FakePushService push = FakePushService.start(vertx, clock::instant);
-    private final int port = Ports.free();
+    private final int port = FreePorts.free();
     private final HttpCaller http = new HttpCaller("http://127.0.0.1:" + port);
     private Appliance tocsin;
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tocsin.DebianPackage;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.FakeSlack;
@@ -90,7 +90,7 @@ class OutageStoryIT {
             exporters.put(name, machines.startExporter(name));
         }
         tocsin.start();
-        String address = "127.0.0.1:" + Ports.free();
+        String address = "127.0.0.1:" + FreePorts.free();
         List<String> command = new ArrayList<>(machines.knownByName());
         command.addAll(List.of(
                 DebianPackage.program("/usr/bin/prometheus", "prometheus").toString(),

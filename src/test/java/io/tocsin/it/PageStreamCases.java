@@ -8,7 +8,7 @@ import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.api.FakeAppliance;
 import io.tocsin.api.FakeIncidents;
 import io.vertx.core.json.JsonArray;
@@ -206,7 +206,7 @@ class PageStreamCases {
 
     @Test
     void bannerShowsUntilTheServerIsBack() {
-        int port = Ports.free();
+        int port = FreePorts.free();
         FakeAppliance first = FakeIncidents.tell(new FakeAppliance().start(port));
         try (Browser.Tab tab = Browser.open(first.url())) {
             Page page = tab.page();
@@ -231,7 +231,7 @@ class PageStreamCases {
     @Test
     void titleTellsThatTheServerIsGone() {
         FakeAppliance tocsin =
-                new FakeAppliance().start(Ports.free()).answers("/api/v1/clusters", ctx -> new JsonArray());
+                new FakeAppliance().start(FreePorts.free()).answers("/api/v1/clusters", ctx -> new JsonArray());
         try (Browser.Tab tab = Browser.open(tocsin.url())) {
             assertThat(tab.page()).hasTitle("No open alerts · Tocsin");
             tocsin.close();

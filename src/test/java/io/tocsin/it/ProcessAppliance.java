@@ -1,6 +1,6 @@
 package io.tocsin.it;
 
-import static io.tocsin.Ports.free;
+import static io.tocsin.FreePorts.free;
 
 import io.tocsin.bench.process.MemberProcess;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.DebianPackage;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -70,13 +70,13 @@ class PrometheusIT {
     }
 
     private static void startExporter() throws IOException {
-        exporterAddress = "127.0.0.1:" + Ports.free();
+        exporterAddress = "127.0.0.1:" + FreePorts.free();
         Path program = DebianPackage.program("/usr/bin/prometheus-node-exporter", "prometheus-node-exporter");
         exporter = launch("exporter.log", program.toString(), "--web.listen-address=" + exporterAddress);
     }
 
     private static void startPrometheus() throws IOException {
-        String address = "127.0.0.1:" + Ports.free();
+        String address = "127.0.0.1:" + FreePorts.free();
         sender = new HttpCaller("http://" + address);
         rules = folder.resolve("alerts.yml");
         alerts("vector(7) > 0");

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tocsin.DebianPackage;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -84,7 +84,7 @@ class PrometheusPairIT {
                 .config("receivers: {hook: {type: webhook, preset: alertmanager, url: \"%s\"}}\n"
                         .formatted(webhook("/tocsin", ofTocsin)))
                 .start();
-        alertmanager = "127.0.0.1:" + Ports.free();
+        alertmanager = "127.0.0.1:" + FreePorts.free();
         Path config = Files.writeString(
                 folder.resolve("alertmanager.yml"), """
                 route: {receiver: hook, group_by: [alertname], group_wait: 0s, group_interval: 1s}
@@ -293,7 +293,7 @@ class PrometheusPairIT {
                     DebianPackage.program("/usr/bin/prometheus", "prometheus").toString(),
                     "--config.file=" + config,
                     "--storage.tsdb.path=" + folder.resolve(name),
-                    "--web.listen-address=127.0.0.1:" + Ports.free(),
+                    "--web.listen-address=127.0.0.1:" + FreePorts.free(),
                     "--web.external-url=http://prometheus-" + name + ":9090",
                     // it is repeated every 5 s and valid for 16, so a process may stand still for 10
                     "--rules.alert.resend-delay=4s");

@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.fake.FakePushService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,7 +41,7 @@ final class PushBrowser implements AutoCloseable {
         client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(50));
         proxy = vertx.createHttpServer()
                 .requestHandler(this::forward)
-                .listen(Ports.free(), "127.0.0.1")
+                .listen(FreePorts.free(), "127.0.0.1")
                 .await();
         BrowserContext context = page().context();
         context.grantPermissions(List.of("notifications"));

@@ -1,6 +1,6 @@
 package io.tocsin.it;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -39,7 +39,7 @@ final class ShopProcess implements AutoCloseable {
             "netty-transport",
             "netty-transport-native-unix-common");
 
-    private final int port = Ports.free();
+    private final int port = FreePorts.free();
     private final Path log;
     private final Process process;
 

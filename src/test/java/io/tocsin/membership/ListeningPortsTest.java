@@ -3,7 +3,7 @@ package io.tocsin.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ class ListeningPortsTest {
     void noPortIsOpenOnOtherInterfaces() throws Exception {
         List<String> before = listeningBeyondLoopback();
         Membership member = new Membership(
-                new HazelcastSettings(true, "tocsin", "127.0.0.1", Ports.free(), List.of()),
+                new HazelcastSettings(true, "tocsin", "127.0.0.1", FreePorts.free(), List.of()),
                 new LocalMember("here", "1", true, Instant::now),
                 new VertxOptions(),
                 new SimpleMeterRegistry());

@@ -1,6 +1,6 @@
 package io.tocsin.membership;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +15,7 @@ public final class MemberPorts {
     /** Ports for two members, each of which will own some of these clusters. */
     public static List<Integer> forTwoOwners(Collection<String> clusters) {
         while (true) {
-            List<Integer> ports = Arrays.asList(Ports.free(), Ports.free());
+            List<Integer> ports = Arrays.asList(FreePorts.free(), FreePorts.free());
             if (Set.copyOf(owners(ports, clusters).values()).size() == ports.size()) {
                 return ports;
             }

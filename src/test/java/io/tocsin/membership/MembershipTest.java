@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.config.Config;
 import com.hazelcast.instance.BuildInfoProvider;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.bus.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -50,7 +50,7 @@ class MembershipTest {
 
     @Test
     void otherVertxApplicationReceivesAlertsAndAcknowledges() throws Exception {
-        Membership members = members(Ports.free(), List.of());
+        Membership members = members(FreePorts.free(), List.of());
         Vertx ours = of(members.start());
         of(ours.eventBus()
                 .<JsonObject>consumer(
@@ -83,7 +83,7 @@ class MembershipTest {
 
     @Test
     void otherApplicationCanUseSharedMapsAndCounters() throws Exception {
-        Membership members = members(Ports.free(), List.of());
+        Membership members = members(FreePorts.free(), List.of());
         Vertx ours = of(members.start());
         Vertx theirs = plainApplication(members.address());
 
@@ -100,7 +100,7 @@ class MembershipTest {
 
     @Test
     void subscribersOfOtherMembersAreTracked() throws Exception {
-        Membership members = members(Ports.free(), List.of());
+        Membership members = members(FreePorts.free(), List.of());
         Vertx ours = of(members.start());
         SubscriberCache listeners = members.subscribers();
 
@@ -128,7 +128,8 @@ class MembershipTest {
         // accepts connections and never sends anything
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             // by default Hazelcast waits for five minutes, longer than this test does
-            Membership members = members(Ports.free(), List.of("127.0.0.1:" + silent.getLocalPort(), "127.0.0.1:1"));
+            Membership members =
+                    members(FreePorts.free(), List.of("127.0.0.1:" + silent.getLocalPort(), "127.0.0.1:1"));
             of(members.start());
 
             assertThat(members.joined()).isTrue();
@@ -137,17 +138,17 @@ class MembershipTest {
 
     @Test
     void listedMemberBehindAClosingProxyIsFoundOnceItStarts() throws Exception {
-        int port = Ports.free();
+        int port = FreePorts.free();
         Membership first;
         CompletableFuture<Void> closing;
         try (ServerSocket proxy = new ServerSocket(port, 50, InetAddress.getByName("127.0.0.1"))) {
             closing = CompletableFuture.runAsync(() -> closeConnections(proxy));
-            first = members(Ports.free(), List.of("127.0.0.1:" + port));
+            first = members(FreePorts.free(), List.of("127.0.0.1:" + port));
             of(first.start());
             assertThat(first.size()).isEqualTo(1);
         }
         closing.join();
-        Ports.awaitClosed(port);
+        FreePorts.awaitClosed(port);
         Membership second = members(port, List.of());
         of(second.start());
         await().untilAsserted(() -> assertThat(second.size()).isEqualTo(2));
@@ -155,15 +156,15 @@ class MembershipTest {
 
     @Test
     void listedMemberThatWasFrozenIsFoundOnceItResumes() throws Exception {
-        int port = Ports.free();
+        int port = FreePorts.free();
         Membership first;
         // accepts connections and never sends anything
         try (ServerSocket frozen = new ServerSocket(port, 50, InetAddress.getByName("127.0.0.1"))) {
-            first = members(Ports.free(), List.of("127.0.0.1:" + frozen.getLocalPort()));
+            first = members(FreePorts.free(), List.of("127.0.0.1:" + frozen.getLocalPort()));
             of(first.start());
             assertThat(first.size()).isEqualTo(1);
         }
-        Ports.awaitClosed(port);
+        FreePorts.awaitClosed(port);
         Membership second = members(port, List.of());
         of(second.start());
         await().untilAsserted(() -> assertThat(second.size()).isEqualTo(2));
@@ -181,9 +182,9 @@ class MembershipTest {
 
     @Test
     void membersOfOneListFindEachOther() throws Exception {
-        Membership first = members(Ports.free(), List.of());
+        Membership first = members(FreePorts.free(), List.of());
         of(first.start());
-        Membership second = members(Ports.free(), List.of(first.address()));
+        Membership second = members(FreePorts.free(), List.of(first.address()));
         Vertx vertx = of(second.start());
 
         await().untilAsserted(() -> assertThat(second.size()).isEqualTo(2));
@@ -223,7 +224,7 @@ class MembershipTest {
 
     @Test
     void stoppingLeavesTheClusterWithinSecondsAndFreesThePort() throws Exception {
-        int port = Ports.free();
+        int port = FreePorts.free();
         Membership first = members(port, List.of());
         of(first.start());
         // by default Hazelcast waits for ten minutes, longer than this test does
@@ -236,7 +237,7 @@ class MembershipTest {
 
     @Test
     void memberThatHangsIsTerminated() throws Exception {
-        int port = Ports.free();
+        int port = FreePorts.free();
         Membership hanging = members(port, List.of());
         Vertx vertx = of(hanging.start());
         of(vertx.deployVerticle(new VerticleBase() {
@@ -276,7 +277,7 @@ class MembershipTest {
     private Vertx plainApplication(String member) throws Exception {
         Config config = ConfigUtil.loadConfig();
         config.setClusterName("tocsin");
-        config.getNetworkConfig().setPort(Ports.free());
+        config.getNetworkConfig().setPort(FreePorts.free());
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).addMember(member);
         Vertx vertx = of(Vertx.builder()

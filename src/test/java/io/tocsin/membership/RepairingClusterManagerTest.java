@@ -10,7 +10,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.notify.LogCapture;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -36,7 +36,7 @@ class RepairingClusterManagerTest {
     private static final String ADDRESS = "there";
 
     private final String name = "registrations-" + System.nanoTime();
-    private final int port = Ports.free();
+    private final int port = FreePorts.free();
     private final List<Membership> members = new ArrayList<>();
     private final List<HazelcastInstance> instances = new ArrayList<>();
     private final List<Vertx> applications = new ArrayList<>();
@@ -55,8 +55,8 @@ class RepairingClusterManagerTest {
     @Test
     void lostSubscriptionsAreRegisteredAgain() throws Exception {
         Vertx first = member(port);
-        Vertx second = member(Ports.free());
-        HazelcastClusterManager late = new HazelcastClusterManager(instance(Ports.free()));
+        Vertx second = member(FreePorts.free());
+        HazelcastClusterManager late = new HazelcastClusterManager(instance(FreePorts.free()));
         application(late);
         second.eventBus().consumer(ADDRESS, message -> message.reply("here"));
         await().until(() -> answers(first));
@@ -86,7 +86,7 @@ class RepairingClusterManagerTest {
     void departedMembersAreRemovedBeforeAMerge() throws Exception {
         RepairingClusterManager here = new RepairingClusterManager(instance(port), Duration.ofMinutes(1));
         application(here);
-        Vertx other = application(new HazelcastClusterManager(instance(Ports.free())));
+        Vertx other = application(new HazelcastClusterManager(instance(FreePorts.free())));
         other.eventBus().consumer(ADDRESS, message -> message.reply("here"));
         await().until(() -> !registered(here).isEmpty());
 

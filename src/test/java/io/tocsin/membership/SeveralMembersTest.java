@@ -9,7 +9,7 @@ import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.TelemetryBatch;
@@ -112,11 +112,11 @@ class SeveralMembersTest {
 
     @Test
     void stoppedMemberHasLeft() throws Exception {
-        Membership first = ready(member(Ports.free(), List.of()));
+        Membership first = ready(member(FreePorts.free(), List.of()));
         boolean left = false;
         // it waits half a second for the others to learn of it, which a busy machine may exceed, but not each time
         for (int tries = 0; !left && tries < 3; tries++) {
-            Membership stopped = ready(member(Ports.free(), List.of(first.address())));
+            Membership stopped = ready(member(FreePorts.free(), List.of(first.address())));
             await().until(() -> state(first, stopped) == MemberState.READY);
             of(stopped.stop());
             await().until(() -> !seen(first, stopped).present());
@@ -148,18 +148,18 @@ class SeveralMembersTest {
                 .as("one of the two that did not leave")
                 .isFalse();
 
-        Membership newcomer = ready(member(Ports.free(), List.of(reporter.address())));
+        Membership newcomer = ready(member(FreePorts.free(), List.of(reporter.address())));
         await().untilAsserted(() -> assertThat(state(newcomer, killed)).isEqualTo(MemberState.LOST));
     }
 
     /** Its connections break at once; a member that is only silent is lost after ten seconds. */
     @Test
     void killedMemberIsLostBeforeItsSilenceIsNoticed() throws Exception {
-        Membership first = ready(member(Ports.free(), List.of()));
+        Membership first = ready(member(FreePorts.free(), List.of()));
         boolean early = false;
         // a busy machine may need ten seconds as well, but not each time
         for (int tries = 0; !early && tries < 3; tries++) {
-            Membership killed = ready(member(Ports.free(), List.of(first.address())));
+            Membership killed = ready(member(FreePorts.free(), List.of(first.address())));
             await().until(() -> state(first, killed) == MemberState.READY);
             kill(killed);
             long at = System.nanoTime();
@@ -171,8 +171,8 @@ class SeveralMembersTest {
 
     @Test
     void onlyReadyMembersOwnClusters() throws Exception {
-        Membership first = ready(member(Ports.free(), List.of()));
-        Membership second = member(Ports.free(), List.of(first.address()));
+        Membership first = ready(member(FreePorts.free(), List.of()));
+        Membership second = member(FreePorts.free(), List.of(first.address()));
         await().until(() -> first.members().size() == 2);
         assertThat(owners(first)).containsOnly(first.address());
         assertThat(owners(second)).doesNotContain(second.address());
@@ -187,7 +187,7 @@ class SeveralMembersTest {
 
     @Test
     void membersListedByNameAreNodesByThatName() throws Exception {
-        List<String> list = List.of("localhost:" + Ports.free(), "localhost:" + Ports.free());
+        List<String> list = List.of("localhost:" + FreePorts.free(), "localhost:" + FreePorts.free());
         List<Membership> two = new ArrayList<>();
         for (String entry : list) {
             two.add(ready(member(Integer.parseInt(entry.substring(entry.indexOf(':') + 1)), list)));
@@ -204,10 +204,10 @@ class SeveralMembersTest {
 
     @Test
     void membersOnSeveralAddressesFindEachOtherByName() throws Exception {
-        int port = Ports.free();
+        int port = FreePorts.free();
         Membership first = ready(member(port, List.of("localhost:" + port)));
         Membership second = new Membership(
-                new HazelcastSettings(true, name, "127.0.0.2", Ports.free(), List.of("localhost:" + port)),
+                new HazelcastSettings(true, name, "127.0.0.2", FreePorts.free(), List.of("localhost:" + port)),
                 self("b", true),
                 new VertxOptions(),
                 new SimpleMeterRegistry());
@@ -230,12 +230,12 @@ class SeveralMembersTest {
                 one.connect(full.getLocalSocketAddress());
                 waiting.add(one);
             }
-            Membership first = members(Ports.free(), List.of(), self("a", true));
+            Membership first = members(FreePorts.free(), List.of(), self("a", true));
             Vertx vertx = of(start(first));
             VertxOptions options = new VertxOptions();
             options.getEventBusOptions().setClusterPublicPort(full.getLocalPort());
             Membership second = new Membership(
-                    new HazelcastSettings(true, name, "127.0.0.1", Ports.free(), List.of(first.address())),
+                    new HazelcastSettings(true, name, "127.0.0.1", FreePorts.free(), List.of(first.address())),
                     self("b", true),
                     options,
                     new SimpleMeterRegistry());
@@ -264,8 +264,8 @@ class SeveralMembersTest {
 
     @Test
     void memberWithoutASharedStoreIsRefused() throws Exception {
-        Membership first = ready(member(Ports.free(), List.of()));
-        assertThatThrownBy(() -> of(members(Ports.free(), List.of(first.address()), self("b", false))
+        Membership first = ready(member(FreePorts.free(), List.of()));
+        assertThatThrownBy(() -> of(members(FreePorts.free(), List.of(first.address()), self("b", false))
                         .start()))
                 .hasMessageContaining("store.url: " + first.address() + " is in the cluster")
                 .hasMessageContaining("postgresql://");
@@ -276,10 +276,10 @@ class SeveralMembersTest {
 
     @Test
     void memberWithoutASharedStoreRefusesOthers() throws Exception {
-        Membership first = members(Ports.free(), List.of(), self("a", false));
+        Membership first = members(FreePorts.free(), List.of(), self("a", false));
         of(start(first));
         ready(first);
-        assertThatThrownBy(() -> of(members(Ports.free(), List.of(first.address()), self("b", true))
+        assertThatThrownBy(() -> of(members(FreePorts.free(), List.of(first.address()), self("b", true))
                         .start()))
                 .hasMessageContaining("store.url: the store of " + first.address());
     }
@@ -297,7 +297,7 @@ class SeveralMembersTest {
             }
         });
         Future<Vertx> joins =
-                members(Ports.free(), List.of(place), self("b", false)).start();
+                members(FreePorts.free(), List.of(place), self("b", false)).start();
         assertThat(announced.await(60, TimeUnit.SECONDS)).isTrue();
         // it waits for 12 s, and for other applications 1.2 s
         assertThatThrownBy(() -> joins.await(2, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
@@ -337,7 +337,7 @@ class SeveralMembersTest {
             }
         });
 
-        Membership newcomer = members(Ports.free(), List.of(place), self("b", true));
+        Membership newcomer = members(FreePorts.free(), List.of(place), self("b", true));
         of(newcomer.start());
 
         assertThat(newcomer.clock().instant()).isAfter(theirs.minus(Duration.ofHours(1)));
@@ -345,9 +345,9 @@ class SeveralMembersTest {
 
     @Test
     void memberWithOtherRulesVersionAndClockIsReportedAndAdmitted() throws Exception {
-        Membership first = ready(member(Ports.free(), List.of()));
+        Membership first = ready(member(FreePorts.free(), List.of()));
         LocalMember odd = new LocalMember("b", "0.9", true, () -> Instant.now().plusSeconds(3600));
-        Membership second = members(Ports.free(), List.of(first.address()), odd);
+        Membership second = members(FreePorts.free(), List.of(first.address()), odd);
         of(start(second));
         of(second.announce("other", MemberState.READY));
 
@@ -375,7 +375,7 @@ class SeveralMembersTest {
 
     @Test
     void invalidAnnouncementsAreIgnoredAndCounted() throws Exception {
-        Membership first = ready(member(Ports.free(), List.of()));
+        Membership first = ready(member(FreePorts.free(), List.of()));
         await().until(() -> first.ownership().owns("main"));
         HazelcastInstance foreign = foreign(first.address());
         var map = foreign.getReplicatedMap("tocsin.members");
@@ -399,7 +399,7 @@ class SeveralMembersTest {
                         .find("tocsin_members_ignored_total")
                         .counters())
                 .isNotEmpty());
-        Membership second = ready(member(Ports.free(), List.of(first.address())));
+        Membership second = ready(member(FreePorts.free(), List.of(first.address())));
         await().until(() -> owners(first).contains(second.address()));
         assertThat(owners(first)).containsOnly(first.address(), second.address());
         assertThat(first.members()).filteredOn(MemberView::foreign).hasSize(1);
@@ -411,8 +411,8 @@ class SeveralMembersTest {
 
     @Test
     void separatedClustersMergeWithinSeconds() throws Exception {
-        int port = Ports.free();
-        int other = Ports.free();
+        int port = FreePorts.free();
+        int other = FreePorts.free();
         // the other port is not open yet, and the second member does not know the first
         Membership first = ready(member(port, List.of("127.0.0.1:" + port, "127.0.0.1:" + other)));
         Membership second = ready(member(other, List.of()));
@@ -425,7 +425,7 @@ class SeveralMembersTest {
 
     @Test
     void membersFindEachOtherByAServiceName() throws Exception {
-        int port = Ports.free();
+        int port = FreePorts.free();
         HazelcastSettings pod = new HazelcastSettings(true, name, "127.0.0.1", port, List.of(), "localhost");
         Membership first = new Membership(pod, self("pod", true), new VertxOptions(), new SimpleMeterRegistry());
         started.add(first);
@@ -433,7 +433,7 @@ class SeveralMembersTest {
 
         // the members of a service use one port on several addresses; here is one address, so the second port differs
         var config = HazelcastConfig.of(pod, "127.0.0.1", List.of());
-        config.getNetworkConfig().setPort(Ports.free());
+        config.getNetworkConfig().setPort(FreePorts.free());
         HazelcastInstance second = Hazelcast.newHazelcastInstance(config);
         try {
             assertThat(second.getCluster().getMembers()).hasSize(2);
@@ -444,9 +444,9 @@ class SeveralMembersTest {
     }
 
     private List<Membership> three() throws Exception {
-        Membership first = ready(member(Ports.free(), List.of()));
-        Membership second = ready(member(Ports.free(), List.of(first.address())));
-        Membership third = ready(member(Ports.free(), List.of(first.address())));
+        Membership first = ready(member(FreePorts.free(), List.of()));
+        Membership second = ready(member(FreePorts.free(), List.of(first.address())));
+        Membership third = ready(member(FreePorts.free(), List.of(first.address())));
         List<Membership> three = List.of(first, second, third);
         await().untilAsserted(() -> assertThat(three)
                 .allSatisfy(
@@ -547,7 +547,7 @@ class SeveralMembersTest {
         var config = ConfigUtil.loadConfig();
         attributes.forEach(config.getMemberAttributeConfig()::setAttribute);
         config.setClusterName(name);
-        config.getNetworkConfig().setPort(Ports.free());
+        config.getNetworkConfig().setPort(FreePorts.free());
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).addMember(member);
         HazelcastClusterManager manager = new HazelcastClusterManager(config);

@@ -23,7 +23,7 @@ class RecipientsTest {
     }
 
     private static Set<String> receivers(Recipients recipients, String... names) {
-        return recipients.of(List.of(names), NOW).keySet();
+        return recipients.of(null, List.of(names), NOW).keySet();
     }
 
     @Test
@@ -91,14 +91,14 @@ class RecipientsTest {
         OnCallSettings people = new OnCallSettings(
                 Map.of(), Map.of("ann", List.of(new OnCallSettings.Contact("mail", Duration.ZERO))), Map.of());
         assertThat(new Recipients(Set.of("mail"), people, List.of())
-                        .grouped(Set.of(new Route("1", "ann").grouped("30s")), NOW))
+                        .grouped(null, Set.of(new Route("1", "ann").grouped("30s")), NOW))
                 .containsExactly(new Route("1", "mail", Duration.ofSeconds(30)));
     }
 
     @Test
     void groupsOfANameAreThoseOfItsReceivers() {
         Route route = new Route("1", "slack").grouped("30s");
-        assertThat(alike(Map.of("mail", "slack")).grouped(Set.of(route), NOW))
+        assertThat(alike(Map.of("mail", "slack")).grouped(null, Set.of(route), NOW))
                 .containsExactlyInAnyOrder(route, new Route("1", "mail", Duration.ofSeconds(30)));
     }
 
@@ -111,10 +111,10 @@ class RecipientsTest {
         OnCall onCall = new OnCall(
                 Set.of("ann/push", "mail"),
                 new OnCallSettings(Map.of(), Map.of("ann", contacts), Map.of(), Map.of("ann", ann)));
-        assertThat(onCall.get().of(Set.of("ann"), NOW)).isEqualTo(Map.of("mail", Duration.ofMinutes(5)));
+        assertThat(onCall.get().of(null, Set.of("ann"), NOW)).isEqualTo(Map.of("mail", Duration.ofMinutes(5)));
 
         onCall.put("ann", StoredWays.NONE.with(WayKind.PUSH, new StoredWays.Report("has expired", null)));
-        assertThat(onCall.get().of(Set.of("ann"), NOW)).isEqualTo(Map.of("mail", Duration.ZERO));
+        assertThat(onCall.get().of(null, Set.of("ann"), NOW)).isEqualTo(Map.of("mail", Duration.ZERO));
     }
 
     @Test

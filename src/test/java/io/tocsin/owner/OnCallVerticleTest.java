@@ -64,8 +64,8 @@ class OnCallVerticleTest {
         }
         JsonObject taken = takeOver();
         assertThat(states)
-                .allSatisfy(
-                        one -> assertThat(one.get().of(Set.of("oncall"), NOW)).containsOnlyKeys("bob"));
+                .allSatisfy(one ->
+                        assertThat(one.get().of(null, Set.of("oncall"), NOW)).containsOnlyKeys("bob"));
         store.unreadable = true;
         JsonObject list = requests.list(Duration.ofDays(1)).await();
         JsonObject rota = list.getJsonArray("rotas").getJsonObject(0);
@@ -75,8 +75,8 @@ class OnCallVerticleTest {
         store.unreadable = false;
         requests.endTakeover(taken.getString("id")).await();
         assertThat(states)
-                .allSatisfy(
-                        one -> assertThat(one.get().of(Set.of("oncall"), NOW)).containsOnlyKeys("ann"));
+                .allSatisfy(one ->
+                        assertThat(one.get().of(null, Set.of("oncall"), NOW)).containsOnlyKeys("ann"));
     }
 
     @Test
@@ -89,7 +89,7 @@ class OnCallVerticleTest {
 
         takeOver();
 
-        assertThat(state.get().of(Set.of("oncall"), NOW)).containsOnlyKeys("bob");
+        assertThat(state.get().of(null, Set.of("oncall"), NOW)).containsOnlyKeys("bob");
     }
 
     /** The others tell only members that take part. */
@@ -106,8 +106,8 @@ class OnCallVerticleTest {
 
         members.assign("c1", "a");
 
-        await().untilAsserted(
-                        () -> assertThat(state.get().of(Set.of("oncall"), NOW)).containsOnlyKeys("bob"));
+        await().untilAsserted(() ->
+                assertThat(state.get().of(null, Set.of("oncall"), NOW)).containsOnlyKeys("bob"));
     }
 
     @Test
@@ -128,7 +128,7 @@ class OnCallVerticleTest {
         vertx.deployVerticle(new OnCallVerticle(starting, store, documents, views.get(1), () -> NOW, ports))
                 .await();
 
-        await().untilAsserted(() -> assertThat(running.get().of(Set.of("oncall"), NOW.plus(Duration.ofDays(7))))
+        await().untilAsserted(() -> assertThat(running.get().of(null, Set.of("oncall"), NOW.plus(Duration.ofDays(7))))
                 .containsOnlyKeys("ann"));
     }
 

@@ -120,7 +120,7 @@ class WayChangesTest {
     private void assertNotified(String... expected) {
         assertThat(members)
                 .allSatisfy(member -> assertThat(
-                                member.get().of(Set.of("oncall"), now).entrySet())
+                                member.get().of(null, Set.of("oncall"), now).entrySet())
                         .extracting(one -> one.getKey() + " " + one.getValue().toMinutes())
                         .containsExactlyInAnyOrder(expected));
     }
@@ -161,7 +161,8 @@ class WayChangesTest {
         assertNotified("ann/call 0", "ann/sms 1");
         OnCall restarted = onCall();
         PersonStore.load(restarted, documents);
-        assertThat(restarted.get().intervals(Set.of("ann"), now)).isEqualTo(Map.of("ann/call", Duration.ofMinutes(10)));
+        assertThat(restarted.get().intervals(null, Set.of("ann"), now))
+                .isEqualTo(Map.of("ann/call", Duration.ofMinutes(10)));
         assertThat(restarted.get().quietUntil("ann/sms", Instant.parse("2026-03-02T14:00:00Z")))
                 .isEqualTo("2026-03-02T22:00:00Z");
         requests.resetWays("ann").await();

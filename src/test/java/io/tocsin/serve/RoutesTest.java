@@ -31,9 +31,9 @@ class RoutesTest {
     void serve(Vertx vertx) throws Exception {
         Routes routes = new Routes(vertx);
         routes.add(List.of(
-                Route.post("/whole", Access.OPEN, RoutesTest::echo),
-                Route.post("/end", Access.OPEN, RoutesTest::echo).body(BodyLimit.last(4)),
-                Route.post("/foreign", Access.OPEN, RoutesTest::echo)
+                HttpRoute.post("/whole", Access.OPEN, RoutesTest::echo),
+                HttpRoute.post("/end", Access.OPEN, RoutesTest::echo).body(BodyLimit.last(4)),
+                HttpRoute.post("/foreign", Access.OPEN, RoutesTest::echo)
                         .body(BodyLimit.of(2))
                         .errors((ctx, status, text) ->
                                 Responses.write(ctx, status, "text/plain", Buffer.buffer(text)))));

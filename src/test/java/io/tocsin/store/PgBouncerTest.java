@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -42,7 +42,7 @@ class PgBouncerTest {
     }
 
     private PostgresSettings behind(PostgresSettings server, String mode) throws IOException {
-        int port = Ports.free();
+        int port = FreePorts.free();
         Path config = Files.writeString(dir.resolve("pgbouncer.ini"), """
                 [databases]
                 %s = host=127.0.0.1 port=%d user=%s

@@ -1,6 +1,6 @@
 package io.tocsin.store;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.model.Secret;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.File;
@@ -63,7 +63,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Starts another server with its data in a folder. */
     public static PostgresServer in(Path folder) {
-        return new PostgresServer(folder.resolve("postgres"), Ports.free());
+        return new PostgresServer(folder.resolve("postgres"), FreePorts.free());
     }
 
     /** An empty database of the shared server. */

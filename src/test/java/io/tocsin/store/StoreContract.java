@@ -978,6 +978,8 @@ abstract class StoreContract {
         done(store.checkIns().update("clean-up", true, before -> "a"));
         assertThat(store.checkIns().all()).isEqualTo(Map.of("backup", "1".repeat(20) + "2", "clean-up", "a"));
 
+        assertThat(store.checkIns().containing("12")).containsOnlyKeys("backup");
+        assertThat(store.checkIns().containing("%")).isEmpty();
         assertThat(done(store.checkIns().update("backup", true, before -> null)))
                 .isNull();
         assertThat(done(store.checkIns().update("nothing", true, before -> null)))

@@ -71,7 +71,7 @@ public final class AlertmanagerImport {
      * @throws IOException if amtool cannot be run
      */
     public ImportResult translate(Path folder, Comparison comparison) throws IOException, InterruptedException {
-        RouteRows rows = new RouteRows(root, receivers, notes);
+        FlatRoutes rows = new FlatRoutes(root, receivers, notes);
         TableText text = new TableText(rows);
         RouteFiles read = new RouteFiles(Map.of(TABLE + ".csv", text.text()));
         read.problems().stream()
@@ -122,7 +122,7 @@ public final class AlertmanagerImport {
         return new ImportResult(files, receivers.secrets(), summary(routes, rows), notes.all(), proofs, remarks);
     }
 
-    private String summary(int routes, RouteRows rows) {
+    private String summary(int routes, FlatRoutes rows) {
         List<String> names = receivers.sourceNames();
         int usable =
                 names.stream().mapToInt(name -> receivers.usable(name).size()).sum();

@@ -35,14 +35,14 @@ final class RouteProof {
     private static final int SCENARIO_CHARACTERS = 300_000;
 
     private final SourceRoute root;
-    private final RouteRows rows;
+    private final FlatRoutes rows;
     private final TableText text;
     private final RouteTable table;
     private final LabelSamples samples;
     private final Map<SourceRoute, Condition> paths = new IdentityHashMap<>();
     private final Random random = new Random(0);
 
-    RouteProof(SourceRoute root, RouteRows rows, TableText text, RouteTable table) {
+    RouteProof(SourceRoute root, FlatRoutes rows, TableText text, RouteTable table) {
         this.root = root;
         this.rows = rows;
         this.text = text;
@@ -108,7 +108,7 @@ final class RouteProof {
             Map<String, String> labels = isChangedByDefaults(sent) ? ExternalAlerts.labels(sent) : sent;
             String found = applying(labels, BEGIN).stream()
                     .map(row -> text.row(row.rule().line()))
-                    .filter(row -> row.purpose() != RouteRows.Purpose.END)
+                    .filter(row -> row.purpose() != FlatRoutes.Purpose.END)
                     .map(row -> row.route().receiver())
                     .collect(Collectors.joining(","));
             Optional<String> expected = amtool.receivers(labels);

@@ -1,7 +1,7 @@
 package io.tocsin.cli.importer;
 
-import io.tocsin.cli.importer.RouteRows.Purpose;
-import io.tocsin.cli.importer.RouteRows.Row;
+import io.tocsin.cli.importer.FlatRoutes.Purpose;
+import io.tocsin.cli.importer.FlatRoutes.Row;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,14 +17,14 @@ final class TableText {
             List.of("labels", "unless", "hours", "zone", "receivers", "group_by", "group_wait", "escalate", "continue");
     private static final Duration SHIPPED_GROUP_WAIT = Duration.ofSeconds(30);
 
-    private final RouteRows rows;
+    private final FlatRoutes rows;
     private final List<String> lines = new ArrayList<>();
     private final Map<Integer, Row> byLine = new HashMap<>();
 
     /** The rows so far that continue and repeat their notifications at all hours. */
     private final List<Row> repeating = new ArrayList<>();
 
-    TableText(RouteRows rows) {
+    TableText(FlatRoutes rows) {
         this.rows = rows;
         List<Map<String, String>> cells = rows.all().stream().map(this::cells).toList();
         List<String> columns = COLUMNS.stream()

@@ -94,7 +94,7 @@ record CheckIn(
     CheckIn started(CheckInSettings times, String id, Instant now) {
         Instant from = countedFrom(times);
         OpenRuns begun = open.started(id, running || times.isMissed(from, now) ? from : now, now);
-        return new CheckIn(plan, createdAt, now, true, results, begun, tokenHash, alertPlace);
+        return withRuns(createdAt, now, true, results, begun);
     }
 
     /**
@@ -111,32 +111,33 @@ record CheckIn(
         if (success && began != null) {
             all.add(Duration.between(began, now));
         }
-        return new CheckIn(
-                plan,
+        return withRuns(
                 createdAt,
                 running || began != null ? beganAt : now,
                 running && began != null && began.isBefore(beganAt),
                 new Results(now, success ? now : results.succeededAt, code, OpenRuns.joined(open.log(), said), all),
-                open.ended(id),
-                tokenHash,
-                alertPlace);
+                open.ended(id));
     }
 
     /** After it has sent output without beginning or ending; null for none. */
     CheckIn logged(String said) {
-        return with(plan, open.logged(said), tokenHash, alertPlace);
+        return withRuns(createdAt, beganAt, running, results, open.logged(said));
     }
 
     CheckIn with(CheckInSettings other) {
-        return with(other, open, tokenHash, alertPlace);
+        return with(other, tokenHash, alertPlace);
     }
 
     CheckIn withToken(String hash) {
-        return with(plan, open, hash, alertPlace);
+        return with(plan, hash, alertPlace);
     }
 
-    private CheckIn with(CheckInSettings otherPlan, OpenRuns otherOpen, String hash, Place place) {
-        return new CheckIn(otherPlan, createdAt, beganAt, running, results, otherOpen, hash, place);
+    private CheckIn with(CheckInSettings otherPlan, String hash, Place place) {
+        return new CheckIn(otherPlan, createdAt, beganAt, running, results, open, hash, place);
+    }
+
+    private CheckIn withRuns(Instant created, Instant began, boolean isRunning, Results ended, OpenRuns begun) {
+        return new CheckIn(plan, created, began, isRunning, ended, begun, tokenHash, alertPlace);
     }
 
     /** What its last alert was about. */
@@ -146,7 +147,7 @@ record CheckIn(
 
     /** With alerts about this. */
     CheckIn at(Place place) {
-        return with(plan, open, tokenHash, place.equals(Place.of(plan)) ? null : place);
+        return with(plan, tokenHash, place.equals(Place.of(plan)) ? null : place);
     }
 
     /** With no instant later than one; this if none is. */
@@ -161,15 +162,12 @@ record CheckIn(
     }
 
     private CheckIn withTimes(UnaryOperator<Instant> change) {
-        return new CheckIn(
-                plan,
+        return withRuns(
                 change.apply(createdAt),
                 change.apply(beganAt),
                 running,
                 results.withTimes(change),
-                open.withTimes(change),
-                tokenHash,
-                alertPlace);
+                open.withTimes(change));
     }
 
     String encode() {

@@ -7,9 +7,9 @@ import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.Responses;
-import io.tocsin.serve.Route;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
@@ -63,15 +63,17 @@ final class CheckInRoutes {
         this.collector = collector;
     }
 
-    List<Route> routes() {
-        List<Route> routes = new ArrayList<>(List.of(
-                Route.get(ALL, Access.VIEWER, json(this::list)),
-                Route.delete(ALL + "/:id", Access.RESPONDER, json(this::forget)).audited("forget_checkin"),
-                Route.post(ALL + "/:id/token", Access.RESPONDER, json(this::newToken))
+    List<HttpRoute> routes() {
+        List<HttpRoute> routes = new ArrayList<>(List.of(
+                HttpRoute.get(ALL, Access.VIEWER, json(this::list)),
+                HttpRoute.delete(ALL + "/:id", Access.RESPONDER, json(this::forget))
+                        .audited("forget_checkin"),
+                HttpRoute.post(ALL + "/:id/token", Access.RESPONDER, json(this::newToken))
                         .audited("checkin_token")));
         for (String path : List.of(ONE, ONE + "/:signal")) {
-            for (Route route : List.of(
-                    Route.get(path, Access.INGEST, this::checkIn), Route.post(path, Access.INGEST, this::checkIn))) {
+            for (HttpRoute route : List.of(
+                    HttpRoute.get(path, Access.INGEST, this::checkIn),
+                    HttpRoute.post(path, Access.INGEST, this::checkIn))) {
                 routes.add(route.body(OutputText.BODY).orToken().rateLimited(429));
             }
         }
@@ -203,7 +205,6 @@ final class CheckInRoutes {
     }
 
     private Future<JsonObject> list(RoutingContext ctx) {
-        noParameters(ctx);
         return store.read().map(all -> {
             Instant now = collector.now();
             List<JsonObject> shown = new ArrayList<>();
@@ -240,7 +241,6 @@ final class CheckInRoutes {
     }
 
     private Future<JsonObject> forget(RoutingContext ctx) {
-        noParameters(ctx);
         String name = name(ctx);
         if (jobs.isConfigured(name)) {
             throw new HttpFault(
@@ -257,7 +257,6 @@ final class CheckInRoutes {
     }
 
     private Future<JsonObject> newToken(RoutingContext ctx) {
-        noParameters(ctx);
         String name = name(ctx);
         byte[] bytes = new byte[24];
         random.nextBytes(bytes);
@@ -273,13 +272,6 @@ final class CheckInRoutes {
 
     private static HttpFault unknown(String name) {
         return HttpFault.notFound("there is no check-in " + name);
-    }
-
-    private static void noParameters(RoutingContext ctx) {
-        if (!ctx.queryParams().isEmpty()) {
-            String name = ctx.queryParams().names().iterator().next();
-            throw HttpFault.invalid(Text.clean(Text.cut(name, 40)) + ": is unknown; this call has no parameters");
-        }
     }
 
     private Handler<RoutingContext> json(Function<RoutingContext, Future<JsonObject>> call) {

@@ -82,7 +82,7 @@ public final class TelemetryProtocol {
     }
 
     private Function<Buffer, Future<?>> accept(RoutingContext ctx) {
-        check(ctx.request());
+        refuseCompressed(ctx.request());
         Format format = format(ctx.request().getHeader("Content-Type"));
         return body -> take(body, format).transform(taken -> {
             if (taken.succeeded() && taken.result().getInteger("accepted") > 0) {
@@ -145,16 +145,7 @@ public final class TelemetryProtocol {
                 .map(Decoded::toJson);
     }
 
-    private static void check(HttpServerRequest request) {
-        String origin = request.getHeader("Origin");
-        if (origin != null && !origin.equalsIgnoreCase(ownOrigin(request))) {
-            throw new HttpFault(
-                    403,
-                    "foreign_origin",
-                    "Origin: found \"" + Text.clean(Text.cut(origin, 100))
-                            + "\", requests from other sites are not allowed; allowed: none, or "
-                            + Text.clean(Text.cut(ownOrigin(request), 100)));
-        }
+    private static void refuseCompressed(HttpServerRequest request) {
         String encoding = request.getHeader("Content-Encoding");
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
             throw new HttpFault(
@@ -163,11 +154,6 @@ public final class TelemetryProtocol {
                     "Content-Encoding: found \"" + Text.clean(Text.cut(encoding, 100))
                             + "\", a body must not be compressed");
         }
-    }
-
-    private static String ownOrigin(HttpServerRequest request) {
-        String host = request.getHeader("Host");
-        return request.scheme() + "://" + (host == null ? String.valueOf(request.authority()) : host);
     }
 
     private static Format format(String contentType) {

@@ -3,6 +3,7 @@ package io.tocsin.notify.webpush;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
 import io.tocsin.port.PushDevices.Subscription;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +57,11 @@ record Device(Subscription subscription, Instant since) {
                 .put("page", subscription.page())
                 .put("in_users_file", subscription.inUsersFile())
                 .encode();
+    }
+
+    /** What the {@link #document} of each device of a person contains. */
+    static String field(String person) {
+        return "\"person\":" + Json.encode(person);
     }
 
     /** The device in a {@link #document}. */

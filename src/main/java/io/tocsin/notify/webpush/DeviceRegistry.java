@@ -73,6 +73,6 @@ final class DeviceRegistry {
     }
 
     private Future<Boolean> hasDevice(String person) {
-        return store.all().map(all -> !DeviceStore.of(person, all).isEmpty());
+        return store.of(person).map(own -> !own.isEmpty());
     }
 }

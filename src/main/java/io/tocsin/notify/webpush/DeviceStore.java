@@ -3,6 +3,7 @@ package io.tocsin.notify.webpush;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +11,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The key of this installation and the devices of people, in the store that all members share. Deliveries go on with what was
@@ -26,8 +30,8 @@ public final class DeviceStore {
     private final Vertx vertx;
     private final DocumentStore documents;
 
-    /** Null before the first successful read. */
-    private volatile Map<String, String> lastRead;
+    /** The devices by id as they were read or written last; null before all have been read once. */
+    private volatile Map<String, Device> lastRead;
 
     private volatile VapidKey key;
 
@@ -58,30 +62,46 @@ public final class DeviceStore {
             if (key == null && read.containsKey(KEY)) {
                 key = new VapidKey(read.get(KEY));
             }
-            lastRead = read;
-            return devices(read);
+            lastRead = devices(read);
+            return oldestFirst(lastRead.values().stream());
         });
     }
 
     /** The devices of a person; those that were read last if the store does not answer at once. */
     Future<List<Device>> toNotify(String person) {
-        Future<List<Device>> read = all();
-        return (lastRead == null
-                        ? read
-                        : read.timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS).otherwise(away -> devices(lastRead)))
-                .map(all -> of(person, all));
+        return lastRead == null
+                ? all().map(all -> of(person, all))
+                : of(person)
+                        .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                        .otherwise(away -> of(person, lastRead.values()));
     }
 
-    static List<Device> of(String person, List<Device> all) {
-        return all.stream().filter(one -> one.person().equals(person)).toList();
+    /** The devices of a person, oldest first; fails if the store is unavailable. */
+    Future<List<Device>> of(String person) {
+        return blocking(() -> {
+            List<Device> own = of(
+                    person, devices(documents.containing(Device.field(person))).values());
+            remember(known -> {
+                known.values().removeIf(one -> one.person().equals(person));
+                own.forEach(one -> known.put(one.id(), one));
+            });
+            return own;
+        });
     }
 
-    private static List<Device> devices(Map<String, String> documents) {
+    private static List<Device> of(String person, Collection<Device> all) {
+        return oldestFirst(all.stream().filter(one -> one.person().equals(person)));
+    }
+
+    private static List<Device> oldestFirst(Stream<Device> devices) {
+        return devices.sorted(Comparator.comparing(Device::since).thenComparing(Device::id))
+                .toList();
+    }
+
+    private static Map<String, Device> devices(Map<String, String> documents) {
         return documents.entrySet().stream()
                 .filter(one -> !one.getKey().equals(KEY))
-                .map(one -> Device.of(one.getValue()))
-                .sorted(Comparator.comparing(Device::since))
-                .toList();
+                .collect(Collectors.toMap(Map.Entry::getKey, one -> Device.of(one.getValue())));
     }
 
     /** Stores a device; returns the one with the same endpoint that it replaces, or null. */
@@ -107,16 +127,17 @@ public final class DeviceStore {
     private Future<String> update(String name, UnaryOperator<String> change) {
         return Future.fromCompletionStage(documents.update(name, change), vertx.getOrCreateContext())
                 .andThen(done -> {
-                    if (done.succeeded()) {
-                        remember(name, done.result());
+                    if (done.succeeded() && !name.equals(KEY)) {
+                        remember(known -> known.compute(
+                                name, (same, before) -> done.result() == null ? null : Device.of(done.result())));
                     }
                 });
     }
 
-    private synchronized void remember(String name, String document) {
+    private synchronized void remember(Consumer<Map<String, Device>> change) {
         if (lastRead != null) {
-            Map<String, String> changed = new HashMap<>(lastRead);
-            changed.compute(name, (same, before) -> document);
+            Map<String, Device> changed = new HashMap<>(lastRead);
+            change.accept(changed);
             lastRead = changed;
         }
     }

@@ -64,17 +64,14 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
         if (person != null && settings(person).isEmpty()) {
             return noWay(person);
         }
-        return store.all()
+        return (person == null ? store.all() : store.of(person))
                 .compose(all -> store.key()
                         .map(key -> new JsonObject()
                                 .put("key", key.publicKey())
                                 .put(
                                         "devices",
-                                        new JsonArray(all.stream()
-                                                .filter(one -> person == null
-                                                        || one.person().equals(person))
-                                                .map(Device::shown)
-                                                .toList()))));
+                                        new JsonArray(
+                                                all.stream().map(Device::shown).toList()))));
     }
 
     /** Empty for a name that has no way {@code push}. */
@@ -101,10 +98,9 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
         }
         Device device = new Device(subscription, now.get());
         check(device, push);
-        return store.all().compose(all -> {
-            long others = DeviceStore.of(device.person(), all).stream()
-                    .filter(one -> !one.id().equals(device.id()))
-                    .count();
+        return store.of(device.person()).compose(own -> {
+            long others =
+                    own.stream().filter(one -> !one.id().equals(device.id())).count();
             return others >= MOST_DEVICES
                     ? Refusals.failed(
                             Failure.CONFLICT,

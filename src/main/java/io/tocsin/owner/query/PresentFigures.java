@@ -66,8 +66,7 @@ final class PresentFigures {
             for (Alert alert : monitor.openAlerts()) {
                 if (alert.state() != AlertState.PENDING) {
                     List<String> receivers = List.copyOf(monitor.recipients()
-                            .about(alert)
-                            .of(monitor.session().concluded().routes(alert.id()), monitor.now())
+                            .of(alert, monitor.session().concluded().routes(alert.id()), monitor.now())
                             .keySet());
                     JsonObject one = new JsonObject()
                             .put("id", alert.id())

@@ -48,13 +48,14 @@ final class SuppressionReasons {
         if (life != null
                 && life.alert().state() != AlertState.PENDING
                 && life.alert().suppression() == null) {
-            receivers(life.tracking(), monitor.recipients().about(life.alert()), suppressed);
+            receivers(life, monitor.recipients(), suppressed);
         }
         return suppressed;
     }
 
     /** Whether nobody was notified of the alert, or of its escalation. A name that others stand in for is not missed. */
-    private static void receivers(Tracking tracking, Recipients recipients, JsonArray suppressed) {
+    private static void receivers(Life life, Recipients recipients, JsonArray suppressed) {
+        Tracking tracking = life.tracking();
         Set<String> heard = tracking.heard();
         if (!tracking.passedOver().isEmpty() && heard.stream().allMatch(LOG::equals)) {
             suppressed.add(WhyNotOutcome.suppressed(
@@ -63,7 +64,7 @@ final class SuppressionReasons {
         Set<String> to = tracking.escalatedTo();
         if (!to.isEmpty()
                 && Collections.disjoint(to, heard)
-                && Collections.disjoint(recipients.possibleReceivers(to), heard)) {
+                && Collections.disjoint(recipients.possibleReceivers(life.alert(), to), heard)) {
             suppressed.add(WhyNotOutcome.suppressed(
                     "address", "its escalation reached no one: " + missing(to, recipients), null, null));
         }

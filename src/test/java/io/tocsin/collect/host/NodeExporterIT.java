@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.DebianPackage;
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.ExpositionText;
@@ -42,7 +42,7 @@ class NodeExporterIT {
 
     @Test
     void mappedReadingsEqualThoseOfTheHostCollector() throws Exception {
-        int port = Ports.free();
+        int port = FreePorts.free();
         Process exporter = new ProcessBuilder(
                         DebianPackage.program("/usr/bin/prometheus-node-exporter", "prometheus-node-exporter")
                                 .toString(),

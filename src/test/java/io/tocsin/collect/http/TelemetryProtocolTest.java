@@ -182,19 +182,6 @@ class TelemetryProtocolTest {
     }
 
     @Test
-    void foreignOriginIsRefused() throws Exception {
-        String self = "127.0.0.1:" + server.actualPort();
-        for (String origin : new String[] {"http://evil.example", "null", "https://" + self}) {
-            var answer = post(GOOD, "Origin", origin);
-            assertThat(answer.statusCode()).isEqualTo(403);
-            assertThat(json(answer).getString("error")).contains(origin);
-        }
-        assertThat(post(GOOD, "Origin", "http://" + self).statusCode()).isEqualTo(202);
-        assertThat(clusterRouter.all(ResourceUsage.class)).hasSize(1);
-        assertThat(rejections("foreign_origin")).isEqualTo(3);
-    }
-
-    @Test
     void compressedBodyIsRefused() throws Exception {
         var answer = post(GOOD, "Content-Encoding", "gzip");
 

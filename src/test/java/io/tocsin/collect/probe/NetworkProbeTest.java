@@ -3,7 +3,7 @@ package io.tocsin.collect.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.fake.ForwardProxy;
@@ -139,7 +139,7 @@ class NetworkProbeTest {
         ProbeResult refused = check(new HttpProbe(
                 vertx,
                 new Connector(vertx),
-                new ProbeSettings.Http(URI.create("http://u:p@127.0.0.1:" + Ports.free() + "/x?k=s"), 0, null),
+                new ProbeSettings.Http(URI.create("http://u:p@127.0.0.1:" + FreePorts.free() + "/x?k=s"), 0, null),
                 LONG_TIMEOUT));
         assertThat(refused.result()).isEqualTo(CheckResult.FAIL);
         assertThat(refused.error()).contains("the connection was refused").doesNotContain("u:p", "k=s");
@@ -211,7 +211,7 @@ class NetworkProbeTest {
                 new TcpProbe(vertx, new Connector(vertx), new ProbeSettings.Tcp("127.0.0.1", port), LONG_TIMEOUT));
         assertThat(open.result()).isEqualTo(CheckResult.PASS);
         ProbeResult closed = check(new TcpProbe(
-                vertx, new Connector(vertx), new ProbeSettings.Tcp("127.0.0.1", Ports.free()), LONG_TIMEOUT));
+                vertx, new Connector(vertx), new ProbeSettings.Tcp("127.0.0.1", FreePorts.free()), LONG_TIMEOUT));
         assertThat(closed.result()).isEqualTo(CheckResult.FAIL);
         assertThat(closed.error()).endsWith("the connection was refused, expected an open port");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
@@ -348,7 +348,7 @@ class ScrapeVerticleTest {
 
     @Test
     void failedScrapeSaysWhetherTheMachineAnswers() throws Exception {
-        int closed = Ports.free();
+        int closed = FreePorts.free();
         vertx.deployVerticle(scrape(
                 List.of(url("html"), url("gateway"), url("broken"), "http://web-1:" + closed + "/refused"), List.of()));
         await().until(() -> router.all(HealthCheck.class).stream()

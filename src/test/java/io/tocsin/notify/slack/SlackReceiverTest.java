@@ -2,7 +2,7 @@ package io.tocsin.notify.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.Ports;
+import io.tocsin.FreePorts;
 import io.tocsin.connect.Connector;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
@@ -314,7 +314,7 @@ class SlackReceiverTest {
 
     @Test
     void unreachableServerIsRetriedAndNoSecretIsNamed(Vertx vertx) {
-        receiver = receiver(vertx, "http://127.0.0.1:" + Ports.free() + "/services/T0000/B0000/SECRETMARKhook");
+        receiver = receiver(vertx, "http://127.0.0.1:" + FreePorts.free() + "/services/T0000/B0000/SECRETMARKhook");
         assertThat(fired()).isInstanceOf(DeliveryResult.Retry.class);
     }
 }

@@ -189,7 +189,7 @@ class TwoMembersTest {
 
     private static void startProcess(List<String> others) throws Exception {
         HazelcastSettings settings =
-                new HazelcastSettings(true, "two-members", "127.0.0.1", io.tocsin.Ports.free(), others);
+                new HazelcastSettings(true, "two-members", "127.0.0.1", io.tocsin.FreePorts.free(), others);
         Membership process = new Membership(
                 settings,
                 LocalMember.of("test", true, () -> MonitorFixture.START),

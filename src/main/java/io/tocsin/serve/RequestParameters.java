@@ -1,10 +1,9 @@
-package io.tocsin.api;
+package io.tocsin.serve;
 
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import io.tocsin.model.Wire;
-import io.tocsin.serve.HttpFault;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -14,10 +13,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads and checks the parameters of a request's query string and path. An empty value counts as missing; an unknown
- * name is refused.
+ * Reads and checks the parameters of a request's query string and path. An empty value counts as missing.
  */
-final class RequestParameters {
+public final class RequestParameters {
     @Limit("characters of a query parameter")
     private static final int MAX_LENGTH = 256;
 
@@ -29,31 +27,28 @@ final class RequestParameters {
         this.parameters = parameters;
     }
 
-    /**
-     * The query parameters of a request.
-     *
-     * @param allowed the names that the call accepts
-     * @throws HttpFault for any other name
-     */
-    static RequestParameters of(RoutingContext ctx, String... allowed) {
-        List<String> names = Arrays.asList(allowed);
-        MultiMap parameters = ctx.queryParams();
-        for (String name : parameters.names()) {
+    /** The query parameters of a request whose route has {@linkplain HttpRoute#parameters named} them. */
+    public static RequestParameters of(RoutingContext ctx) {
+        return new RequestParameters(ctx.queryParams());
+    }
+
+    /** @throws HttpFault if the request has a parameter with another name */
+    static void refuseUnknown(RoutingContext ctx, List<String> names) {
+        for (String name : ctx.queryParams().names()) {
             if (!names.contains(name)) {
                 throw HttpFault.invalid("parameter " + HttpFault.quoted(name) + " is unknown"
                         + (names.isEmpty() ? "; this call takes none" : DidYouMean.hintWithAll(name, names)));
             }
         }
-        return new RequestParameters(parameters);
     }
 
     /** A single value; null if it is missing. */
-    String text(String name) {
+    public String text(String name) {
         return single(name, MAX_LENGTH);
     }
 
     /** The values of a parameter that may be repeated. */
-    List<String> texts(String name) {
+    public List<String> texts(String name) {
         return values(name, MAX_LENGTH);
     }
 
@@ -66,17 +61,17 @@ final class RequestParameters {
     }
 
     /** The {@code next_cursor} of the previous page; null for the first page. */
-    String cursor() {
+    public String cursor() {
         return single("cursor", MAX_CURSOR_LENGTH);
     }
 
     /** The key of an alert, which is longer than a name; null if it is missing. */
-    String key() {
+    public String key() {
         return single("key", MAX_CURSOR_LENGTH);
     }
 
     /** The constants in a comma-separated list; empty if it is missing. */
-    <E extends Wire> Set<E> constants(String name, E[] constants) {
+    public <E extends Wire> Set<E> constants(String name, E[] constants) {
         List<String> allowed = Arrays.stream(constants).map(Wire::wire).toList();
         Set<E> found = new LinkedHashSet<>();
         for (String value : values(name, MAX_LENGTH)) {
@@ -93,7 +88,7 @@ final class RequestParameters {
     }
 
     /** A whole number within bounds. */
-    int number(String name, int byDefault, int min, int max) {
+    public int number(String name, int byDefault, int min, int max) {
         String value = text(name);
         if (value == null) {
             return byDefault;
@@ -111,7 +106,7 @@ final class RequestParameters {
     }
 
     /** {@code true} or {@code false}. */
-    boolean flag(String name, boolean byDefault) {
+    public boolean flag(String name, boolean byDefault) {
         String value = text(name);
         if (value == null || value.equals("true") || value.equals("false")) {
             return value == null ? byDefault : value.equals("true");
@@ -120,9 +115,9 @@ final class RequestParameters {
     }
 
     /** A duration above zero. */
-    Duration duration(String name, Duration byDefault) {
+    public Duration duration(String name, Duration byDefault) {
         String value = text(name);
-        return value == null ? byDefault : BodyFields.positive(name, value);
+        return value == null ? byDefault : positive(name, value);
     }
 
     private List<String> values(String name, int maxLength) {
@@ -142,7 +137,7 @@ final class RequestParameters {
      * @param kind what it names, for the error text
      * @throws HttpFault with status 404 if it is longer than any such name
      */
-    static String path(RoutingContext ctx, String parameter, String kind, int maxLength) {
+    public static String path(RoutingContext ctx, String parameter, String kind, int maxLength) {
         String name = ctx.pathParam(parameter);
         if (name.length() > maxLength) {
             throw HttpFault.notFound("there is no " + kind + " " + HttpFault.quoted(name));
@@ -150,24 +145,22 @@ final class RequestParameters {
         return Text.clean(name);
     }
 
-    /**
-     * The id in the path of a deletion, which names who makes it by its only parameter unless an account does.
-     *
-     * @param what is ended, for error texts
-     */
-    static String endedId(RoutingContext ctx, String actor, String what) {
-        String name = of(ctx, actor).text(actor);
-        Caller caller = Caller.of(ctx);
-        if (name == null && !caller.hasAccount()) {
-            throw HttpFault.invalid(actor + ": is missing; name who ends the " + what + ", as a parameter");
-        }
-        caller.actingName(name, actor);
-        return path(ctx, "id", what, MAX_LENGTH);
-    }
-
     /** The fault of a cursor that no response contained. */
-    static HttpFault wrongCursor(String cursor) {
+    public static HttpFault wrongCursor(String cursor) {
         return HttpFault.invalid("cursor: found " + HttpFault.quoted(cursor)
                 + "; allowed: the next_cursor of an earlier response, or none for the first page");
+    }
+
+    public static Duration positive(String name, String text) {
+        Duration duration;
+        try {
+            duration = Text.duration(text);
+        } catch (IllegalArgumentException e) {
+            throw HttpFault.invalid(name + ": " + e.getMessage());
+        }
+        if (duration.isZero()) {
+            throw HttpFault.invalid(name + ": found " + HttpFault.quoted(text) + "; allowed: a duration above 0s");
+        }
+        return duration;
     }
 }

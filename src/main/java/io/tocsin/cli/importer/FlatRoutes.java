@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * a child has matched, the row excludes what those match. Every alert fits a row at every hour, so the shipped routing never
  * takes over.
  */
-final class RouteRows {
+final class FlatRoutes {
     /** More exclusions than these are easier to read in a column of their own. */
     private static final int MOST_NEGATED = 3;
 
@@ -41,7 +41,7 @@ final class RouteRows {
     /** @param unless none of these may hold */
     record Row(SourceRoute route, Purpose purpose, Condition labels, List<Condition> unless, boolean continues) {}
 
-    RouteRows(SourceRoute root, Receivers receivers, Notes notes) {
+    FlatRoutes(SourceRoute root, Receivers receivers, Notes notes) {
         this.receivers = receivers;
         this.notes = notes;
         name(root, List.of());

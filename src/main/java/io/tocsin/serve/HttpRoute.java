@@ -10,18 +10,19 @@ import java.util.Objects;
  * One row of the table of {@link Routes}: method, path, who may call it, limits and handler.
  *
  * <pre>{@code
- * Route.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack).audited("ack")
+ * HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack).audited("ack")
  * }</pre>
  *
  * <p>A handler runs on the event loop of the server. It answers through {@link Responses}, and refuses by throwing an {@link
  * HttpFault} or passing one to {@code ctx.fail}. A row must not be changed once it is added.
  */
-public final class Route {
+public final class HttpRoute {
     private final List<HttpMethod> methods;
     private final Access access;
     private final String template;
     final String path;
     final Handler<RoutingContext> handler;
+    List<String> parameters;
     BodyLimit body;
     ErrorForm errors = ErrorForm.JSON;
     private String auditAction;
@@ -29,61 +30,73 @@ public final class Route {
     private boolean takesToken;
     private boolean streams;
 
-    private Route(String path, Access access, Handler<RoutingContext> handler, HttpMethod... methods) {
+    private HttpRoute(String path, Access access, Handler<RoutingContext> handler, HttpMethod... methods) {
         this.methods = List.of(methods);
         this.path = path;
         this.template = path.replaceAll(":(\\w+)", "{$1}");
         this.access = Objects.requireNonNull(access);
         this.handler = handler;
+        // the others have clients that add parameters of their own
+        this.parameters =
+                path.startsWith("/api/v1/") && access != Access.SIGNED && access != Access.INGEST ? List.of() : null;
     }
 
     /** A read; HEAD returns its headers. */
-    public static Route get(String path, Access access, Handler<RoutingContext> handler) {
-        return new Route(path, access, handler, HttpMethod.GET, HttpMethod.HEAD);
+    public static HttpRoute get(String path, Access access, Handler<RoutingContext> handler) {
+        return new HttpRoute(path, access, handler, HttpMethod.GET, HttpMethod.HEAD);
     }
 
     /** A command with a body of up to {@link BodyLimit#COMMAND}, which the handler gets from {@link RequestBody#of}. */
-    public static Route post(String path, Access access, Handler<RoutingContext> handler) {
-        return new Route(path, access, handler, HttpMethod.POST).body(BodyLimit.COMMAND);
+    public static HttpRoute post(String path, Access access, Handler<RoutingContext> handler) {
+        return new HttpRoute(path, access, handler, HttpMethod.POST).body(BodyLimit.COMMAND);
     }
 
     /** A deletion without a body. */
-    public static Route delete(String path, Access access, Handler<RoutingContext> handler) {
-        return new Route(path, access, handler, HttpMethod.DELETE);
+    public static HttpRoute delete(String path, Access access, Handler<RoutingContext> handler) {
+        return new HttpRoute(path, access, handler, HttpMethod.DELETE);
+    }
+
+    /**
+     * Refuses all query parameters but these. Without this call, a route below {@code /api/v1/} takes none, unless it is for
+     * telemetry or signed requests; all others take any.
+     */
+    public HttpRoute parameters(String... names) {
+        parameters = List.of(names);
+        return this;
     }
 
     /** Reads the body up to this limit before the handler runs; with null, the handler reads it by a {@link RequestBody}. */
-    public Route body(BodyLimit limit) {
+    public HttpRoute body(BodyLimit limit) {
         body = limit;
         return this;
     }
 
     /** Writes the errors of admitted requests in the form that a foreign protocol prescribes. */
-    public Route errors(ErrorForm form) {
+    public HttpRoute errors(ErrorForm form) {
         errors = form;
         return this;
     }
 
     /** Enters each call in the audit log under this action, such as {@code ack}. */
-    public Route audited(String action) {
+    public HttpRoute audited(String action) {
         auditAction = action;
         return this;
     }
 
     /** Counts requests for {@code http.intake_limit}, and refuses those above it with the status after which senders repeat them. */
-    public Route rateLimited(int status) {
+    public HttpRoute rateLimited(int status) {
         overRateStatus = status;
         return this;
     }
 
     /** Also admits a request with the parameter {@code token}, which the handler must check. */
-    public Route orToken() {
+    public HttpRoute orToken() {
         takesToken = true;
         return this;
     }
 
     /** Has an open-ended response, which is closed when the account or session ends. */
-    public Route streaming() {
+    public HttpRoute streaming() {
         streams = true;
         return this;
     }

@@ -20,13 +20,13 @@ import java.util.concurrent.ThreadLocalRandom;
  * processes of this machine, which share a file with the last one. All are below the range of client ports, so that no
  * connection takes one in the meantime.
  */
-public final class Ports {
+public final class FreePorts {
     private static final int FIRST = 10_000;
     private static final int END = 32_000;
     private static final Path LAST_GIVEN =
             Path.of(System.getProperty("java.io.tmpdir"), "tocsin-test-ports-" + System.getProperty("user.name"));
 
-    private Ports() {}
+    private FreePorts() {}
 
     /** A loopback port on which nothing listens and that no other caller was given. */
     public static synchronized int free() {
