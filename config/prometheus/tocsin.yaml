@@ -1,4 +1,4 @@
-# Alerting rules for Tocsin itself, for a Prometheus that scrapes it under job "tocsin". See docs/metrics.md.
+# Alerting rules for Tocsin itself, for a Prometheus that scrapes it under job "tocsin". docs/metrics.md explains the metrics.
 groups:
   - name: tocsin
     rules:

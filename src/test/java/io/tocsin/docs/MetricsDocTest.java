@@ -28,12 +28,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The list of all metrics names what is served and nothing else, and each has a help text; the manual, the dashboard and the
- * alerting rules name what it lists.
+ * The list in {@code docs/metrics.md} names what is served and nothing else, and each has a help text; the rest of that page,
+ * the dashboard and the alerting rules name what it lists.
  */
 class MetricsDocTest {
     private static final Path DOC = Path.of("docs/metrics.md");
-    private static final Path LIST = Path.of("src/test/resources/metrics.md");
     private static final Path DASHBOARD = Path.of("config/grafana/tocsin.json");
     private static final Path ALERTS = Path.of("config/prometheus/tocsin.yaml");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(tocsin_\\w+)` \\| (\\w+) \\| ([^|]*) \\|");
@@ -54,7 +53,7 @@ class MetricsDocTest {
 
     private static Map<String, Documented> documented() {
         Map<String, Documented> all = new TreeMap<>();
-        ROW.matcher(CodeBlocks.read(LIST)).results().forEach(row -> {
+        ROW.matcher(CodeBlocks.read(DOC)).results().forEach(row -> {
             Set<String> labels = Pattern.compile("\\w+")
                     .matcher(row.group(3))
                     .results()
@@ -202,7 +201,8 @@ class MetricsDocTest {
 
     @Test
     void theManualNamesWhatThereIsAndAllThatAScrapeMayLack() {
-        Set<String> named = ASKED.matcher(CodeBlocks.read(DOC))
+        String withoutList = ROW.matcher(CodeBlocks.read(DOC)).replaceAll("");
+        Set<String> named = ASKED.matcher(withoutList)
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toSet());

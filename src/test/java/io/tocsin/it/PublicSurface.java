@@ -167,9 +167,7 @@ final class PublicSurface {
     /** Name, kind and each label. */
     private Set<String> metrics() throws IOException {
         Set<String> metrics = new TreeSet<>();
-        Path list = project.resolve("src/test/resources/metrics.md");
-        // earlier releases have the list in their manual
-        METRIC.matcher(Files.readString(Files.exists(list) ? list : project.resolve("docs/metrics.md")))
+        METRIC.matcher(Files.readString(project.resolve("docs/metrics.md")))
                 .results()
                 .forEach(row -> {
                     metrics.add(row.group(1) + " " + row.group(2));
