@@ -144,7 +144,7 @@ final class BulkRoutes {
                 .distinct()
                 .toList();
         Caller caller = Caller.of(ctx);
-        caller.auditDetails(ids.size() == 1 ? "1 alert" : ids.size() + " alerts", caller.detail());
+        caller.auditDetails(Text.counted(ids.size(), "alert"), caller.detail());
         return ids;
     }
 

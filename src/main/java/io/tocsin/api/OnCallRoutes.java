@@ -3,6 +3,7 @@ package io.tocsin.api;
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Sha256;
+import io.tocsin.model.Tokens;
 import io.tocsin.port.OnCallRequests;
 import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
@@ -16,7 +17,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,7 +33,6 @@ final class OnCallRoutes {
             "token: is not that of a feed of this calendar, or was revoked; ./tocsin oncall feed makes one";
     private static final String EXAMPLE = "{\"rota\": \"oncall\", \"person\": \"ann\", \"until\": \"18:00\"}";
 
-    private final SecureRandom random = new SecureRandom();
     private final OnCallRequests onCall;
 
     OnCallRoutes(Ports ports) {
@@ -73,7 +72,7 @@ final class OnCallRoutes {
                     : HttpFault.notFound("there is no calendar " + HttpFault.quoted(file) + "; allowed: ROTA.ics");
         }
         String rota = file.substring(0, file.length() - CALENDAR.length());
-        onCall.calendar(rota, token == null ? null : hash(token))
+        onCall.calendar(rota, token == null ? null : Sha256.hex(token))
                 .onSuccess(text -> Responses.write(ctx, 200, "text/calendar; charset=utf-8", Buffer.buffer(text)))
                 .onFailure(fault -> ctx.fail(
                         token != null && Refusals.code(fault) == Failure.NOT_FOUND
@@ -105,12 +104,10 @@ final class OnCallRoutes {
         BodyFields fields = BodyFields.of(
                 ctx, CommandKeys.of("rota", "created_by"), "{\"rota\": \"oncall\", \"created_by\": \"ann\"}");
         Caller caller = Caller.of(ctx);
-        byte[] secret = new byte[TOKEN_BYTES];
-        random.nextBytes(secret);
-        String token = HexFormat.of().formatHex(secret);
+        String token = HexFormat.of().formatHex(Tokens.random(TOKEN_BYTES));
         String rota = fields.optional("rota", MAX_NAME_LENGTH);
         String by = caller.actorIn(fields, "created_by");
-        Responses.send(ctx, onCall.addFeed(rota, hash(token), by).map(added -> {
+        Responses.send(ctx, onCall.addFeed(rota, Sha256.hex(token), by).map(added -> {
             caller.auditDetails(added.getString("id"), "for rota " + added.getString("rota"));
             String file = URLEncoder.encode(added.getString("rota"), StandardCharsets.UTF_8) + CALENDAR;
             return added.put("path", CALENDARS + file + "?token=" + token);
@@ -120,9 +117,5 @@ final class OnCallRoutes {
     private void revokeFeed(RoutingContext ctx) {
         String id = Caller.endedId(ctx, "revoked_by", "feed");
         Responses.send(ctx, onCall.revokeFeed(id));
-    }
-
-    private static String hash(String token) {
-        return Sha256.hex(token.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -59,8 +59,8 @@ final class TrustedProxies {
         } catch (NumberFormatException none) {
             // refused below
         }
-        throw new IllegalArgumentException("\"" + Text.clean(Text.cut(text, 40))
-                + "\" is neither an address nor a network; write them as 10.0.0.5, 10.0.0.0/8 or fd00::/8");
+        throw new IllegalArgumentException(Text.quoted(text, 40)
+                + " is neither an address nor a network; write them as 10.0.0.5, 10.0.0.0/8 or fd00::/8");
     }
 
     /** Whether a connection comes from a trusted proxy. */

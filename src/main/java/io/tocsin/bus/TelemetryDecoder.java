@@ -4,6 +4,7 @@ import io.tocsin.model.CheckResult;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.DebugTrace;
+import io.tocsin.model.DidYouMean;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
@@ -91,9 +92,7 @@ final class TelemetryDecoder {
         String hint = "";
         if (found instanceof String type && type.length() <= 40) {
             // at most a third of the letters may differ
-            hint = Text.nearest(type, types, Math.max(2, type.length() / 3))
-                    .map(near -> "; did you mean " + near + "?")
-                    .orElse("");
+            hint = DidYouMean.question(Text.nearest(type, types, Math.max(2, type.length() / 3)));
         }
         throw new InvalidMessage(
                 "type: expected one of " + String.join(", ", types) + ", found " + JsonValues.found(found) + hint);

@@ -99,7 +99,7 @@ final class DemoNarrator {
     void summary(int fired, String cluster) {
         if (isText()) {
             reply.styled("");
-            reply.styled(fired + (fired == 1 ? " alert" : " alerts") + " fired and resolved. "
+            reply.styled(Text.counted(fired, "alert") + " fired and resolved. "
                     + ansi.faint("./tocsin alerts --state resolved --cluster " + cluster
                             + " lists them, ./tocsin why ID explains one."));
         }
@@ -107,8 +107,8 @@ final class DemoNarrator {
 
     void cleanedUp(String cluster, int open) {
         if (isText()) {
-            reply.styled(ansi.green(
-                    "✅ " + (open == 0 ? "No alerts were open" : open + (open == 1 ? " alert" : " alerts") + " resolved")
+            reply.styled(
+                    ansi.green("✅ " + (open == 0 ? "No alerts were open" : Text.counted(open, "alert") + " resolved")
                             + " in cluster " + cluster + "."));
         }
     }

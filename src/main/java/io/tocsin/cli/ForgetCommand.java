@@ -2,6 +2,7 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.model.Text;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +43,7 @@ final class ForgetCommand extends RemoteCommand {
         JsonNode forgotten = api().post(path, body);
         JsonNode resolved = forgotten.path("resolved");
         reply.print(forgotten, Json.texts(resolved, "id"), () -> {
-            String alerts = resolved.size() == 1 ? "1 alert" : resolved.size() + " alerts";
+            String alerts = Text.counted(resolved.size(), "alert");
             reply.done("forgotten", "node " + Json.text(forgotten, "node") + "  " + alerts + " resolved");
             resolved.forEach(alert -> reply.line("  " + AlertTable.title(alert)));
         });

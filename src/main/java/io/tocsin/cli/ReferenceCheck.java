@@ -156,9 +156,7 @@ final class ReferenceCheck {
     /** A receiver is routed like a name that no rule uses, so it is never notified. */
     private static ProductServices.Problem typo(LoadedConfig loaded, String receiver, String name, Set<String> routed) {
         ProductServices.Problem at = warning(loaded, "receivers." + receiver + ".routed_like", "", "");
-        String meant = Text.nearest(name, routed, 2)
-                .map(word -> "; did you mean " + word + "?")
-                .orElse("");
+        String meant = DidYouMean.question(Text.nearest(name, routed, 2));
         return new ProductServices.Problem(
                 at.file(),
                 at.line(),

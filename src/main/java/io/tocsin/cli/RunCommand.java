@@ -3,6 +3,7 @@ package io.tocsin.cli;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
+import io.tocsin.model.Text;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -34,8 +35,7 @@ final class RunCommand extends Subcommand {
         } catch (ConfigProblems problems) {
             problems.problems().forEach(terminal.err()::println);
             int count = problems.problems().size();
-            throw Exit.failure(
-                    "not started: " + (count == 1 ? "1 error" : count + " errors") + " in the configuration");
+            throw Exit.failure("not started: " + Text.counted(count, "error") + " in the configuration");
         }
         List<String> warnings =
                 loaded.warnings().stream().map(ConfigProblem::toString).toList();

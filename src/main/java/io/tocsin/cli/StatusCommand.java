@@ -315,8 +315,8 @@ final class StatusCommand extends RemoteCommand {
                 quarantined += Json.text(rule, "state").equals("quarantined") ? 1 : 0;
             }
             String bad = quarantined == 0 ? "" : ansi.red("  " + quarantined + " quarantined");
-            return rules.path("rules").size() + " in " + files.size() + (files.size() == 1 ? " file" : " files")
-                    + "  hash " + Text.cut(Json.text(rules, "rule_hash"), 13) + bad;
+            return rules.path("rules").size() + " in " + Text.counted(files.size(), "file") + "  hash "
+                    + Text.cut(Json.text(rules, "rule_hash"), 13) + bad;
         }
 
         private static String counts(JsonNode states) {

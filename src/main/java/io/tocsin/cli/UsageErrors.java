@@ -77,7 +77,7 @@ final class UsageErrors {
     private static String meant(String found, Collection<String> known) {
         Optional<String> near = DidYouMean.of(found, known)
                 .or(() -> known.stream().filter(word -> word.startsWith(found)).findFirst());
-        return near.map(word -> "; did you mean " + word + "?").orElse("");
+        return DidYouMean.question(near);
     }
 
     private static String missing(List<ArgSpec> arguments, String message) {

@@ -209,9 +209,7 @@ public final class ExportersReader {
         while (end < rest.length() || sums.get(sums.size() - 1).isEmpty()) {
             List<Term> sum = sums.get(sums.size() - 1);
             if (!term.find(end) || term.start() != end || term.group(1).isEmpty() != sum.isEmpty()) {
-                entry.problem(
-                        key,
-                        "found \"" + Text.clean(Text.cut(rest.substring(end).strip(), 40)) + "\"; " + ALLOWED);
+                entry.problem(key, "found " + Text.quoted(rest.substring(end).strip(), 40) + "; " + ALLOWED);
                 return List.of();
             }
             String matchers = term.group(3) == null ? "" : term.group(3);

@@ -85,7 +85,7 @@ final class LastInForce {
     }
 
     private static String hash(String salt, String text) {
-        return Sha256.hex((salt + text).getBytes(StandardCharsets.UTF_8));
+        return Sha256.hex(salt + text);
     }
 
     /**

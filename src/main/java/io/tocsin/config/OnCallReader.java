@@ -104,12 +104,6 @@ public final class OnCallReader {
         }
     }
 
-    static String hint(String found, Set<String> allowed) {
-        return DidYouMean.of(found, allowed)
-                .map(near -> "; did you mean " + near + "?")
-                .orElse("");
-    }
-
     private void warnIfReceiverName(String name, ConfigSection entry) {
         if (receivers.contains(name)) {
             entry.warning("is also the name of a receiver, which takes precedence in rules; choose another name");
@@ -139,7 +133,7 @@ public final class OnCallReader {
                 entry.warning(
                         "people",
                         "names " + name + ", who is not under oncall.people and is not notified"
-                                + hint(name, people.keySet()));
+                                + DidYouMean.question(name, people.keySet()));
             }
         }
         Optional<HandoverReader.Handovers> handovers = new HandoverReader(entry).read();

@@ -53,7 +53,7 @@ final class PersonReader {
                 entry.warning(
                         "receivers",
                         "names " + contact.receiver() + ", which is not a receiver"
-                                + OnCallReader.hint(contact.receiver(), receivers));
+                                + DidYouMean.question(contact.receiver(), receivers));
             }
         }
         if (expected.isEmpty()) {

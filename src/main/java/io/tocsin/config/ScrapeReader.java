@@ -4,10 +4,9 @@ import io.tocsin.collect.scrape.HttpDiscoverySettings;
 import io.tocsin.collect.scrape.ScrapeSettings;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
-import java.nio.charset.StandardCharsets;
+import io.tocsin.model.Tokens;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +29,7 @@ final class ScrapeReader {
                 .filter(name -> Addresses.hostPort(name).isEmpty() && !name.matches(SERVICE))
                 .forEach(name -> entry.problem(
                         "dns",
-                        ValueType.quoted(name, 80)
+                        Text.quoted(name, 80)
                                 + " has no port; write name:port, or the name of SRV records, _service._tcp.name"));
         String path = entry.text("path");
         if (!path.startsWith("/") || ScrapeSettings.problem("http://h" + path).isPresent()) {
@@ -83,9 +82,8 @@ final class ScrapeReader {
         if (ways > 1) {
             entry.problem("set one of username, token and headers.Authorization, found " + ways);
         } else if (user != null) {
-            byte[] login = (user + ":" + (password == null ? "" : password.reveal())).getBytes(StandardCharsets.UTF_8);
-            headers.put(
-                    "Authorization", Secret.of("Basic " + Base64.getEncoder().encodeToString(login)));
+            String login = user + ":" + (password == null ? "" : password.reveal());
+            headers.put("Authorization", Secret.of("Basic " + Tokens.basic(login)));
         } else if (token != null) {
             headers.put("Authorization", Secret.of("Bearer " + token.reveal()));
         }

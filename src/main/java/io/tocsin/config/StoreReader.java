@@ -197,8 +197,8 @@ final class StoreReader {
                 if (name.equals("sslmode") && equals > 0) {
                     tls = parameter.substring(equals + 1);
                 } else {
-                    problems.add("has the parameter \"" + Text.clean(Text.cut(name, 40))
-                            + "\"; allowed: sslmode only, as all others are keys of store");
+                    problems.add("has the parameter " + Text.quoted(name, 40)
+                            + "; allowed: sslmode only, as all others are keys of store");
                 }
             }
             return tls;

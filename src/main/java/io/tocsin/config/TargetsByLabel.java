@@ -104,7 +104,7 @@ final class TargetsByLabel {
                 .findFirst()
                 .flatMap(value -> mistake(
                         ALLOWED,
-                        "\"" + Text.clean(Text.cut(value, 80)) + "\" cannot be part of a target; allowed: 1 to 64"
+                        Text.quoted(value, 80) + " cannot be part of a target; allowed: 1 to 64"
                                 + " letters, digits, _, - and ., beginning with a letter or digit"));
     }
 

@@ -100,7 +100,7 @@ final class ValueReader {
         } catch (IllegalArgumentException wrong) {
             return refuse(
                     type == ValueType.NUMBER
-                            ? ValueType.quoted(text, 40) + " is not a whole number; allowed: " + key.range()
+                            ? Text.quoted(text, 40) + " is not a whole number; allowed: " + key.range()
                             : key.has(INVALID) ? invalid(text, null) : wrong.getMessage());
         }
     }

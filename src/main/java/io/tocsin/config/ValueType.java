@@ -86,7 +86,7 @@ enum ValueType {
             case FLAG ->
                 unless(
                         !text.matches("true|false"),
-                        quoted(text, 40) + " is neither true nor false",
+                        Text.quoted(text, 40) + " is neither true nor false",
                         text.equals("true"));
             case NUMBER -> Integer.valueOf(text);
             case DURATION -> Text.duration(text);
@@ -111,17 +111,12 @@ enum ValueType {
             case SCRAPE_PROTOCOL -> ScrapeProtocol.named(text).orElseThrow();
             case MAIL ->
                 MailSettings.Address.parse(text)
-                        .orElseThrow(() -> new IllegalArgumentException(quoted(text, 80)
+                        .orElseThrow(() -> new IllegalArgumentException(Text.quoted(text, 80)
                                 + " is not a mail address; write ann@example.org or Ann <ann@example.org>"));
             case REGEX -> regex(text);
             case MATCHER -> LabelMatcher.parse(text);
             default -> text;
         };
-    }
-
-    /** The beginning of a text in quotes, as one safe line. */
-    static String quoted(String text, int most) {
-        return "\"" + Text.clean(Text.cut(text, most)) + "\"";
     }
 
     private static Object unless(boolean wrong, String what, Object value) {
@@ -137,9 +132,7 @@ enum ValueType {
             return ZoneId.of(text);
         } catch (DateTimeException none) {
             return refuse("\"" + text + "\" is not a time zone; allowed: UTC, Europe/Vienna, +02:00, …"
-                    + DidYouMean.of(text, ZoneId.getAvailableZoneIds())
-                            .map(name -> "; did you mean " + name + "?")
-                            .orElse(""));
+                    + DidYouMean.question(text, ZoneId.getAvailableZoneIds()));
         }
     }
 

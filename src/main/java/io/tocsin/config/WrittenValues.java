@@ -3,7 +3,6 @@ package io.tocsin.config;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -53,7 +52,7 @@ record WrittenValues(Map<List<String>, String> hashes, Map<String, String> shown
         } else if (node.plain() != null) {
             String value = String.valueOf(node.plain());
             String content = namesWatchedFile(String.join(".", path)) ? contentHash(value) : "";
-            hashes.put(path, Sha256.hex(value.getBytes(StandardCharsets.UTF_8)) + content);
+            hashes.put(path, Sha256.hex(value) + content);
         }
     }
 

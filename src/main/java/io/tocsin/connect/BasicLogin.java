@@ -1,9 +1,8 @@
 package io.tocsin.connect;
 
 import io.tocsin.model.Secret;
+import io.tocsin.model.Tokens;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.regex.Pattern;
 
 /** User name and password in a URL, {@code http://user:p%40ss@host/}. */
@@ -17,8 +16,7 @@ public final class BasicLogin {
             return null;
         }
         String user = URI.create("http://" + encoded + "@host").getUserInfo();
-        byte[] login = (user.contains(":") ? user : user + ":").getBytes(StandardCharsets.UTF_8);
-        return Secret.of("Basic " + Base64.getEncoder().encodeToString(login));
+        return Secret.of("Basic " + Tokens.basic(user.contains(":") ? user : user + ":"));
     }
 
     /** The URL without the user. */

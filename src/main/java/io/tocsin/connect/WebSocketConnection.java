@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import io.tocsin.model.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -24,7 +25,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
@@ -79,9 +79,7 @@ public final class WebSocketConnection {
     public static Future<WebSocketConnection> open(
             Connector connector, URI url, Duration limit, BiConsumer<WebSocketConnection, String> texts) {
         HttpTarget target = HttpTarget.reusing(connector, url, limit, HttpTarget.SAFELY_IDLE);
-        byte[] random = new byte[16];
-        new SecureRandom().nextBytes(random);
-        String key = Base64.getEncoder().encodeToString(random);
+        String key = Base64.getEncoder().encodeToString(Tokens.random(16));
         Map<String, String> headers = Map.of(
                 "Connection", "Upgrade",
                 "Upgrade", "websocket",

@@ -40,7 +40,7 @@ public final class RuleFinder {
         if (found.size() == 1) {
             return found.get(0);
         }
-        String quoted = "\"" + Text.clean(Text.cut(words, 80)) + "\"";
+        String quoted = Text.quoted(words, 80);
         if (found.isEmpty()) {
             throw new IllegalArgumentException("there is no rule " + quoted + suggestion(wanted));
         }

@@ -1,5 +1,6 @@
 package io.tocsin.membership;
 
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -8,7 +9,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +22,7 @@ final class DepartedMembers {
     private static final int MAX_FIELD_LENGTH = 300;
 
     private final ConfiguredMembers configuredMembers;
-    private final Map<String, MemberView> byNode = new LinkedHashMap<>();
+    private final Map<String, MemberView> byNode = BoundedMap.lastAdded(MAX_MEMBERS);
 
     DepartedMembers(ConfiguredMembers configuredMembers) {
         this.configuredMembers = configuredMembers;
@@ -31,9 +31,6 @@ final class DepartedMembers {
     void add(MemberView member) {
         byNode.remove(member.node());
         byNode.put(member.node(), member);
-        while (byNode.size() > MAX_MEMBERS) {
-            byNode.remove(byNode.keySet().iterator().next());
-        }
     }
 
     /** Adds what another member knows, except for nodes that are known here. */

@@ -7,9 +7,9 @@ import com.hazelcast.logging.LoggerFactorySupport;
 import com.hazelcast.logging.Slf4jFactory;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -133,14 +133,7 @@ public final class HazelcastLog extends LoggerFactorySupport {
 
         private final LongSupplier nanos;
         private final LongAdder suppressed = new LongAdder();
-        private final Map<String, Logged> logged = new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Logged> eldest) {
-                return size() > MAX_MESSAGES;
-            }
-        };
+        private final Map<String, Logged> logged = BoundedMap.lastAdded(MAX_MESSAGES);
 
         private record Logged(long at, long repetitions) {}
 

@@ -21,6 +21,16 @@ public final class DidYouMean {
         return Math.abs(found.length() - word.length()) <= most && Text.edits(found, word) <= most;
     }
 
+    /** {@code ; did you mean port?}; empty without a word. */
+    public static String question(Optional<String> word) {
+        return word.map(near -> "; did you mean " + near + "?").orElse("");
+    }
+
+    /** {@code ; did you mean port?}; empty if no word is close. */
+    public static String question(String found, Collection<String> allowed) {
+        return question(of(found, allowed));
+    }
+
     /** {@code ; did you mean port?} or, if no word is close, {@code ; allowed here: host, port}. */
     public static String hint(String found, Collection<String> allowed) {
         return of(found, allowed)

@@ -47,8 +47,8 @@ public record LabelMatcher(String name, String value, boolean isRegex, boolean i
         String value = parts.matches() ? parts.group(3) : null;
         boolean quoted = value != null && value.startsWith("\"");
         if (value == null || quoted && (value.length() < 2 || !value.endsWith("\""))) {
-            throw new IllegalArgumentException("found \"" + Text.clean(Text.cut(text, 80))
-                    + "\"; allowed: name=value, name!=value, name=~expression and name!~expression");
+            throw new IllegalArgumentException("found " + Text.quoted(text, 80)
+                    + "; allowed: name=value, name!=value, name=~expression and name!~expression");
         }
         String operator = parts.group(2);
         String name = parts.group(1);

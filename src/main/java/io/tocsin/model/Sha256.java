@@ -1,5 +1,6 @@
 package io.tocsin.model;
 
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -28,6 +29,11 @@ public final class Sha256 {
     /** The hash of a content in 64 hexadecimal digits. */
     public static String hex(byte[] content) {
         return HexFormat.of().formatHex(of(content));
+    }
+
+    /** The hash of a text's UTF-8 in 64 hexadecimal digits. */
+    public static String hex(String text) {
+        return hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The HMAC-SHA256 of the parts as one text, by a key of at least one byte. */

@@ -116,6 +116,11 @@ public final class Text {
         return text.substring(0, end) + "…";
     }
 
+    /** What was found, for a message about it: {@link #cut}, {@link #clean} and in double quotes. */
+    public static String quoted(String text, int max) {
+        return '"' + clean(cut(text, max)) + '"';
+    }
+
     /** The same from the end: the first character is an ellipsis if the text was shortened. */
     public static String end(String text, int max) {
         if (text.length() <= max) {
@@ -253,8 +258,8 @@ public final class Text {
                     };
         }
         if (end == 0 || end != text.trim().length() || millis > 1e14) {
-            throw new IllegalArgumentException("\"" + clean(cut(text, 40))
-                    + "\" is not a duration; write a number and a unit, such as 250ms, 30s, 10m, 2h or 1h30m");
+            throw new IllegalArgumentException(quoted(text, 40)
+                    + " is not a duration; write a number and a unit, such as 250ms, 30s, 10m, 2h or 1h30m");
         }
         return Duration.ofMillis(Math.round(millis));
     }

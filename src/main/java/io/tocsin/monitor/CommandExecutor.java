@@ -127,7 +127,7 @@ public final class CommandExecutor {
 
     private static String found(JsonObject body, String name) {
         Object value = body.getValue(name);
-        return value == null ? "nothing" : "\"" + Text.clean(Text.cut(value.toString(), 40)) + "\"";
+        return value == null ? "nothing" : Text.quoted(value.toString(), 40);
     }
 
     /** Whether a command has no effect on a cluster without a monitor: it says that something is in order. */

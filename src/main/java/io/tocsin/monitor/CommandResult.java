@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Alert;
+import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Text;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -31,9 +32,7 @@ public record CommandResult(Alert alert, JsonObject answer, int code, String rea
     }
 
     static CommandResult unknownNode(String cluster, String node, Collection<String> nodes) {
-        String near = Text.nearest(node, nodes, Math.max(1, node.length() / 3))
-                .map(name -> "; did you mean " + name + "?")
-                .orElse("");
+        String near = DidYouMean.question(Text.nearest(node, nodes, Math.max(1, node.length() / 3)));
         return new CommandResult(
                 null,
                 null,

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.StateHistory;
@@ -31,12 +32,7 @@ final class EndedAlerts {
     private final Map<String, Instant> normalSince = new HashMap<>();
 
     /** Why the latest alerts have ended, by id. */
-    private final Map<String, Reason> reasons = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Reason> eldest) {
-            return size() > MAX_REASONS;
-        }
-    };
+    private final Map<String, Reason> reasons = BoundedMap.lastAdded(MAX_REASONS);
 
     private record Reason(boolean lapsed, String because) {}
 

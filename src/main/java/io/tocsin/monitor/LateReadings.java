@@ -1,6 +1,7 @@
 package io.tocsin.monitor;
 
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Event;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
@@ -63,12 +64,7 @@ final class LateReadings {
     private final Duration defaultTtl;
     private final Duration staleAfter;
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
-    private final Map<String, NodeClock> clocks = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, NodeClock> eldest) {
-            return size() > MAX_NODES;
-        }
-    };
+    private final Map<String, NodeClock> clocks = BoundedMap.lastAdded(MAX_NODES);
     private List<Reading> past = new ArrayList<>();
 
     /** No verdict is due before; milliseconds since 1970, whole seconds. */

@@ -1,6 +1,6 @@
 package io.tocsin.monitor;
 
-import java.util.LinkedHashMap;
+import io.tocsin.model.BoundedMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -33,12 +33,7 @@ final class NodeClock {
     }
 
     /** Only series whose clock is off; the oldest are forgotten and learned again. */
-    private final Map<String, Offset> bySeries = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Offset> eldest) {
-            return size() > MAX_SERIES;
-        }
-    };
+    private final Map<String, Offset> bySeries = BoundedMap.lastAdded(MAX_SERIES);
 
     private final long restoredUntil;
     private long wrongBy;

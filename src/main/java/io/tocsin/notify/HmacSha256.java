@@ -2,8 +2,8 @@ package io.tocsin.notify;
 
 import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
+import io.tocsin.model.Tokens;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -18,9 +18,7 @@ public final class HmacSha256 {
 
     /** Whether one of some signatures is that of the parts, which are read once however many signatures there are. */
     public static boolean matches(List<String> found, Secret key, byte[]... parts) {
-        byte[] expected = HexFormat.of()
-                .formatHex(Sha256.hmac(key.reveal().getBytes(StandardCharsets.UTF_8), parts))
-                .getBytes(StandardCharsets.US_ASCII);
-        return found.stream().anyMatch(one -> MessageDigest.isEqual(expected, one.getBytes(StandardCharsets.UTF_8)));
+        String expected = HexFormat.of().formatHex(Sha256.hmac(key.reveal().getBytes(StandardCharsets.UTF_8), parts));
+        return found.stream().anyMatch(one -> Tokens.equal(expected, one));
     }
 }

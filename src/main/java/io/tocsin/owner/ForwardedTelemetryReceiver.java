@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryBatch;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.record.PackedTelemetry;
@@ -34,14 +35,7 @@ final class ForwardedTelemetryReceiver {
 
     private final Counter repeated;
     private final Counter invalid;
-    private final Map<String, Map<Long, Future<Set<String>>>> repliesBySender = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Map<Long, Future<Set<String>>>> eldest) {
-            return size() > MAX_SENDERS;
-        }
-    };
+    private final Map<String, Map<Long, Future<Set<String>>>> repliesBySender = BoundedMap.lastAdded(MAX_SENDERS);
 
     ForwardedTelemetryReceiver(MeterRegistry registry) {
         this.repeated = registry.counter("tocsin_forwarded_twice_total");

@@ -2,7 +2,6 @@ package io.tocsin.owner;
 
 import io.tocsin.model.Limit;
 import io.tocsin.model.Sha256;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -20,7 +19,7 @@ record PendingNumber(String number, String codeHash, Instant sentAt, int wrongTr
 
     /** What is stored instead of a code. */
     static String hash(String code, Instant sentAt) {
-        return Sha256.hex((sentAt + " " + code).getBytes(StandardCharsets.UTF_8));
+        return Sha256.hex(sentAt + " " + code);
     }
 
     Instant expiresAt() {

@@ -50,13 +50,9 @@ public final class PersonStore {
                 .orElseGet(() -> Refusals.failed(
                         Failure.NOT_FOUND,
                         Text.clean(Text.cut(person, 80)) + " is not under oncall.people in the configuration"
-                                + DidYouMean.of(
-                                                person,
-                                                onCall.settings()
-                                                        .personSettings()
-                                                        .keySet())
-                                        .map(near -> "; did you mean " + near + "?")
-                                        .orElse("")));
+                                + DidYouMean.question(
+                                        person,
+                                        onCall.settings().personSettings().keySet())));
     }
 
     /** A person with all that is stored; with what this member knows if the store is unavailable. */

@@ -154,7 +154,7 @@ final class SilenceRequest {
     }
 
     private static String found(Object value) {
-        return value == null ? "nothing" : "\"" + Text.clean(Text.cut(value.toString(), 40)) + "\"";
+        return value == null ? "nothing" : Text.quoted(value.toString(), 40);
     }
 
     private static <T> T named(String where, Supplier<T> reading) {

@@ -75,7 +75,8 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
     private String refusal(String name, boolean sender) {
         boolean known =
                 recipients.people().stream().anyMatch(person -> composed(person).equalsIgnoreCase(composed(name)));
-        return (sender ? "is missing, and the sender " : "") + "\"" + Text.clean(Text.cut(name, 60)) + "\""
+        return (sender ? "is missing, and the sender " : "")
+                + Text.quoted(name, 60)
                 + (known ? " has no receiver" : " is not in oncall.people");
     }
 
@@ -127,6 +128,6 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
     }
 
     private static String found(String text) {
-        return text.isEmpty() ? "is missing" : "found \"" + Text.clean(Text.cut(text, 40)) + "\"";
+        return text.isEmpty() ? "is missing" : "found " + Text.quoted(text, 40);
     }
 }

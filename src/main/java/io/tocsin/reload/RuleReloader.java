@@ -158,7 +158,7 @@ final class RuleReloader extends Reloader {
                 current,
                 prepared,
                 RuleChange.NONE,
-                failed ? prepared.failure() : errors + (errors == 1 ? " problem" : " problems"));
+                failed ? prepared.failure() : Text.counted(errors, "problem"));
     }
 
     private ReloadAttempt onAllLanes(Trigger trigger, RuleSet before, PreparedRuleSet prepared, RuleChange change) {

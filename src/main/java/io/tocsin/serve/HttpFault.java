@@ -39,7 +39,7 @@ public final class HttpFault extends RuntimeException {
 
     /** Quotes text of a request for a message: shortened, with control characters escaped. */
     public static String quoted(String found) {
-        return '"' + Text.clean(Text.cut(found, 80)) + '"';
+        return Text.quoted(found, 80);
     }
 
     /** The HTTP status. */

@@ -69,12 +69,13 @@ public record AssumedAlert(String cluster, Finding finding) {
         Map<String, String> labels = new TreeMap<>();
         for (String word : words) {
             if (!word.matches("(?s)[^=!~]+=(?![=~])[^=\"]*|[^=!~]+=\\s*\".*\"")) {
-                throw new IllegalArgumentException("found " + quoted(word)
+                throw new IllegalArgumentException("found " + Text.quoted(word, 60)
                         + "; allowed: one name=value such as team=db, with \" around a value that contains =");
             }
             LabelMatcher label = LabelMatcher.parse(word);
             if (labels.put(label.name(), label.value()) != null) {
-                throw new IllegalArgumentException(quoted(label.name()) + " is given twice; an alert has one value");
+                throw new IllegalArgumentException(
+                        Text.quoted(label.name(), 60) + " is given twice; an alert has one value");
             }
         }
         labels.values().removeIf(String::isEmpty);
@@ -83,7 +84,7 @@ public record AssumedAlert(String cluster, Finding finding) {
 
     private static Severity severity(String word) {
         if (word != null && !SEVERITIES.contains(word)) {
-            throw new IllegalArgumentException("severity: found " + quoted(word)
+            throw new IllegalArgumentException("severity: found " + Text.quoted(word, 60)
                     + DidYouMean.hintWithAll(word, SEVERITIES) + "; for a label of that name write label.severity=");
         }
         return word == null ? Severity.WARNING : Severity.valueOf(word.toUpperCase(Locale.ROOT));
@@ -111,7 +112,7 @@ public record AssumedAlert(String cluster, Finding finding) {
             return at.truncatedTo(ChronoUnit.SECONDS);
         } catch (DateTimeException | IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
-                    "at: found " + quoted(text) + "; allowed: times such as 03:00, \"sat 03:00\","
+                    "at: found " + Text.quoted(text, 60) + "; allowed: times such as 03:00, \"sat 03:00\","
                             + " \"2026-03-01 03:00\" or 2026-03-01T03:00:00+01:00",
                     invalid);
         }
@@ -130,9 +131,5 @@ public record AssumedAlert(String cluster, Finding finding) {
             day = day.with(TemporalAdjusters.nextOrSame(WeekTime.day(parts.group(1))));
         }
         return day.atTime(time).atZone(zone).toInstant();
-    }
-
-    private static String quoted(String found) {
-        return '"' + Text.clean(Text.cut(found, 60)) + '"';
     }
 }

@@ -1,8 +1,7 @@
 package io.tocsin.store;
 
 import io.tocsin.model.Text;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.tocsin.model.Tokens;
 
 /**
  * Identifies a diagnostic; as a cursor, the place after it.
@@ -15,9 +14,7 @@ import java.util.Base64;
 record DiagnosticId(long atMicros, long epoch, long seq, String cluster) {
     /** The opaque form for clients. */
     String text() {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString((atMicros + ":" + epoch + ":" + seq + ":" + cluster).getBytes(StandardCharsets.UTF_8));
+        return Tokens.encode(atMicros + ":" + epoch + ":" + seq + ":" + cluster);
     }
 
     /**
@@ -30,7 +27,7 @@ record DiagnosticId(long atMicros, long epoch, long seq, String cluster) {
             return null;
         }
         try {
-            String[] parts = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8).split(":", 4);
+            String[] parts = Tokens.decodeText(text).split(":", 4);
             if (parts.length == 4) {
                 return new DiagnosticId(
                         Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]), parts[3]);
@@ -38,7 +35,7 @@ record DiagnosticId(long atMicros, long epoch, long seq, String cluster) {
         } catch (IllegalArgumentException unreadable) {
             // reported below, like one with too few parts
         }
-        throw new IllegalArgumentException("cursor: \"" + Text.clean(Text.cut(text, 60))
-                + "\" is invalid; use the next_cursor of a page unchanged");
+        throw new IllegalArgumentException(
+                "cursor: " + Text.quoted(text, 60) + " is invalid; use the next_cursor of a page unchanged");
     }
 }

@@ -2,8 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Text;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.tocsin.model.Tokens;
 import java.util.Comparator;
 import java.util.List;
 
@@ -41,9 +40,7 @@ record PageCursor(long micros, String id) implements Comparable<PageCursor> {
 
     /** The opaque form for clients. */
     String text() {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString((micros + ":" + id).getBytes(StandardCharsets.UTF_8));
+        return Tokens.encode(micros + ":" + id);
     }
 
     /**
@@ -56,13 +53,12 @@ record PageCursor(long micros, String id) implements Comparable<PageCursor> {
             return null;
         }
         try {
-            String plain = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
+            String plain = Tokens.decodeText(text);
             int colon = plain.indexOf(':');
             return new PageCursor(Long.parseLong(plain.substring(0, Math.max(colon, 0))), plain.substring(colon + 1));
         } catch (IllegalArgumentException unreadable) {
             throw new IllegalArgumentException(
-                    "cursor: \"" + Text.clean(Text.cut(text, 60))
-                            + "\" is invalid; use the next_cursor of a page unchanged",
+                    "cursor: " + Text.quoted(text, 60) + " is invalid; use the next_cursor of a page unchanged",
                     unreadable);
         }
     }

@@ -17,13 +17,9 @@ final class AccountNames {
     static String checked(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    quoted(name)
+                    Text.quoted(name, 40)
                             + " is not a valid name; allowed: 1 to 64 letters, digits, _, -, ., + and @, a letter or digit first");
         }
         return name;
-    }
-
-    static String quoted(String found) {
-        return '"' + Text.clean(Text.cut(found, 40)) + '"';
     }
 }

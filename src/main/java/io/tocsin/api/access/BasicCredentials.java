@@ -1,13 +1,13 @@
 package io.tocsin.api.access;
 
+import io.tocsin.model.BoundedMap;
+import io.tocsin.model.Tokens;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
@@ -30,12 +30,7 @@ final class BasicCredentials {
     private final Map<String, Future<Credentials.Result>> verifying = new HashMap<>();
 
     /** Users by the keyed hash of the header with which they were verified. */
-    private final Map<String, User> known = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, User> eldest) {
-            return size() > MOST_KNOWN;
-        }
-    };
+    private final Map<String, User> known = BoundedMap.lastUsed(MOST_KNOWN);
 
     /**
      * For one member.
@@ -48,9 +43,7 @@ final class BasicCredentials {
         this.accounts = accounts;
         this.passwords = passwords;
         this.tokens = tokens;
-        byte[] random = new byte[32];
-        new SecureRandom().nextBytes(random);
-        this.key = random;
+        this.key = Tokens.random(32);
     }
 
     /** Whether an {@code Authorization} header is of this kind. */

@@ -1,7 +1,6 @@
 package io.tocsin.api.access;
 
 import io.tocsin.model.Sha256;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
@@ -31,6 +30,6 @@ public record Identity(String name, Role role, Kind kind, String session, Instan
 
     /** Identifies the session in the audit log and on the event bus; it cannot be used to log in. */
     public String sessionHash() {
-        return Sha256.hex(session.getBytes(StandardCharsets.UTF_8)).substring(0, 32);
+        return Sha256.hex(session).substring(0, 32);
     }
 }

@@ -1,19 +1,18 @@
 package io.tocsin.api.access;
 
 import io.tocsin.clock.TokenBucket;
+import io.tocsin.model.BoundedMap;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A token bucket per key, for a bounded number of keys. For one thread. */
+/** A token bucket per key, for a bounded number of keys: a forgotten one has the full burst again. For one thread. */
 public final class RateLimiter {
     private static final int MAX_KEYS = 10_000;
 
     private final int burst;
     private final double perSecond;
-    private final Map<String, TokenBucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, TokenBucket> buckets = BoundedMap.lastUsed(MAX_KEYS);
 
     /**
      * An empty limiter.
@@ -30,7 +29,6 @@ public final class RateLimiter {
     public Duration acquire(String key, Instant now) {
         TokenBucket bucket = buckets.get(key);
         if (bucket == null) {
-            removeEldest();
             bucket = new TokenBucket(burst, perSecond, Duration.ofSeconds(1));
             buckets.put(key, bucket);
         }
@@ -46,15 +44,6 @@ public final class RateLimiter {
         TokenBucket bucket = buckets.get(key);
         if (bucket != null) {
             bucket.giveBack();
-        }
-    }
-
-    /** Removes the key that was unused for longest; its next call has the full burst. */
-    private void removeEldest() {
-        if (buckets.size() >= MAX_KEYS) {
-            Iterator<TokenBucket> eldest = buckets.values().iterator();
-            eldest.next();
-            eldest.remove();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.tocsin.api.access;
 
+import io.tocsin.model.Text;
 import io.tocsin.model.Wire;
 import io.tocsin.serve.Access;
 import java.util.Arrays;
@@ -40,7 +41,7 @@ public enum Role implements Wire {
         int index = NAMES.indexOf(name);
         if (index < 0) {
             throw new IllegalArgumentException(
-                    AccountNames.quoted(name) + " is not a role; allowed: " + String.join(", ", NAMES));
+                    Text.quoted(name, 40) + " is not a role; allowed: " + String.join(", ", NAMES));
         }
         return values()[index];
     }

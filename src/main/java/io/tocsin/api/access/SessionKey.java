@@ -3,13 +3,13 @@ package io.tocsin.api.access;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
+import io.tocsin.model.Tokens;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /** The key that signs sessions: the configured one, or a random one that is created once and kept in a file. */
@@ -31,7 +31,7 @@ public final class SessionKey {
         }
         Path file = settings.keyFile();
         if (file == null) {
-            return new SessionKey(random(), null);
+            return new SessionKey(Tokens.random(BYTES), null);
         }
         try {
             if (!Files.exists(file)) {
@@ -49,15 +49,9 @@ public final class SessionKey {
 
     private static SessionKey temporary(Path file, String why) {
         return new SessionKey(
-                random(),
+                Tokens.random(BYTES),
                 "session key " + Text.clean(file.toString()) + " " + why
                         + "; until then a restart ends all sessions, and links to answer notifications");
-    }
-
-    private static byte[] random() {
-        byte[] random = new byte[BYTES];
-        new SecureRandom().nextBytes(random);
-        return random;
     }
 
     private static void create(Path file) throws IOException {
@@ -69,7 +63,7 @@ public final class SessionKey {
                 ".new",
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
-            Files.writeString(fresh, HexFormat.of().formatHex(random()));
+            Files.writeString(fresh, HexFormat.of().formatHex(Tokens.random(BYTES)));
             // unlike a move, a link never replaces an existing file
             Files.createLink(file, fresh);
         } catch (FileAlreadyExistsException another) {

@@ -1,11 +1,8 @@
 package io.tocsin.api.access;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
+import io.tocsin.model.Tokens;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.function.Supplier;
 
 /**
@@ -14,7 +11,6 @@ import java.util.function.Supplier;
  * has no account here, so the cookie contains the role, and other settings of the provider end the session.
  */
 public final class Sessions {
-    private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
     private static final int ID_BYTES = 16;
     private static final int MAX_COOKIE_LENGTH = 512;
 
@@ -25,7 +21,6 @@ public final class Sessions {
     private final Duration length;
     private final Supplier<Instant> clock;
     private final String provider;
-    private final SecureRandom random = new SecureRandom();
 
     /** @param oidc the OpenID Connect provider; null for none */
     Sessions(byte[] key, Duration length, Supplier<Instant> clock, OidcSettings oidc) {
@@ -68,14 +63,12 @@ public final class Sessions {
     }
 
     private Identity fresh(String name, Role role) {
-        byte[] id = new byte[ID_BYTES];
-        random.nextBytes(id);
         Instant until = Instant.ofEpochSecond(clock.get().plus(length).getEpochSecond());
-        return new Identity(name, role, Identity.Kind.SESSION, BASE64.encodeToString(id), until);
+        return new Identity(name, role, Identity.Kind.SESSION, Tokens.encode(Tokens.random(ID_BYTES)), until);
     }
 
     private Started started(Identity identity, String content, String proof) {
-        String payload = BASE64.encodeToString(content.getBytes(StandardCharsets.UTF_8));
+        String payload = Tokens.encode(content);
         return new Started(payload + "." + signature(payload, proof), identity);
     }
 
@@ -91,18 +84,18 @@ public final class Sessions {
         String payload = cookie.substring(0, dot);
         String content;
         try {
-            content = new String(Base64.getUrlDecoder().decode(payload), StandardCharsets.UTF_8);
+            content = Tokens.decodeText(payload);
         } catch (IllegalArgumentException e) {
             return null;
         }
         if (content.startsWith(CLAIMED)) {
-            return provider != null && equal(signature(payload, provider), cookie.substring(dot + 1))
+            return provider != null && Tokens.equal(signature(payload, provider), cookie.substring(dot + 1))
                     ? claimed(content)
                     : null;
         }
         String[] parts = content.split("\\|");
         User user = parts.length == 3 ? accounts.users().get(parts[0]) : null;
-        if (user == null || !equal(signature(payload, user.hash()), cookie.substring(dot + 1))) {
+        if (user == null || !Tokens.equal(signature(payload, user.hash()), cookie.substring(dot + 1))) {
             return null;
         }
         return identity(user.name(), user.role(), parts[1], parts[2]);
@@ -129,7 +122,7 @@ public final class Sessions {
 
     /** Whether a request carries the session's CSRF token. */
     public boolean csrf(Identity identity, String sent) {
-        return sent != null && equal(csrf(identity), sent);
+        return sent != null && Tokens.equal(csrf(identity), sent);
     }
 
     private String signature(String payload, String proof) {
@@ -137,10 +130,6 @@ public final class Sessions {
     }
 
     private String mac(String text) {
-        return BASE64.encodeToString(SessionKey.sign(key, text));
-    }
-
-    private static boolean equal(String one, String other) {
-        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+        return Tokens.encode(SessionKey.sign(key, text));
     }
 }

@@ -1,13 +1,10 @@
 package io.tocsin.api.access;
 
 import io.tocsin.model.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
+import io.tocsin.model.Text;
+import io.tocsin.model.Tokens;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Base64;
-import java.util.HexFormat;
 
 /**
  * A program with access: a line {@code NAME ROLE sha256:HASH [expires=TIME]} in the file of tokens. Its secret is
@@ -50,19 +47,17 @@ record Token(String name, Role role, String hash, Instant expires) implements Ac
         } catch (DateTimeParseException none) {
             // refused below, like any other word
         }
-        throw new IllegalArgumentException(AccountNames.quoted(word)
+        throw new IllegalArgumentException(Text.quoted(word, 40)
                 + " is not an expiry; expected expires=TIME, such as expires=2027-01-31T00:00:00Z");
     }
 
     /** A new secret for a token of this name. */
     static String newSecret(String name) {
-        byte[] random = new byte[BYTES];
-        new SecureRandom().nextBytes(random);
-        return PREFIX + name + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        return PREFIX + name + "." + Tokens.encode(Tokens.random(BYTES));
     }
 
     static Token of(String secret, String name, Role role, Instant expires) {
-        return new Token(name, role, HexFormat.of().formatHex(sha256(secret)), expires);
+        return new Token(name, role, Sha256.hex(secret), expires);
     }
 
     /** The token's name in a secret; null if the text is no secret. */
@@ -72,15 +67,11 @@ record Token(String name, Role role, String hash, Instant expires) implements Ac
     }
 
     boolean matches(String secret) {
-        return MessageDigest.isEqual(sha256(secret), HexFormat.of().parseHex(hash));
+        return Tokens.equal(Sha256.hex(secret), hash);
     }
 
     boolean expired(Instant now) {
         return expires != null && !now.isBefore(expires);
-    }
-
-    private static byte[] sha256(String secret) {
-        return Sha256.of(secret.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

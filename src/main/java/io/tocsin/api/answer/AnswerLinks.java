@@ -3,12 +3,12 @@ package io.tocsin.api.answer;
 import io.tocsin.api.access.SessionKey;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -77,8 +77,7 @@ public final class AnswerLinks {
                 String.join("|", id, Long.toString(notification.revision()), notification.receiver()) + "|" + expires;
         byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
         // mail programs leave punctuation at the end out of a link; hex has none
-        return Optional.of(PATH + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes) + "."
-                + HexFormat.of().formatHex(signature(payload)));
+        return Optional.of(PATH + Tokens.encode(bytes) + "." + HexFormat.of().formatHex(signature(payload)));
     }
 
     /** Whether there are no links; those of earlier messages do not work then. */
@@ -95,7 +94,7 @@ public final class AnswerLinks {
         String payload;
         byte[] signature;
         try {
-            payload = new String(Base64.getUrlDecoder().decode(token.substring(0, dot)), StandardCharsets.UTF_8);
+            payload = Tokens.decodeText(token.substring(0, dot));
             signature = HexFormat.of().parseHex(token.substring(dot + 1));
         } catch (IllegalArgumentException damaged) {
             return Optional.empty();

@@ -1,6 +1,7 @@
 package io.tocsin.api.answer;
 
 import io.tocsin.api.answer.AnswerLinks.Link;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Limit;
 import io.tocsin.port.Answer;
 import io.tocsin.store.RecordStore;
@@ -9,7 +10,6 @@ import io.tocsin.store.UsedLink;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -27,14 +27,7 @@ public final class SingleUse {
 
     private final Vertx vertx;
     private final RecordStore<UsedLink> store;
-    private final Map<String, UsedLink> remembered = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, UsedLink> eldest) {
-            return size() > MOST;
-        }
-    };
+    private final Map<String, UsedLink> remembered = BoundedMap.lastAdded(MOST);
 
     /** For one member. */
     public SingleUse(Vertx vertx, RecordStore<UsedLink> store) {

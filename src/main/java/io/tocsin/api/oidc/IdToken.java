@@ -1,13 +1,12 @@
 package io.tocsin.api.oidc;
 
 import io.tocsin.model.Text;
+import io.tocsin.model.Tokens;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 
 /** Reads ID tokens and checks whom and what they are for. The signature is verified elsewhere. */
 final class IdToken {
@@ -22,9 +21,7 @@ final class IdToken {
     static JsonObject unverified(String token) {
         String[] parts = token == null ? new String[0] : token.split("\\.", -1);
         try {
-            return parts.length < 2
-                    ? null
-                    : new JsonObject(new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8));
+            return parts.length < 2 ? null : new JsonObject(Tokens.decodeText(parts[1]));
         } catch (IllegalArgumentException | DecodeException unreadable) {
             return null;
         }

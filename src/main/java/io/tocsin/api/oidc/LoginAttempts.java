@@ -2,12 +2,10 @@ package io.tocsin.api.oidc;
 
 import io.tocsin.api.access.Sessions;
 import io.tocsin.model.Sha256;
+import io.tocsin.model.Tokens;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,14 +19,12 @@ public final class LoginAttempts {
     /** How long a user may take at the provider. */
     public static final Duration LASTS = Duration.ofMinutes(15);
 
-    private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
     private static final int ID_BYTES = 16;
     private static final int MAX_LENGTH = 200;
     private static final int MAX_FINISHED = 10_000;
 
     private final Sessions sessions;
     private final Supplier<Instant> clock;
-    private final SecureRandom random = new SecureRandom();
 
     /** When the finished ones expire, by id; the oldest first. */
     private final Map<String, Instant> finished = new LinkedHashMap<>();
@@ -50,15 +46,14 @@ public final class LoginAttempts {
     public record Attempt(String cookie, String state, String nonce, String verifier) {
         /** The hash of the verifier, which the provider receives first. */
         String challenge() {
-            return BASE64.encodeToString(Sha256.of(verifier.getBytes(StandardCharsets.US_ASCII)));
+            return Tokens.encode(Sha256.of(verifier.getBytes(StandardCharsets.US_ASCII)));
         }
     }
 
     /** Begins a log-in. */
     public Attempt begin() {
-        byte[] id = new byte[ID_BYTES];
-        random.nextBytes(id);
-        return attempt(BASE64.encodeToString(id) + "." + clock.get().plus(LASTS).getEpochSecond());
+        return attempt(Tokens.encode(Tokens.random(ID_BYTES)) + "."
+                + clock.get().plus(LASTS).getEpochSecond());
     }
 
     private Attempt attempt(String id) {
@@ -83,7 +78,7 @@ public final class LoginAttempts {
         }
         String id = cookie.substring(0, end);
         Attempt attempt = attempt(id);
-        if (!equal(attempt.cookie(), cookie) || !equal(attempt.state(), state)) {
+        if (!Tokens.equal(attempt.cookie(), cookie) || !Tokens.equal(attempt.state(), state)) {
             return null;
         }
         Instant now = clock.get();
@@ -99,9 +94,5 @@ public final class LoginAttempts {
             oldest.remove();
         }
         return finished.put(id, until) == null;
-    }
-
-    private static boolean equal(String one, String other) {
-        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,12 +1,12 @@
 package io.tocsin.cli.importer;
 
 import io.tocsin.model.FileText;
+import io.tocsin.model.Tokens;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -185,7 +185,7 @@ final class IntegrationReader {
     }
 
     private static String basic(String userAndPassword) {
-        return "Basic " + Base64.getEncoder().encodeToString(userAndPassword.getBytes(StandardCharsets.UTF_8));
+        return "Basic " + Tokens.basic(userAndPassword);
     }
 
     /** The integration's value of a key, else the global one, whose key has a prefix. */

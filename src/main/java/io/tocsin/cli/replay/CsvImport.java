@@ -97,8 +97,8 @@ final class CsvImport {
                 if (row.size() != columns.size()) {
                     throw fault(
                             rows.line(),
-                            "has " + row.size() + (row.size() == 1 ? " value" : " values") + ", but the first line has "
-                                    + columns.size() + " columns: " + String.join(", ", columns));
+                            "has " + Text.counted(row.size(), "value") + ", but the first line has " + columns.size()
+                                    + " columns: " + String.join(", ", columns));
                 }
                 imported.add(message(row, rows.line()), file);
             }
@@ -204,8 +204,8 @@ final class CsvImport {
     }
 
     private void noteIgnored() {
-        ignored.forEach((what, count) -> imported.note(file + ": ignored " + count + (count == 1 ? " value" : " values")
-                + " in " + what + ", which has no such field"));
+        ignored.forEach((what, count) -> imported.note(
+                file + ": ignored " + Text.counted(count, "value") + " in " + what + ", which has no such field"));
     }
 
     private void put(JsonObject json, String column, String value) {
@@ -248,7 +248,7 @@ final class CsvImport {
             throw fault(
                     line,
                     "timestamp: expected a time such as 2026-01-05T03:00:00Z, or seconds or milliseconds since"
-                            + " 1970, found \"" + Text.clean(Text.cut(value, 40)) + "\"");
+                            + " 1970, found " + Text.quoted(value, 40));
         }
     }
 

@@ -162,7 +162,7 @@ final class HtmlTimeline {
                         + String.join(", ", change.transition().to()) + " at "
                         + time(change.transition().at())));
         int notifications = alert.notifications().size();
-        lines.add(notifications + (notifications == 1 ? " notification" : " notifications"));
+        lines.add(Text.counted(notifications, "notification"));
         if (result.compares()) {
             String changes = pair.same()
                     ? "unchanged"

@@ -75,7 +75,7 @@ final class PrometheusImport {
                 hasData = true;
                 data(json);
             } else if (field.equals("status") && !"success".equals(json.getText())) {
-                throw fault("its status is \"" + Text.clean(Text.cut(json.getText(), 40)) + "\", not success");
+                throw fault("its status is " + Text.quoted(json.getText(), 40) + ", not success");
             } else {
                 json.skipChildren();
             }

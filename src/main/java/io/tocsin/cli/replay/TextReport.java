@@ -157,7 +157,7 @@ final class TextReport {
 
     /** {@code 1 alert}, {@code 2 alerts}. */
     static String alertCount(long count) {
-        return count + (count == 1 ? " alert" : " alerts");
+        return Text.counted(count, "alert");
     }
 
     private static boolean underOneSetOnly(ReplayDifference.Pair pair) {

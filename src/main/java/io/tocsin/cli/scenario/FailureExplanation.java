@@ -5,6 +5,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.model.Text;
 import io.tocsin.model.Transition;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -171,8 +172,7 @@ final class FailureExplanation {
             return title(rule) + " has not matched";
         }
         boolean since = times > firedBefore.getOrDefault(rule.ref().name(), 0L);
-        return title(rule) + " matched " + times + (times == 1 ? " time" : " times")
-                + (since ? "" : ", not since the last expect");
+        return title(rule) + " matched " + Text.counted(times, "time") + (since ? "" : ", not since the last expect");
     }
 
     private long fired(RuleInfo rule) {

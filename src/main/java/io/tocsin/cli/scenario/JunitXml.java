@@ -135,19 +135,7 @@ final class JunitXml {
 
     /** XML has no way to write most control characters, not even escaped; they are made visible as on a terminal. */
     private static String escaped(String text) {
-        String safe = Text.clean(text);
-        StringBuilder xml = new StringBuilder(safe.length() + 16);
-        for (int i = 0; i < safe.length(); i++) {
-            char c = safe.charAt(i);
-            switch (c) {
-                case '&' -> xml.append("&amp;");
-                case '<' -> xml.append("&lt;");
-                case '>' -> xml.append("&gt;");
-                case '"' -> xml.append("&quot;");
-                case '\uFFFE', '\uFFFF' -> xml.append('\uFFFD');
-                default -> xml.append(c);
-            }
-        }
-        return xml.toString();
+        // XML allows neither of the two; an apostrophe may stay, as attributes are in double quotes
+        return Text.html(text).replace("&#39;", "'").replaceAll("[\\uFFFE\\uFFFF]", "\uFFFD");
     }
 }

@@ -4,6 +4,7 @@ import io.tocsin.cli.AnsiStyle;
 import io.tocsin.cli.ProductServices;
 import io.tocsin.cli.Terminal;
 import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.model.Text;
 import java.util.List;
 import java.util.Locale;
 
@@ -60,7 +61,7 @@ final class ResultText {
 
     private void endOfFile() {
         if (file != null && passed > 0 && !everyCase && !quiet) {
-            line(style.green("✓ ") + file + style.faint("  " + passed + (passed == 1 ? " case" : " cases")));
+            line(style.green("✓ ") + file + style.faint("  " + Text.counted(passed, "case")));
         }
         file = null;
         passed = 0;

@@ -285,8 +285,8 @@ final class AlertPayload {
             Instant time = OffsetDateTime.parse(value.toString()).toInstant();
             return time.getEpochSecond() < 0 ? null : time;
         } catch (DateTimeParseException wrong) {
-            throw new InvalidMessage(field + ": expected a time such as 2026-11-23T12:00:00Z, found \""
-                    + Text.clean(Text.cut(value.toString(), 40)) + "\"");
+            throw new InvalidMessage(field + ": expected a time such as 2026-11-23T12:00:00Z, found "
+                    + Text.quoted(value.toString(), 40));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.tocsin.collect.alertmanager;
 
 import io.tocsin.bus.LogFamily;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -136,18 +136,9 @@ final class Repetitions {
     /** The last firing message of a sender whose clock is behind, and the interval of its repetitions. */
     private record SlowClock(Message firing, Duration step) {}
 
-    private final Map<UUID, History> alerts = leastRecentlyUsed(MAX_ALERTS);
-    private final Map<String, SlowClock> slowClocks = leastRecentlyUsed(MAX_SENDERS);
+    private final Map<UUID, History> alerts = BoundedMap.lastUsed(MAX_ALERTS);
+    private final Map<String, SlowClock> slowClocks = BoundedMap.lastUsed(MAX_SENDERS);
     private Instant forgotAt = Instant.EPOCH;
-
-    private static <K, V> Map<K, V> leastRecentlyUsed(int most) {
-        return new LinkedHashMap<>(16, 0.75f, true) {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > most;
-            }
-        };
-    }
 
     /** The identity of an alert of one sender, in a fixed size. */
     static UUID identity(String sender, String seriesKey) {

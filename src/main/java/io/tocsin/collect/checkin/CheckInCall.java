@@ -31,7 +31,7 @@ record CheckInCall(String signal, String run, Map<String, String> parameters) {
     static CheckInCall of(String signal, MultiMap query) {
         if (signal != null && !SIGNAL.matcher(signal).matches()) {
             throw HttpFault.invalid(
-                    quoted(signal)
+                    Text.quoted(signal, 40)
                             + " is not a signal; allowed after the name: nothing, start, fail, log or an exit code from 0 to 255");
         }
         String run = OpenRuns.NO_ID;
@@ -52,7 +52,7 @@ record CheckInCall(String signal, String run, Map<String, String> parameters) {
 
     private static String runId(String value) {
         if (!RUN.matcher(value).matches()) {
-            throw HttpFault.invalid("rid: " + quoted(value)
+            throw HttpFault.invalid("rid: " + Text.quoted(value, 40)
                     + " is not the id of a run; allowed: a UUID, or up to 64 letters, digits, ., :, _ and -");
         }
         return value;
@@ -61,7 +61,7 @@ record CheckInCall(String signal, String run, Map<String, String> parameters) {
     private static void checkCreate(String value) {
         if (!value.equals("1")) {
             throw HttpFault.invalid(
-                    "create: found " + quoted(value) + "; allowed: 1, as the first call always adds a job");
+                    "create: found " + Text.quoted(value, 40) + "; allowed: 1, as the first call always adds a job");
         }
     }
 
@@ -72,10 +72,6 @@ record CheckInCall(String signal, String run, Map<String, String> parameters) {
         } catch (IllegalArgumentException wrong) {
             throw HttpFault.invalid(Text.clean(Text.cut(name, 40)) + ": " + Text.clean(wrong.getMessage()));
         }
-    }
-
-    private static String quoted(String text) {
-        return "\"" + Text.clean(Text.cut(text, 40)) + "\"";
     }
 
     /**

@@ -5,6 +5,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
+import io.tocsin.model.Tokens;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
@@ -16,15 +17,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +49,6 @@ final class CheckInRoutes {
     private final CheckInVerticle jobs;
     private final StoredCheckIns store;
     private final CollectorContext collector;
-    private final SecureRandom random = new SecureRandom();
 
     /** Whether a fault was logged and no request has succeeded since. */
     private volatile boolean failing;
@@ -101,8 +97,8 @@ final class CheckInRoutes {
         String name = ctx.pathParam("id");
         if (!CheckInSettings.NAME.matcher(name).matches()) {
             throw HttpFault.invalid(
-                    "\"" + Text.clean(Text.cut(name, 40))
-                            + "\" is not a valid check-in name; allowed: up to 64 letters, digits, ., _ and -, such as backup-db");
+                    Text.quoted(name, 40)
+                            + " is not a valid check-in name; allowed: up to 64 letters, digits, ., _ and -, such as backup-db");
         }
         return name;
     }
@@ -135,15 +131,7 @@ final class CheckInRoutes {
     }
 
     private static boolean matches(CheckIn job, String token) {
-        return job != null
-                && job.tokenHash() != null
-                && MessageDigest.isEqual(
-                        hash(token).getBytes(StandardCharsets.US_ASCII),
-                        job.tokenHash().getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private static String hash(String token) {
-        return Sha256.hex(token.getBytes(StandardCharsets.UTF_8));
+        return job != null && job.tokenHash() != null && Tokens.equal(Sha256.hex(token), job.tokenHash());
     }
 
     private Future<String> report(String name, CheckInCall call, String token, String output) {
@@ -258,10 +246,8 @@ final class CheckInRoutes {
 
     private Future<JsonObject> newToken(RoutingContext ctx) {
         String name = name(ctx);
-        byte[] bytes = new byte[24];
-        random.nextBytes(bytes);
-        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        return jobs.change(name, job -> job == null ? null : job.withToken(hash(token)))
+        String token = Tokens.encode(Tokens.random(24));
+        return jobs.change(name, job -> job == null ? null : job.withToken(Sha256.hex(token)))
                 .map(job -> {
                     if (job == null) {
                         throw unknown(name);

@@ -84,8 +84,8 @@ public record CheckInSettings(
 
     private static String named(String value) {
         if (value.isBlank() || value.length() > LONGEST_NAME || !Text.isClean(value)) {
-            throw new IllegalArgumentException("\"" + Text.clean(Text.cut(value, 40))
-                    + "\" is not a valid name; allowed: up to " + LONGEST_NAME + " characters");
+            throw new IllegalArgumentException(
+                    Text.quoted(value, 40) + " is not a valid name; allowed: up to " + LONGEST_NAME + " characters");
         }
         return value.strip();
     }

@@ -1,5 +1,6 @@
 package io.tocsin.collect.checkin;
 
+import io.tocsin.model.Text;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -68,8 +69,7 @@ final class CronExpression {
         String[] fields = NAMED.getOrDefault(line, line).split("\\s+");
         if (fields.length != 5) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" has " + fields.length
-                            + (fields.length == 1 ? " field" : " fields")
+                    "\"" + text + "\" has " + Text.counted(fields.length, "field")
                             + "; allowed: five, such as \"0 3 * * mon-fri\", or @hourly, @daily, @weekly, @monthly and @yearly");
         }
         CronExpression cron = new CronExpression(text.strip(), fields);

@@ -151,8 +151,7 @@ public final class TelemetryProtocol {
             throw new HttpFault(
                     415,
                     "encoding",
-                    "Content-Encoding: found \"" + Text.clean(Text.cut(encoding, 100))
-                            + "\", a body must not be compressed");
+                    "Content-Encoding: found " + Text.quoted(encoding, 100) + ", a body must not be compressed");
         }
     }
 

@@ -74,7 +74,7 @@ public final class RemoteWriteProtocol {
     }
 
     private static String found(String header) {
-        return '"' + Text.clean(Text.cut(header, 100)) + '"';
+        return Text.quoted(header, 100);
     }
 
     private static void answer(RoutingContext ctx, PushResult result, boolean second) {

@@ -2,13 +2,13 @@ package io.tocsin.collect.push;
 
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Head;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,12 +23,7 @@ final class ScrapedTargets {
 
     private final MetricsMapper mapper;
 
-    private final Map<Target, Newest> newest = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Target, Newest> eldest) {
-            return size() > MOST;
-        }
-    };
+    private final Map<Target, Newest> newest = BoundedMap.lastUsed(MOST);
 
     /** The newest sample that is no stale marker: the labels of its series and its timestamp, milliseconds since 1970. */
     private record Newest(Map<String, String> labels, long at) {}

@@ -89,7 +89,7 @@ record TargetAddress(URI url, int port) {
     /** Quotes an address without user, password and query. */
     private static String withoutSecrets(String address) {
         String shown = address.replaceFirst("(?s)\\?.*", "?…").replaceFirst("^([^/]*//)?[^/]*@", "$1");
-        return "\"" + Text.clean(Text.cut(shown, 80)) + "\"";
+        return Text.quoted(shown, 80);
     }
 
     private static URI url(String text) {

@@ -8,7 +8,6 @@ import io.tocsin.model.Text;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -59,7 +58,7 @@ final class TargetServer {
 
     TargetSource source() {
         // the query may contain secrets
-        String name = "http_sd " + Sha256.hex(url.getBytes(StandardCharsets.UTF_8));
+        String name = "http_sd " + Sha256.hex(url);
         return new TargetSource(
                 name,
                 settings.every(),

@@ -2,6 +2,7 @@ package io.tocsin.notify.mail;
 
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Secret;
+import io.tocsin.model.Tokens;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.WebhookClient;
@@ -17,7 +18,6 @@ import java.security.GeneralSecurityException;
 import java.security.Signature;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -139,15 +139,14 @@ final class AccessTokens {
                 .put("aud", settings.tokenUrl())
                 .put("iat", issuedAt)
                 .put("exp", issuedAt + ASSERTION.toSeconds());
-        Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
         String signed = Stream.of(new JsonObject().put("alg", "RS256").put("typ", "JWT"), claims)
-                .map(part -> base64.encodeToString(part.toBuffer().getBytes()))
+                .map(part -> Tokens.encode(part.toBuffer().getBytes()))
                 .collect(Collectors.joining("."));
         try {
             Signature rsa = Signature.getInstance("SHA256withRSA");
             rsa.initSign(account.key());
             rsa.update(signed.getBytes(StandardCharsets.US_ASCII));
-            return signed + "." + base64.encodeToString(rsa.sign());
+            return signed + "." + Tokens.encode(rsa.sign());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the key of the service account cannot sign", e);
         }

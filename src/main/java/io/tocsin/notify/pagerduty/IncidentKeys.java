@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.clock.TimerClock;
 import io.tocsin.connect.Connector;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.WebhookClient;
@@ -18,7 +19,6 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,12 +45,7 @@ public final class IncidentKeys {
     private final RecordStore<ServiceIncident> store;
     private final Connector connector;
     private final TimerClock clock;
-    private final Map<String, String> remembered = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<String, String> remembered = BoundedMap.lastAdded(REMEMBERED);
 
     /** For one member. */
     public IncidentKeys(Vertx vertx, RecordStore<ServiceIncident> store, Connector connector, TimerClock clock) {

@@ -2,6 +2,7 @@ package io.tocsin.notify.pagerduty;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
 import io.tocsin.port.Answer;
 import io.tocsin.port.Callback;
@@ -20,7 +21,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,12 +52,7 @@ public final class PagerDutyAnswerVerticle extends VerticleBase {
     private final ReceiverAnswers answers;
 
     /** The latest event of each incident that was carried out. */
-    private final Map<String, IncidentEvent> latest = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, IncidentEvent> eldest) {
-            return size() > REMEMBERED_INCIDENTS;
-        }
-    };
+    private final Map<String, IncidentEvent> latest = BoundedMap.lastAdded(REMEMBERED_INCIDENTS);
 
     /**
      * For the incidents of these receivers.

@@ -2,6 +2,7 @@ package io.tocsin.notify.pagerduty;
 
 import io.tocsin.connect.Connector;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
@@ -18,7 +19,6 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -45,12 +45,8 @@ public final class PagerDutyReceiver implements Receiver {
     private final WebhookClient webhook;
 
     /** The latest incidents that were closed to be opened again, each with the creation time of the page that did so. */
-    private final Map<String, Instant> openedAgain = Collections.synchronizedMap(new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Instant> eldest) {
-            return size() > MOST_OPENED_AGAIN;
-        }
-    });
+    private final Map<String, Instant> openedAgain =
+            Collections.synchronizedMap(BoundedMap.lastAdded(MOST_OPENED_AGAIN));
 
     /**
      * For one integration.

@@ -1,5 +1,6 @@
 package io.tocsin.notify.phone;
 
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
@@ -8,7 +9,6 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class PhoneLog {
     final List<PhoneMessage> messages = new ArrayList<>();
 
     /** When the person's latest SMS came, by their id at the provider. */
-    final Map<String, Instant> replies = new LinkedHashMap<>();
+    final Map<String, Instant> replies = BoundedMap.lastAdded(MOST_MESSAGES);
 
     /** When the person was last told that the limit holds messages back; null for never. */
     Instant limitToldAt;
@@ -55,13 +55,7 @@ final class PhoneLog {
 
     /** Notes an SMS of the person; false if it is known already. */
     boolean addReply(String reference, Instant now) {
-        if (replies.putIfAbsent(reference, now) != null) {
-            return false;
-        }
-        if (replies.size() > MOST_MESSAGES) {
-            replies.remove(replies.keySet().iterator().next());
-        }
-        return true;
+        return replies.putIfAbsent(reference, now) == null;
     }
 
     long repliesInLastHour(Instant now) {

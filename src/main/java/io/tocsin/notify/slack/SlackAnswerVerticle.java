@@ -4,6 +4,7 @@ import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.clock.TimerClock;
 import io.tocsin.connect.Connector;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
@@ -64,12 +65,7 @@ public final class SlackAnswerVerticle extends VerticleBase {
     private final Map<String, SlackSocket> sockets = new LinkedHashMap<>();
 
     /** The latest clicks, so that a repeated request changes nothing. */
-    private final Set<SlackClick> clicks = Collections.newSetFromMap(new LinkedHashMap<SlackClick, Boolean>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<SlackClick, Boolean> eldest) {
-            return size() > REMEMBERED_CLICKS;
-        }
-    });
+    private final Set<SlackClick> clicks = Collections.newSetFromMap(BoundedMap.lastAdded(REMEMBERED_CLICKS));
 
     /** A receiver whose messages have buttons, and the ways to reply to a click. */
     private record App(SlackSettings settings, WebhookClient toPerson, WebhookClient toChannel) {}

@@ -6,7 +6,6 @@ import io.tocsin.port.PushDevices.Subscription;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
@@ -18,7 +17,7 @@ import java.time.Instant;
 record Device(Subscription subscription, Instant since) {
     /** Names the subscription with this endpoint; no secret. */
     static String id(Secret endpoint) {
-        return Sha256.hex(endpoint.reveal().getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        return Sha256.hex(endpoint.reveal()).substring(0, 16);
     }
 
     String id() {

@@ -1,6 +1,7 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.model.Text;
+import io.tocsin.model.Tokens;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.ReceiverServices;
@@ -77,8 +78,8 @@ final class DeviceClient {
         Subscription to = device.subscription();
         byte[] body = MessageEncryption.encrypt(
                 message.bytes(),
-                P256.publicKey(P256.decode(to.p256dh().reveal())),
-                P256.decode(to.auth().reveal()));
+                P256.publicKey(Tokens.decode(to.p256dh().reveal())),
+                Tokens.decode(to.auth().reveal()));
         return new Request(
                 Map.of(
                         "Authorization",

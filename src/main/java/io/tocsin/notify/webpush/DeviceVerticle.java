@@ -4,6 +4,7 @@ import io.tocsin.bus.Failure;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.model.Tokens;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.port.Port;
@@ -117,7 +118,7 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
             throw new IllegalArgumentException("endpoint: " + WebPushSettings.refusal(device.service()));
         }
         try {
-            P256.publicKey(P256.decode(subscription.p256dh().reveal()));
+            P256.publicKey(Tokens.decode(subscription.p256dh().reveal()));
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
                     "keys.p256dh: is not a key; allowed: an uncompressed point on P-256, in base64url");

@@ -1,12 +1,12 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.model.Sha256;
+import io.tocsin.model.Tokens;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PublicKey;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
@@ -25,8 +25,6 @@ final class MessageEncryption {
     /** Ends the input of HKDF for its first block; no key here is longer. */
     private static final byte[] FIRST_BLOCK = {1};
 
-    private static final SecureRandom RANDOM = new SecureRandom();
-
     private MessageEncryption() {}
 
     /**
@@ -36,9 +34,7 @@ final class MessageEncryption {
      * @param auth its secret {@code auth}
      */
     static byte[] encrypt(byte[] message, PublicKey browser, byte[] auth) {
-        byte[] salt = new byte[SALT_BYTES];
-        RANDOM.nextBytes(salt);
-        return encrypt(message, browser, auth, P256.generate(), salt);
+        return encrypt(message, browser, auth, P256.generate(), Tokens.random(SALT_BYTES));
     }
 
     /** The same with the keys and the salt of this message, which no other may have. */

@@ -17,7 +17,6 @@ import java.security.spec.ECPoint;
 import java.security.spec.ECPrivateKeySpec;
 import java.security.spec.ECPublicKeySpec;
 import java.security.spec.EllipticCurve;
-import java.util.Base64;
 
 /** Keys on the curve P-256, and the forms in which Web Push writes them. */
 final class P256 {
@@ -108,15 +107,5 @@ final class P256 {
         byte[] digits = number.toByteArray();
         int length = Math.min(digits.length, NUMBER_BYTES);
         System.arraycopy(digits, digits.length - length, into, at + NUMBER_BYTES - length, length);
-    }
-
-    /** Base64url without padding. */
-    static String encode(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    /** @throws IllegalArgumentException if the text is not base64url */
-    static byte[] decode(String text) {
-        return Base64.getUrlDecoder().decode(text);
     }
 }

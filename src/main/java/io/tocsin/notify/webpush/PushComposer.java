@@ -1,6 +1,7 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
@@ -15,9 +16,9 @@ import io.tocsin.port.PlainText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,7 +50,7 @@ final class PushComposer {
     private final Function<Notification, Optional<String>> answerPaths;
 
     /** The latest alerts that got a notification of their own, oldest first. */
-    private final Set<String> shownAlone = new LinkedHashSet<>();
+    private final Set<String> shownAlone = Collections.newSetFromMap(BoundedMap.lastAdded(MOST_REMOVED));
 
     /** The open alerts for which the notification of digests stands. */
     private final Set<String> inDigests = new HashSet<>();
@@ -90,9 +91,6 @@ final class PushComposer {
         Alert alert = notification.alert();
         shownAlone.remove(alert.id());
         shownAlone.add(alert.id());
-        if (shownAlone.size() > MOST_REMOVED) {
-            shownAlone.remove(shownAlone.iterator().next());
-        }
         inDigests.remove(alert.id());
         List<String> removes = new ArrayList<>();
         if (lastDigest != null && inDigests.isEmpty()) {

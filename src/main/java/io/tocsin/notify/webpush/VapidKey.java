@@ -1,5 +1,6 @@
 package io.tocsin.notify.webpush;
 
+import io.tocsin.model.Tokens;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -36,15 +37,15 @@ final class VapidKey {
     VapidKey(String document) {
         JsonObject json = new JsonObject(document);
         publicKey = json.getString("public");
-        privateKey = P256.privateKey(P256.decode(json.getString("private")));
+        privateKey = P256.privateKey(Tokens.decode(json.getString("private")));
     }
 
     /** A new key as a document to store; a secret. */
     static String generate() {
         KeyPair pair = P256.generate();
         return JsonObject.of(
-                        "public", P256.encode(P256.bytes(pair.getPublic())),
-                        "private", P256.encode(P256.bytes(pair.getPrivate())))
+                        "public", Tokens.encode(P256.bytes(pair.getPublic())),
+                        "private", Tokens.encode(P256.bytes(pair.getPrivate())))
                 .encode();
     }
 
@@ -74,13 +75,13 @@ final class VapidKey {
             Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
             signature.initSign(privateKey);
             signature.update(signed.getBytes(StandardCharsets.US_ASCII));
-            return signed + "." + P256.encode(signature.sign());
+            return signed + "." + Tokens.encode(signature.sign());
         } catch (GeneralSecurityException missing) {
             throw P256.unsupported(missing);
         }
     }
 
     private static String part(JsonObject json) {
-        return P256.encode(json.toBuffer().getBytes());
+        return Tokens.encode(json.toBuffer().getBytes());
     }
 }

@@ -1,8 +1,9 @@
 package io.tocsin.notify.webpush;
 
-import static io.tocsin.notify.webpush.P256.decode;
+import static io.tocsin.model.Tokens.decode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.model.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class MessageEncryptionTest {
                 sender,
                 decode("DGv6ra1nlYgDCS1FRnbzlw"));
 
-        assertThat(P256.encode(body))
+        assertThat(Tokens.encode(body))
                 .isEqualTo("DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27ml"
                         + "mlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A_yl95bQpu6cVPT"
                         + "pK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN");

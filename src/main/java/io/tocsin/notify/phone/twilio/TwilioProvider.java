@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.model.Tokens;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
@@ -19,7 +20,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +55,7 @@ public final class TwilioProvider implements PhoneProvider {
         this.callbacks = callbacks;
         this.services = services;
         String user = settings.accountSid() + ":" + settings.authToken().reveal();
-        login = Secret.of(Base64.getEncoder().encodeToString(user.getBytes(UTF_8)));
+        login = Secret.of(Tokens.basic(user));
         endpoint("");
     }
 
