@@ -16,7 +16,6 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Life;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleRef;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.StateHistory;
@@ -79,18 +78,9 @@ public final class AlertEvidence {
         changedInternalKeys.add(key);
     }
 
-    /** Adds the finding that the rules on disk are invalid; removes it if there is no problem. */
-    void rulesRejected(RuleRef place, String problem) {
-        setInternal(
-                InternalFindings.rejectedKey(settings.cluster()),
-                problem == null ? null : InternalFindings.rejected(place, problem));
-    }
-
-    /** Adds the finding that a member has a problem; removes it if there is no problem. */
-    void memberProblem(String subject, String problem) {
-        setInternal(
-                InternalFindings.problemKey(settings.cluster(), subject),
-                problem == null ? null : InternalFindings.memberProblem(subject, problem));
+    /** Sets the finding about what a member reports; null if that is in order. */
+    void report(String alertType, String subject, Standing finding) {
+        setInternal(new AlertKey(settings.cluster(), alertType, subject), finding);
     }
 
     /** Adds a finding that no rule has drawn. */

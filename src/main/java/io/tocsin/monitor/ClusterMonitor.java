@@ -21,7 +21,6 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.Reading;
-import io.tocsin.model.RuleRef;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.SystemState;
@@ -30,6 +29,7 @@ import io.tocsin.model.Text;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Duration;
@@ -73,7 +73,7 @@ public final class ClusterMonitor implements AutoCloseable {
     private final AlertRegistry alerts;
     private final RecoveryPlanner recoveries;
     private final SettleLoop settleLoop;
-    private final AlertCommands commands;
+    private final CommandExecutor commands;
     private final TimingWindows timings;
     private final LateReadings late;
     private final AlertSenders senders;
@@ -150,7 +150,7 @@ public final class ClusterMonitor implements AutoCloseable {
             this.settleLoop = new SettleLoop(settings, session, evidence, alerts, recoveries, counters);
             this.nodeResolver = new NodeResolver(session, alerts::silences);
             restored.open().forEach(life -> nodeResolver.restore(life));
-            this.commands = new AlertCommands(this, evidence, recoveries, settleLoop);
+            this.commands = new CommandExecutor(this, evidence, recoveries, settleLoop);
             settleLoop.excludeStuck(settings.stuck());
             restored.open().forEach(life -> ClockFindings.restore(life.alert(), late, now));
             clockJumps = ClockFindings.jumps(restored.open());
@@ -332,7 +332,7 @@ public final class ClusterMonitor implements AutoCloseable {
         String by = "its telemetry";
         CommandResult result = late.isOutdated(gone)
                 ? CommandResult.refused("node " + gone.node() + " has reported since " + gone.timestamp())
-                : forget(gone.node(), reason, by, now);
+                : forget(gone.node(), reason, by);
         boolean refused = result.reason() != null;
         alerts.step().forgotten(new Step.ForgottenNode(gone.node(), refused ? result.reason() : reason, by, refused));
     }
@@ -449,8 +449,8 @@ public final class ClusterMonitor implements AutoCloseable {
      * @param because the reason; null if none was given
      * @param by the user or sender who said so
      */
-    public CommandResult forget(String node, String because, String by, Instant at) {
-        advance(at);
+    CommandResult forget(String node, String because, String by) {
+        advance(now);
         Topology topology = settings.session().topology();
         if (topology != null && topology.nodes().contains(node)) {
             return CommandResult.refused("node " + node + " is listed in clusters." + cluster()
@@ -505,8 +505,7 @@ public final class ClusterMonitor implements AutoCloseable {
      * Disables expiry while missing telemetry proves nothing, such as while this member is cut off. Enabling it again
      * expires at once whatever is overdue.
      */
-    void enableExpiry(boolean enabled, Instant at) {
-        advance(at);
+    void enableExpiry(boolean enabled) {
         if (enabled && !expiryEnabled) {
             senders.listenFrom(now);
         }
@@ -518,15 +517,12 @@ public final class ClusterMonitor implements AutoCloseable {
      * Continues after a time in which nothing was received, as the process was suspended or refused telemetry: sources get
      * that time in addition before they count as silent, holds that ended meanwhile need evidence from afterwards, and of
      * several overdue escalations only the highest is announced.
-     *
-     * @param paused the time that ends now; the part that was not told before, if telemetry is still refused
-     * @param withoutReadings the whole time
-     * @param readingsFrom when readings can arrive again; later than now if telemetry is still refused
      */
-    void resumeAfterPause(Duration paused, Duration withoutReadings, Instant readingsFrom, Instant at) {
-        session.postponeSilence(paused, at);
+    void resumeAfterPause(Command.Pause pause, Instant at) {
+        Instant readingsFrom = at.plusMillis(pause.nextMs());
+        session.postponeSilence(Duration.ofMillis(pause.lostMs()), at);
         senders.listenFrom(readingsFrom);
-        evidence.pause(withoutReadings, readingsFrom);
+        evidence.pause(Duration.ofMillis(pause.wholeMs()), readingsFrom);
         alerts.step().collapseEscalations();
         runDeadlines(at);
     }
@@ -541,15 +537,14 @@ public final class ClusterMonitor implements AutoCloseable {
         expiryEnabled = former.expiryEnabled;
     }
 
-    /** Says how far the clock of this member has jumped in sum, so that no node is blamed for the difference. */
-    void clockJumped(Duration sum, Instant at) {
+    /** See {@link Command.ClockJump}. */
+    void clockJumped(Duration sum) {
         clockJumps = sum;
-        advance(at);
     }
 
-    /** The commands about single alerts and about recovery actions. */
-    public AlertCommands commands() {
-        return commands;
+    /** Runs a valid command, after every deadline that was due before it. */
+    public CommandResult execute(Command command, Instant at) {
+        return commands.run(command, at);
     }
 
     /**
@@ -634,18 +629,6 @@ public final class ClusterMonitor implements AutoCloseable {
         settleLoop.settle(Cause.COMMAND, now);
     }
 
-    /**
-     * Opens an alert that the rules on disk are invalid, or resolves it.
-     *
-     * @param place where the first problem is
-     * @param problem null if the rules are valid
-     */
-    void rulesRejected(RuleRef place, String problem, Instant at) {
-        advance(at);
-        evidence.rulesRejected(place, problem);
-        settleLoop.settle(Cause.RULES, now);
-    }
-
     /** Has the present figures of open alerts stored with the next step; call it before the monitor closes for good. */
     public void storeFigures() {
         alerts.storeFigures();
@@ -654,18 +637,6 @@ public final class ClusterMonitor implements AutoCloseable {
     /** Returns the readings since the last step that told of the past, for charts only. */
     public List<Reading> drainPast() {
         return late.drainPast();
-    }
-
-    /**
-     * Opens an alert about a problem of a member, or resolves it.
-     *
-     * @param subject the member and its part, such as {@code n1/accounts}
-     * @param problem null if there is none
-     */
-    void memberProblem(String subject, String problem, Instant at) {
-        advance(at);
-        evidence.memberProblem(subject, problem);
-        settleLoop.settle(Cause.READING, now);
     }
 
     /** Opens an alert for a finding that no rule has drawn and that holds for good; for simulations. */

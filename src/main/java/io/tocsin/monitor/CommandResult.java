@@ -47,4 +47,9 @@ public record CommandResult(Alert alert, JsonObject answer, int code, String rea
                 new JsonObject().put("cluster", cluster).put("node", node).put("resolved", alerts);
         return new CommandResult(null, answer, 0, null);
     }
+
+    /** The reply to the sender of the command: the alert or another answer; null if there is none. */
+    public JsonObject reply(boolean degraded) {
+        return alert == null ? answer : AlertJson.encode(degraded ? alert.asDegraded() : alert);
+    }
 }

@@ -9,6 +9,7 @@ import io.tocsin.model.RuleRef;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Text;
+import io.tocsin.port.Command;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,14 +60,15 @@ final class InternalFindings {
         return TYPES.contains(alert.alertType()) || ClockFindings.TYPES.contains(alert.alertType());
     }
 
-    static AlertKey rejectedKey(String cluster) {
-        return new AlertKey(cluster, REJECTED, "rules");
-    }
-
-    static Standing rejected(RuleRef place, String problem) {
+    /** Null if the rules are in force. */
+    static Standing rejected(Command.RulesVerdict verdict) {
+        if (verdict.problem() == null) {
+            return null;
+        }
+        RuleRef place = new RuleRef("rules in the folder", verdict.file(), verdict.line());
         Finding finding = Finding.ofCluster(REJECTED, "-")
                 .subject("rules")
-                .warning(Text.clean(Text.cut(problem, 600)))
+                .warning(Text.clean(Text.cut(verdict.problem(), 600)))
                 .context("place", place.place());
         return new Standing(finding, place, List.of(), 0);
     }
@@ -131,15 +133,14 @@ final class InternalFindings {
                 0);
     }
 
-    static AlertKey problemKey(String cluster, String subject) {
-        return new AlertKey(cluster, MEMBER_PROBLEM, subject);
-    }
-
-    /** {@code subject} is the member and its part, such as {@code n1/accounts}. */
-    static Standing memberProblem(String subject, String problem) {
+    /** Null if the problem is over. */
+    static Standing memberProblem(Command.MemberProblem report) {
+        if (report.problem() == null) {
+            return null;
+        }
         Finding finding = Finding.ofCluster(MEMBER_PROBLEM, "-")
-                .subject(subject)
-                .warning(Text.clean(Text.cut(subject + ": " + problem, 600)));
+                .subject(report.subject())
+                .warning(Text.clean(Text.cut(report.subject() + ": " + report.problem(), 600)));
         return new Standing(finding, new RuleRef("a member reports its problems", "(built in)", 0), List.of(), 0);
     }
 

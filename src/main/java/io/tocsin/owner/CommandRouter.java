@@ -7,9 +7,9 @@ import io.tocsin.bus.Failure;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
-import io.tocsin.monitor.CommandExecutor;
 import io.tocsin.owner.lane.ClusterDirectory;
 import io.tocsin.port.Command;
+import io.tocsin.port.CommandReader;
 import io.tocsin.port.Refusals;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
@@ -20,14 +20,12 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Checks commands and routes them to the owner of their cluster: a lane of this member, or another member. Commands come
  * from the API, from applications on the bus, from other members and from Tocsin itself.
  */
 final class CommandRouter {
-    private static final Set<String> USER_COMMANDS = Set.of("ack", "resolve");
     private static final long RETRY_MS = 100;
     private static final int MAX_ATTEMPTS = 50;
     private static final DeliveryOptions TIMEOUT = new DeliveryOptions().setSendTimeout(5000);
@@ -59,40 +57,38 @@ final class CommandRouter {
         return checkAndRoute(command.json());
     }
 
-    private Future<JsonObject> checkAndRoute(JsonObject command) {
-        String problem = problemOf(command);
-        if (problem != null) {
-            return Refusals.failed(Failure.INVALID, problem);
+    private Future<JsonObject> checkAndRoute(JsonObject json) {
+        Command command;
+        try {
+            command = CommandReader.sent(json);
+        } catch (IllegalArgumentException mistake) {
+            return Refusals.failed(Failure.INVALID, mistake.getMessage());
         }
-        String cluster = command.getString("cluster");
+        String cluster = command.cluster();
         if (cluster == null) {
-            return toOwnerOf(command.getString("alert_id"), command);
+            return toOwnerOfAlert(command);
         }
-        return CommandExecutor.isFromUser(command) && !directory.known().contains(cluster)
+        return command.isFromUser() && !directory.known().contains(cluster)
                 ? Refusals.failed(Failure.NOT_FOUND, "there is no cluster " + Text.clean(Text.cut(cluster, 80)))
-                : route(command);
+                : route(cluster, command, 1);
     }
 
     /** Routes a valid command; retries for a few seconds while the owner of its cluster changes. */
-    private Future<JsonObject> route(JsonObject command) {
-        return route(command, 1);
-    }
-
-    private Future<JsonObject> route(JsonObject command, int attempt) {
-        return requestOwner(command).recover(failure -> {
+    private Future<JsonObject> route(String cluster, Command command, int attempt) {
+        return requestOwner(cluster, command).recover(failure -> {
             if (attempt == MAX_ATTEMPTS || !ownerMayHaveChanged(failure)) {
                 return Future.failedFuture(failure);
             }
             Promise<JsonObject> retried = Promise.promise();
-            vertx.setTimer(RETRY_MS, timer -> route(command, attempt + 1).onComplete(retried));
+            vertx.setTimer(
+                    RETRY_MS, timer -> route(cluster, command, attempt + 1).onComplete(retried));
             return retried.future();
         });
     }
 
-    private Future<JsonObject> requestOwner(JsonObject command) {
-        String cluster = command.getString("cluster");
+    private Future<JsonObject> requestOwner(String cluster, Command command) {
         if (ownership.owns(cluster)) {
-            return execute(command);
+            return directory.lane(cluster).execute(cluster, command);
         }
         String owner = ownership.ownerOf(cluster);
         if (owner == null || owner.equals(ownership.self())) {
@@ -100,7 +96,8 @@ final class CommandRouter {
                     Failure.ELSEWHERE, "cluster " + cluster + " has no owner at present; try again in a second");
         }
         return vertx.eventBus()
-                .<JsonObject>request(Address.MEMBER_COMMAND + owner, command, TIMEOUT)
+                .<JsonObject>request(
+                        Address.MEMBER_COMMAND + owner, command.json().put("cluster", cluster), TIMEOUT)
                 .map(Message::body);
     }
 
@@ -108,16 +105,11 @@ final class CommandRouter {
         return Refusals.code(failure) == Failure.ELSEWHERE || Refusals.isUnserved(failure);
     }
 
-    private Future<JsonObject> execute(JsonObject command) {
-        int lane = directory.laneOf(command.getString("cluster"));
-        return directory.lanes().get(lane).execute(command);
-    }
-
-    /** Routes a command about an alert. */
-    private Future<JsonObject> toOwnerOf(String id, JsonObject command) {
+    private Future<JsonObject> toOwnerOfAlert(Command command) {
+        String id = command.alertId();
         String cluster = directory.clusterOf(id);
         return (cluster == null ? findCluster(id) : Future.succeededFuture(cluster))
-                .compose(found -> route(command.put("cluster", found))
+                .compose(found -> route(found, command, 1)
                         .recover(failure -> Refusals.code(failure) == Failure.NOT_FOUND
                                 ? explainUnknown(id, failure)
                                 : Future.failedFuture(failure)));
@@ -190,8 +182,7 @@ final class CommandRouter {
             return Refusals.failed(Failure.INVALID, misspelt.getMessage());
         }
         JsonObject command = keys.withOlderNames(body).put("what", ack ? "ack" : "resolve");
-        // the alert tells its cluster, whatever the sender says
-        command.remove("cluster");
+
         return checkAndRoute(command).map(alert -> CommandKeys.warned(alert, warnings));
     }
 
@@ -201,42 +192,19 @@ final class CommandRouter {
 
     /** Executes a command of another member. Any application can send here, so an invalid one must not reach a lane. */
     Future<JsonObject> fromMember(Object request) {
-        String problem = request instanceof JsonObject body && isText(body, "what") && isText(body, "cluster")
-                ? problemOf(body)
-                : "expected a JSON object with what and cluster";
-        if (problem != null) {
-            registry.counter("tocsin_member_requests_refused_total", "what", "command")
-                    .increment();
-            return Refusals.failed(Failure.INVALID, problem);
+        String problem = "expected a JSON object with what and cluster";
+        if (request instanceof JsonObject body
+                && isText(body, "what")
+                && body.getValue("cluster") instanceof String cluster) {
+            try {
+                return directory.lane(cluster).execute(cluster, CommandReader.sent(body));
+            } catch (IllegalArgumentException mistake) {
+                problem = mistake.getMessage();
+            }
         }
-        return execute((JsonObject) request);
-    }
-
-    private static String problemOf(JsonObject body) {
-        String what = body.getString("what");
-        if (USER_COMMANDS.contains(what)) {
-            return CommandExecutor.problem(body, what.equals("ack"));
-        }
-        if (what.equals(CommandExecutor.FORGET)) {
-            return CommandExecutor.problemOfForget(body);
-        }
-        if (what.equals(CommandExecutor.HANDS_OFF)) {
-            return CommandExecutor.problemOfHandsOff(body);
-        }
-        if (what.equals(CommandExecutor.NEXT_PERSON)) {
-            return CommandExecutor.problemOfNextPerson(body);
-        }
-        if (what.equals(CommandExecutor.RECOVERED)) {
-            return CommandExecutor.problemOfRecovered(body);
-        }
-        if (what.equals(CommandExecutor.MEMBER_PROBLEM)) {
-            return isText(body, "subject") && (body.getValue("problem") == null || isText(body, "problem"))
-                    ? null
-                    : "subject: expected text, and text or nothing as problem";
-        }
-        boolean validVerdict = body.getValue("problem") == null
-                || isText(body, "problem") && isText(body, "file") && body.getValue("line") instanceof Integer;
-        return what.equals(CommandExecutor.RULES_VERDICT) && validVerdict ? null : "what: not a command of a member";
+        registry.counter("tocsin_member_requests_refused_total", "what", "command")
+                .increment();
+        return Refusals.failed(Failure.INVALID, problem);
     }
 
     static boolean isText(JsonObject body, String field) {

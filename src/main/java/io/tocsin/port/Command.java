@@ -9,6 +9,21 @@ public sealed interface Command {
     /** The form in which members send it to each other and recordings keep it. */
     JsonObject json();
 
+    /** The cluster that it is for; null if its alert tells that, or if a lane gives it to its own monitors. */
+    default String cluster() {
+        return null;
+    }
+
+    /** The alert that it is about; null if there is none. */
+    default String alertId() {
+        return null;
+    }
+
+    /** Whether a person or an application gives it, and not Tocsin itself. */
+    default boolean isFromUser() {
+        return !(this instanceof Report);
+    }
+
     /** The problem of Tocsin itself that it reports as lasting, see {@link ProblemReports}; null if there is none. */
     default String problem() {
         return null;
@@ -20,9 +35,15 @@ public sealed interface Command {
      * @param message what the person says about it; may be empty
      * @param lasts when the acknowledgement ends; null for never
      * @param answeredAt the receiver that need not be notified, as the answer was given there; null for none
+     * @param auto whether an application answers by itself, and no person
      */
-    record Acknowledge(String alertId, String by, String message, Duration lasts, String answeredAt)
+    record Acknowledge(String alertId, String by, String message, Duration lasts, String answeredAt, boolean auto)
             implements Command {
+        /** By a person. */
+        public Acknowledge(String alertId, String by, String message, Duration lasts, String answeredAt) {
+            this(alertId, by, message, lasts, answeredAt, false);
+        }
+
         @Override
         public JsonObject json() {
             return encode(
@@ -36,7 +57,9 @@ public sealed interface Command {
                     "ack_for",
                     lasts == null ? null : lasts.toMillis() + "ms",
                     "answered_at",
-                    answeredAt);
+                    answeredAt,
+                    "auto_ack",
+                    auto ? true : null);
         }
     }
 
@@ -95,13 +118,16 @@ public sealed interface Command {
         }
     }
 
+    /** What Tocsin itself tells a monitor. */
+    sealed interface Report extends Command {}
+
     /**
      * Says whether the rules in the folder are in force; has no result.
      *
      * @param file with {@code line}, where the problem is
      * @param problem why they are not; null if they are
      */
-    record RulesVerdict(String cluster, String file, Integer line, String problem) implements Command {
+    record RulesVerdict(String cluster, String file, Integer line, String problem) implements Report {
         @Override
         public JsonObject json() {
             return encode("verdict", "cluster", cluster, "file", file, "line", line, "problem", problem);
@@ -114,7 +140,7 @@ public sealed interface Command {
      * @param subject {@code MEMBER/PART}
      * @param problem null if it is over
      */
-    record MemberProblem(String cluster, String subject, String problem) implements Command {
+    record MemberProblem(String cluster, String subject, String problem) implements Report {
         @Override
         public JsonObject json() {
             return encode("problem", "cluster", cluster, "subject", subject, "problem", problem);
@@ -127,7 +153,7 @@ public sealed interface Command {
      * @param number of the attempt for this alert
      */
     record Recovered(String cluster, String alertId, int number, RecoveryLog.Outcome outcome, String detail)
-            implements Command {
+            implements Report {
         @Override
         public JsonObject json() {
             return encode(
@@ -142,6 +168,42 @@ public sealed interface Command {
                     outcome.wire(),
                     "detail",
                     detail);
+        }
+    }
+
+    /** Says whether readings may expire and sources become silent. Enabling it expires at once whatever is overdue. */
+    record Expiry(boolean enabled) implements Report {
+        @Override
+        public JsonObject json() {
+            return encode("silence", "counts", enabled);
+        }
+    }
+
+    /**
+     * Says that nothing was received for a time that ends now, as the process was suspended or refused telemetry. It is repeated
+     * while telemetry is refused, and once when that ends.
+     *
+     * @param lostMs the part of that time that no earlier command told
+     * @param wholeMs all of it
+     * @param nextMs the time until the next such command at the latest; 0 if telemetry is accepted again
+     */
+    record Pause(long lostMs, long wholeMs, long nextMs) implements Report {
+        /** One that is over, and of which nothing was told before. */
+        public Pause(Duration length) {
+            this(length.toMillis(), length.toMillis(), 0);
+        }
+
+        @Override
+        public JsonObject json() {
+            return encode("stood_still", "lost_ms", lostMs, "refused_ms", wholeMs, "next_ms", nextMs);
+        }
+    }
+
+    /** Says how far the clock of this member has jumped in sum, negative for back, so that no node is blamed for it. */
+    record ClockJump(long sumMs) implements Report {
+        @Override
+        public JsonObject json() {
+            return encode("clock_jumped", "sum_ms", sumMs);
         }
     }
 

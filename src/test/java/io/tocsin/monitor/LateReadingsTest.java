@@ -14,6 +14,7 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Timing;
+import io.tocsin.port.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -326,7 +327,7 @@ class LateReadingsTest extends SharedRulesFixture {
     void alertAboutAClockEndsWithItsNode() {
         report("n1", 0, 100, HOUR, HealthStatus.HEALTHY);
         assertThat(fixture.isOpen("node_clock")).isTrue();
-        fixture.monitor().forget("n1", null, "ann", MonitorFixture.at(100));
+        fixture.monitor().execute(new Command.Forget(null, "n1", "ann", null), MonitorFixture.at(100));
         assertThat(fixture.alerts()).isEmpty();
     }
 

@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Signal;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -15,6 +14,8 @@ import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Transition;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.Command;
+import io.tocsin.port.CommandReader;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.simulate.SimulatedStore;
 import io.tocsin.store.ClusterSnapshot;
@@ -224,21 +225,21 @@ public final class MonitorFixture implements AutoCloseable {
 
     CommandResult acknowledge(double second, String id, String duration) {
         Duration expiresAfter = duration == null ? null : Text.duration(duration);
-        CommandResult result = monitor.commands()
-                .acknowledge(id, new Signal.Acknowledge("ann", "on it", expiresAfter, false), at(second));
+        CommandResult result =
+                monitor.execute(new Command.Acknowledge(id, "ann", "on it", expiresAfter, null), at(second));
         commitStep();
         return result;
     }
 
     /** Runs a command as it comes over the bus. */
     CommandResult command(double second, JsonObject body) {
-        CommandResult result = CommandExecutor.run(monitor, body, at(second));
+        CommandResult result = monitor.execute(CommandReader.sent(body), at(second));
         commitStep();
         return result;
     }
 
     public CommandResult resolve(double second, String id) {
-        CommandResult result = monitor.commands().resolve(id, "ann", at(second));
+        CommandResult result = monitor.execute(new Command.Resolve(id, "ann", null), at(second));
         commitStep();
         return result;
     }
@@ -333,7 +334,7 @@ public final class MonitorFixture implements AutoCloseable {
         former.close();
         monitor = new ClusterMonitor(rules, settings, state.snapshot(), this::rulesChanged, at(to));
         monitor.succeed(former, by);
-        monitor.clockJumped(Duration.ofMillis(Math.round(sum * 1000)), at(to));
+        monitor.execute(new Command.ClockJump(Math.round(sum * 1000)), at(to));
         monitor.put(state.readings(), at(to));
         commitStep();
     }

@@ -13,6 +13,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Silence;
 import io.tocsin.model.SystemState;
+import io.tocsin.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Duration;
 import java.util.List;
@@ -227,7 +228,7 @@ class NodeResolverTest extends SharedRulesFixture {
         assertThat(nodes()).containsExactly("api", "api.staging");
         assertThat(fixture.alert("queue").node()).isEqualTo("api.staging");
         assertThat(fixture.alert("doubtful_node").message()).startsWith("the name api.staging may mean api");
-        fixture.monitor().forget("api.staging", null, "ann", MonitorFixture.at(3));
+        fixture.monitor().execute(new Command.Forget(null, "api.staging", "ann", null), MonitorFixture.at(3));
         assertThat(fixture.monitor().openAlerts()).isEmpty();
     }
 

@@ -11,6 +11,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Silence;
+import io.tocsin.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Duration;
 import java.util.List;
@@ -29,10 +30,8 @@ class OwnClockTest extends SharedRulesFixture {
     }
 
     private void resume(double paused, double until) {
-        CommandExecutor.run(
-                fixture.monitor(),
-                CommandExecutor.resumeAfterPause(Duration.ofMillis(Math.round(paused * 1000))),
-                MonitorFixture.at(until));
+        fixture.monitor()
+                .execute(new Command.Pause(Duration.ofMillis(Math.round(paused * 1000))), MonitorFixture.at(until));
         fixture.advance(until);
     }
 

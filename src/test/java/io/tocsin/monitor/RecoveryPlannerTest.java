@@ -19,6 +19,7 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Transition;
+import io.tocsin.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -81,7 +82,8 @@ class RecoveryPlannerTest extends SharedRulesFixture {
     }
 
     private void ended(double second, int number, Outcome outcome, String detail) {
-        fixture.monitor().commands().recovered(alert().id(), number, outcome, detail, MonitorFixture.at(second));
+        fixture.monitor()
+                .execute(new Command.Recovered(null, alert().id(), number, outcome, detail), MonitorFixture.at(second));
         fixture.advance(second);
     }
 
@@ -195,7 +197,7 @@ class RecoveryPlannerTest extends SharedRulesFixture {
     @Test
     void handsOffStopsActionsForTheAlert() {
         high(0, 10);
-        fixture.monitor().commands().handsOff(alert().id(), "ann", "repairing it", MonitorFixture.at(15));
+        fixture.monitor().execute(new Command.HandsOff(alert().id(), "ann", "repairing it"), MonitorFixture.at(15));
         high(20, 40);
         fixture.restart(45);
         high(50, 100);
@@ -207,11 +209,11 @@ class RecoveryPlannerTest extends SharedRulesFixture {
     void handsOffNeedsNoReason() {
         high(0, 10);
         JsonObject command = new JsonObject()
-                .put("what", CommandExecutor.HANDS_OFF)
+                .put("what", "hands_off")
                 .put("alert_id", alert().id())
                 .put("requested_by", "ann")
                 .putNull("reason");
-        assertThat(CommandExecutor.problemOfHandsOff(command)).isNull();
+
         fixture.command(15, command);
         assertThat(told()).contains("ann: hands off: no further recovery actions for this alert");
     }
@@ -219,7 +221,7 @@ class RecoveryPlannerTest extends SharedRulesFixture {
     @Test
     void handsOffStopsActionsForTheNodeUntilItsAlertIsResolved() {
         high(0, 10);
-        fixture.monitor().commands().handsOffNode("n1", "ann", "", MonitorFixture.at(15));
+        fixture.monitor().execute(new Command.HandsOffNode(null, "n1", "ann", ""), MonitorFixture.at(15));
         high(20, 40);
         fixture.restart(45);
         high(50, 200);
@@ -231,8 +233,7 @@ class RecoveryPlannerTest extends SharedRulesFixture {
         assertThat(begun()).containsExactly(1);
         assertThat(fixture.isOpen("recovery_off")).isFalse();
         assertThat(fixture.monitor()
-                        .commands()
-                        .handsOffNode("n7", "ann", "", MonitorFixture.at(230))
+                        .execute(new Command.HandsOffNode(null, "n7", "ann", ""), MonitorFixture.at(230))
                         .reason())
                 .contains("there is no node n7");
     }
@@ -269,7 +270,8 @@ class RecoveryPlannerTest extends SharedRulesFixture {
         assertThat(fixture.recoveries).hasSize(1);
         assertThat(told()).anyMatch(one -> one.endsWith("waits, as another action runs in this cluster"));
         String first = fixture.recoveries.get(0).alert().id();
-        fixture.monitor().commands().recovered(first, 1, Outcome.DONE, "exit code 0", MonitorFixture.at(61));
+        fixture.monitor()
+                .execute(new Command.Recovered(null, first, 1, Outcome.DONE, "exit code 0"), MonitorFixture.at(61));
         fixture.put(70, memory("n1", 70, 90), memory("n2", 70, 90));
         assertThat(fixture.recoveries).extracting(one -> one.alert().node()).containsExactlyInAnyOrder("n1", "n2");
     }
@@ -284,7 +286,10 @@ class RecoveryPlannerTest extends SharedRulesFixture {
         }
         String first = fixture.recoveries.get(0).alert().id();
         for (int second = 31; second <= 35; second++) {
-            fixture.monitor().commands().recovered(first, 1, Outcome.DONE, "exit code 0", MonitorFixture.at(second));
+            fixture.monitor()
+                    .execute(
+                            new Command.Recovered(null, first, 1, Outcome.DONE, "exit code 0"),
+                            MonitorFixture.at(second));
             fixture.advance(second);
         }
         fixture.put(40, memory("n1", 40, 90), memory("n2", 40, 90));

@@ -8,6 +8,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
+import io.tocsin.port.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -134,10 +135,10 @@ class RepeatedAlertTest extends SharedRulesFixture {
     @Test
     void forgottenNodeAndForgottenSystemHaveNoAlerts() {
         fixture.put(0, firing(0), alert(0, "n2", "b", false), alert(0, "n3", "c", false));
-        fixture.monitor().forget("n1", null, "ann", MonitorFixture.at(1));
+        fixture.monitor().execute(new Command.Forget(null, "n1", "ann", null), MonitorFixture.at(1));
         assertThat(fixture.alerts()).extracting(Alert::node).containsExactlyInAnyOrder("n2", "n3");
 
-        fixture.monitor().forget(PROMETHEUS, null, "ann", MonitorFixture.at(2));
+        fixture.monitor().execute(new Command.Forget(null, PROMETHEUS, "ann", null), MonitorFixture.at(2));
         assertThat(fixture.alerts()).isEmpty();
     }
 }

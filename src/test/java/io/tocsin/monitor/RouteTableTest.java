@@ -7,6 +7,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -175,7 +176,7 @@ class RouteTableTest extends SharedRulesFixture {
     void hoursBeginWhileReadingsDoNotExpire() {
         put(3500, "shop", WARNING);
         notified();
-        fixture.monitor().enableExpiry(false, MonitorFixture.at(3550));
+        fixture.monitor().execute(new Command.Expiry(false), MonitorFixture.at(3550));
         fixture.advance(3600);
         assertThat(notified()).containsExactly("day ROUTED");
     }

@@ -9,9 +9,9 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
-import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Transition;
+import io.tocsin.port.Command;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -343,16 +343,16 @@ class RuleChangeTest {
 
     @Test
     void invalidRulesOnDiskAreAnAlertUntilTheyAreValid() {
-        RuleRef place = new RuleRef("rules as they are in the folder", "threshold/memory.drl", 12);
-        fixture.monitor().rulesRejected(place, "threshold/memory.drl:12:5: no", MonitorFixture.at(10));
+        Command rejected = new Command.RulesVerdict(null, "threshold/memory.drl", 12, "threshold/memory.drl:12:5: no");
+        fixture.monitor().execute(rejected, MonitorFixture.at(10));
         fixture.advance(10);
         Alert alert = fixture.alert("rules_rejected");
         assertThat(alert.state()).isEqualTo(AlertState.FIRING);
         assertThat(alert.message()).contains("memory.drl:12:5");
-        fixture.monitor().rulesRejected(place, "threshold/memory.drl:12:5: no", MonitorFixture.at(20));
+        fixture.monitor().execute(rejected, MonitorFixture.at(20));
         fixture.restart(30);
         assertThat(fixture.alert("rules_rejected").id()).isEqualTo(alert.id());
-        fixture.monitor().rulesRejected(null, null, MonitorFixture.at(40));
+        fixture.monitor().execute(new Command.RulesVerdict(null, null, null, null), MonitorFixture.at(40));
         fixture.advance(40);
         assertThat(fixture.isOpen("rules_rejected")).isFalse();
         assertThat(fixture.notified("rules_rejected")).containsExactly("log FIRED", "log RESOLVED");
@@ -361,11 +361,13 @@ class RuleChangeTest {
     @Test
     void problemOfAMemberOutlastsARestartWhileTheMemberRepeatsIt() {
         String subject = "n1/accounts";
-        fixture.monitor().memberProblem(subject, "line 3 has mistakes", MonitorFixture.at(10));
+        fixture.monitor()
+                .execute(new Command.MemberProblem(null, subject, "line 3 has mistakes"), MonitorFixture.at(10));
         fixture.advance(90);
         fixture.restart(100);
         fixture.advance(140);
-        fixture.monitor().memberProblem(subject, "line 3 has mistakes", MonitorFixture.at(150));
+        fixture.monitor()
+                .execute(new Command.MemberProblem(null, subject, "line 3 has mistakes"), MonitorFixture.at(150));
         fixture.advance(150, 400, 10);
         assertThat(fixture.notified("member_problem")).containsExactly("log FIRED");
 
@@ -380,8 +382,9 @@ class RuleChangeTest {
 
     @Test
     void problemOfAMemberEndsAsBackToNormal() {
-        fixture.monitor().memberProblem("m1/accounts", "line 3 has mistakes", MonitorFixture.at(10));
-        fixture.monitor().memberProblem("m1/accounts", null, MonitorFixture.at(20));
+        fixture.monitor()
+                .execute(new Command.MemberProblem(null, "m1/accounts", "line 3 has mistakes"), MonitorFixture.at(10));
+        fixture.monitor().execute(new Command.MemberProblem(null, "m1/accounts", null), MonitorFixture.at(20));
         fixture.advance(20);
 
         assertThat(fixture.resolved())

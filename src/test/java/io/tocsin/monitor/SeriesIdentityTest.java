@@ -28,6 +28,7 @@ import io.tocsin.model.SystemState;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
+import io.tocsin.port.Command;
 import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -497,7 +498,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
         fixture.put(0, SampleTelemetry.memory("web", 0, 1), SampleTelemetry.memory("WEB", 0, 1));
         assertThat(fixture.alert("similar_nodes").message()).contains("nodes WEB, web differ in letter case only");
         assertThat(fixture.monitor()
-                        .forget("WEB", null, "ann", MonitorFixture.at(1))
+                        .execute(new Command.Forget(null, "WEB", "ann", null), MonitorFixture.at(1))
                         .reason())
                 .isNull();
         fixture.advance(2);
@@ -511,7 +512,8 @@ class SeriesIdentityTest extends SharedRulesFixture {
         fixture.advance(70);
         assertThat(subjects("silent")).containsExactly("pod-1", "pod-2");
 
-        CommandResult result = fixture.monitor().forget("pod-1", "replaced", "ann", MonitorFixture.at(71));
+        CommandResult result =
+                fixture.monitor().execute(new Command.Forget(null, "pod-1", "ann", "replaced"), MonitorFixture.at(71));
         assertThat(result.answer().getJsonArray("resolved")).hasSize(2);
         fixture.advance(72);
         assertThat(fixture.alerts()).extracting(Alert::node).containsOnly("pod-2");
@@ -525,7 +527,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
         fixture.put(201, SampleTelemetry.component("pod-1", "db", 201, HealthStatus.UNHEALTHY));
         assertThat(subjects("component")).contains("pod-1/db");
         assertThat(fixture.monitor()
-                        .forget("pod-9", null, "ann", MonitorFixture.at(202))
+                        .execute(new Command.Forget(null, "pod-9", "ann", null), MonitorFixture.at(202))
                         .reason())
                 .isEqualTo("there is no node pod-9 in cluster default; did you mean pod-2?");
     }
@@ -534,7 +536,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
     void timingsOfAForgottenNodeDoNotBringItBack() {
         fixture.put(1, new Timing(head("pod-1", 1, Map.of()), "write", 1));
         fixture.put(1, SampleTelemetry.memory("pod-1", 1, 1));
-        fixture.monitor().forget("pod-1", null, "ann", MonitorFixture.at(2));
+        fixture.monitor().execute(new Command.Forget(null, "pod-1", "ann", null), MonitorFixture.at(2));
         fixture.advance(2, 200, 1);
         assertThat(fixture.monitor().session().nodes()).isEmpty();
         assertThat(fixture.kinds("silent")).isEmpty();
@@ -547,7 +549,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
             fixture.put(i * 20 + 10, SampleTelemetry.component("pod-1", "db", i * 20 + 10, HealthStatus.HEALTHY));
         }
         assertThat(fixture.alert("often").message()).isEqualTo("5 times");
-        fixture.monitor().forget("pod-1", null, "ann", MonitorFixture.at(100));
+        fixture.monitor().execute(new Command.Forget(null, "pod-1", "ann", null), MonitorFixture.at(100));
         fixture.advance(100, 4000, 10);
         assertThat(fixture.kinds("often")).containsExactly("FIRED", "RESOLVED");
     }
@@ -558,7 +560,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
             flap("pod-1", i * 20);
             flap("pod-2", i * 20);
         }
-        fixture.monitor().forget("pod-1", null, "ann", MonitorFixture.at(50));
+        fixture.monitor().execute(new Command.Forget(null, "pod-1", "ann", null), MonitorFixture.at(50));
         fixture.advance(51);
         fixture.restart(60);
         flap("pod-1", 100);
@@ -619,7 +621,7 @@ class SeriesIdentityTest extends SharedRulesFixture {
     void configuredNodeIsNotForgotten() {
         useTopology(new Topology("default", List.of("n1", "n2"), 2));
         assertThat(fixture.monitor()
-                        .forget("n1", null, "ann", MonitorFixture.at(1))
+                        .execute(new Command.Forget(null, "n1", "ann", null), MonitorFixture.at(1))
                         .reason())
                 .isEqualTo("node n1 is listed in clusters.default.nodes of the configuration; remove it there first");
     }

@@ -20,6 +20,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
+import io.tocsin.port.Command;
 import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
@@ -203,8 +204,7 @@ class SilentNodesTest extends SharedRulesFixture {
     @Test
     void pauseOfTheProcessPostponesSilence() {
         fixture.put(0, memory("n1", 0, 50), memory("n2", 0, 50));
-        CommandExecutor.run(
-                fixture.monitor(), CommandExecutor.resumeAfterPause(Duration.ofSeconds(600)), MonitorFixture.at(600));
+        fixture.monitor().execute(new Command.Pause(Duration.ofSeconds(600)), MonitorFixture.at(600));
         fixture.put(610, memory("n1", 610, 50));
         fixture.advance(659);
         assertThat(fixture.isOpen("node_silent")).isFalse();
@@ -228,10 +228,7 @@ class SilentNodesTest extends SharedRulesFixture {
         fixture.put(0, memory("n1", 0, 50), memory("n2", 0, 50));
         for (int second = 30; second <= 90; second += 30) {
             fixture.advance(second - 6);
-            CommandExecutor.run(
-                    fixture.monitor(),
-                    CommandExecutor.resumeAfterPause(Duration.ofSeconds(6)),
-                    MonitorFixture.at(second));
+            fixture.monitor().execute(new Command.Pause(Duration.ofSeconds(6)), MonitorFixture.at(second));
             fixture.put(second, memory("n1", second, 50));
         }
         assertThat(fixture.alert("node_silent").node()).isEqualTo("n2");

@@ -10,6 +10,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
+import io.tocsin.port.Command;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.SilenceIndex;
 import java.time.DayOfWeek;
@@ -270,7 +271,7 @@ class SuppressionTest extends SharedRulesFixture {
     void clusterIsNotEmptyBeforeItsReportIsPlanned() {
         fireAndEndInMaintenance();
         fixture.advance(3900);
-        fixture.monitor().forget("n1", "removed", "ann", MonitorFixture.at(3900));
+        fixture.monitor().execute(new Command.Forget(null, "n1", "ann", "removed"), MonitorFixture.at(3900));
         assertThat(fixture.monitor().isEmpty()).isFalse();
         fixture.advance(7200);
         assertThat(due()).containsExactly("RESOLVED memory_usage 7205");

@@ -2,6 +2,7 @@ package io.tocsin.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +28,21 @@ class CommandTest {
         assertJson(
                 new Command.MemberProblem("main", "m1/store", "full"),
                 "{'what':'problem','cluster':'main','subject':'m1/store','problem':'full'}");
+        assertJson(
+                new Command.Acknowledge("a-1", "bot", "", null, null, true),
+                "{'what':'ack','alert_id':'a-1','acknowledged_by':'bot','ack_message':'','auto_ack':true}");
+        assertJson(new Command.Expiry(false), "{'what':'silence','counts':false}");
+        assertJson(
+                new Command.Pause(5000, 9000, 10),
+                "{'what':'stood_still','lost_ms':5000,'refused_ms':9000,'next_ms':10}");
+        assertJson(new Command.ClockJump(-7), "{'what':'clock_jumped','sum_ms':-7}");
+        assertThat(CommandReader.recorded(JsonObject.of("what", "stood_still", "lost_ms", 6000)))
+                .isEqualTo(new Command.Pause(Duration.ofSeconds(6)));
     }
 
     private static void assertJson(Command command, String expected) {
         assertThat(command.json().encode().replace('"', '\'')).isEqualTo(expected);
+        assertThat(CommandReader.recorded(new JsonObject(command.json().encode())))
+                .isEqualTo(command);
     }
 }

@@ -8,10 +8,11 @@ import io.tocsin.evaluate.WorkTracker;
 import io.tocsin.model.Alert;
 import io.tocsin.monitor.ChangedRules;
 import io.tocsin.monitor.ClusterMonitor;
-import io.tocsin.monitor.CommandExecutor;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.Step;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.Command;
+import io.tocsin.port.CommandReader;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingHeader;
 import io.tocsin.silence.SilenceIndex;
@@ -209,8 +210,9 @@ final class ReplayEngine implements AutoCloseable {
                     .orElse(body.getString("alert_id"));
             body.put("alert_id", id);
         }
-        boolean done = CommandExecutor.run(monitor, body, command.at()).reason() == null;
-        if (CommandExecutor.isFromUser(body)) {
+        Command read = CommandReader.recorded(body);
+        boolean done = monitor.execute(read, command.at()).reason() == null;
+        if (read.isFromUser()) {
             outcome.command(done);
         }
     }

@@ -7,9 +7,9 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
-import io.tocsin.monitor.CommandResult;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.Command;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.time.Duration;
@@ -178,14 +178,16 @@ final class ScenarioRunner {
                     action,
                     "ack",
                     ack.match(),
-                    alert -> simulator.acknowledge(alert.cluster(), alert.id(), ack));
+                    simulator,
+                    alert -> new Command.Acknowledge(alert.id(), ack.by(), ack.message(), ack.lasts(), null));
         } else if (action.action() instanceof Scenario.Resolve resolve) {
             return command(
                     observed,
                     action,
                     "resolve",
                     resolve.match(),
-                    alert -> simulator.resolve(alert.cluster(), alert.id(), resolve.by()));
+                    simulator,
+                    alert -> new Command.Resolve(alert.id(), resolve.by(), null));
         } else if (action.action() instanceof Scenario.AddSilence silence) {
             add(
                     observed,
@@ -205,7 +207,8 @@ final class ScenarioRunner {
             Scenario.TimedAction action,
             String name,
             Map<String, Object> match,
-            Function<Alert, CommandResult> command) {
+            ScenarioSimulator simulator,
+            Function<Alert, Command> command) {
         List<Alert> open = observed.alerts().stream().filter(Alert::open).toList();
         List<Alert> matching = open.stream()
                 .filter(alert -> alert.state() != AlertState.PENDING)
@@ -214,7 +217,8 @@ final class ScenarioRunner {
         add(observed, action, name, FactText.item(match));
         String problem;
         if (matching.size() == 1) {
-            problem = command.apply(matching.get(0)).reason();
+            Alert alert = matching.get(0);
+            problem = simulator.execute(alert.cluster(), command.apply(alert)).reason();
         } else if (matching.isEmpty()) {
             problem = "no open alert matches " + FactText.item(match) + "; "
                     + (open.isEmpty() ? "no alert is open" : "open: " + titles(open));

@@ -1,6 +1,5 @@
 package io.tocsin.cli.scenario;
 
-import io.tocsin.alert.Signal;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -16,6 +15,7 @@ import io.tocsin.monitor.RecoveryAction;
 import io.tocsin.monitor.Step;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.Command;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.simulate.ClusterSimulator;
@@ -107,12 +107,13 @@ final class ScenarioSimulator implements AutoCloseable {
         for (Step.RecoveryRun run : step.recoveries()) {
             // an action succeeds at once, and helps if the scenario sends better readings
             cluster.monitor()
-                    .commands()
-                    .recovered(
-                            run.alert().id(),
-                            run.number(),
-                            RecoveryLog.Outcome.DONE,
-                            "exit code 0",
+                    .execute(
+                            new Command.Recovered(
+                                    run.alert().cluster(),
+                                    run.alert().id(),
+                                    run.number(),
+                                    RecoveryLog.Outcome.DONE,
+                                    "exit code 0"),
                             cluster.monitor().now());
             commit(cluster);
         }
@@ -160,15 +161,6 @@ final class ScenarioSimulator implements AutoCloseable {
         });
     }
 
-    CommandResult acknowledge(String cluster, String alertId, Scenario.Acknowledge ack) {
-        Signal.Acknowledge signal = new Signal.Acknowledge(ack.by(), ack.message(), ack.lasts(), false);
-        return command(cluster, monitor -> monitor.commands().acknowledge(alertId, signal, now));
-    }
-
-    CommandResult resolve(String cluster, String alertId, String by) {
-        return command(cluster, monitor -> monitor.commands().resolve(alertId, by, now));
-    }
-
     /** Silences alerts from now on, also those of clusters that report later. */
     void silence(Scenario.AddSilence silence) {
         silences.add(new Silence(
@@ -186,9 +178,9 @@ final class ScenarioSimulator implements AutoCloseable {
         }
     }
 
-    private CommandResult command(String name, Function<ClusterMonitor, CommandResult> command) {
+    CommandResult execute(String name, Command command) {
         ClusterSimulator cluster = cluster(name);
-        CommandResult result = command.apply(cluster.monitor());
+        CommandResult result = cluster.monitor().execute(command, now);
         commit(cluster);
         return result;
     }

@@ -2,8 +2,7 @@ package io.tocsin.owner.lane;
 
 import io.tocsin.membership.Ownership;
 import io.tocsin.monitor.ClusterMonitor;
-import io.tocsin.monitor.CommandExecutor;
-import io.vertx.core.json.JsonObject;
+import io.tocsin.port.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -66,17 +65,13 @@ final class ClusterAssignment {
                 log.refuses();
                 refusesSince = before;
             }
-            JsonObject command = refusesSince == null
-                    ? CommandExecutor.resumeAfterPause(paused)
-                    : CommandExecutor.refuseTelemetry(
-                            paused,
-                            Duration.between(refusesSince, now),
-                            refuses ? MIN_PAUSE.multipliedBy(2) : Duration.ZERO);
-            executeForAll(command, now);
+            Duration whole = refusesSince == null ? paused : Duration.between(refusesSince, now);
+            long nextMs = refuses ? 2 * MIN_PAUSE.toMillis() : 0;
+            executeForAll(new Command.Pause(paused.toMillis(), whole.toMillis(), nextMs), now);
         } else if (refused) {
             shortRefusals = shortRefusals.plus(Duration.between(before, now));
             if (shortRefusals.compareTo(MIN_PAUSE) >= 0) {
-                executeForAll(CommandExecutor.resumeAfterPause(shortRefusals), now);
+                executeForAll(new Command.Pause(shortRefusals), now);
                 shortRefusals = Duration.ZERO;
             }
         }
@@ -90,7 +85,7 @@ final class ClusterAssignment {
         refusesSince = refusesSince == null ? null : refusesSince.plus(by);
     }
 
-    private void executeForAll(JsonObject command, Instant now) {
+    private void executeForAll(Command command, Instant now) {
         List.copyOf(monitors.byCluster().keySet()).forEach(cluster -> execute(cluster, command, now));
     }
 
@@ -122,13 +117,13 @@ final class ClusterAssignment {
         boolean enabled = !ownership.minority();
         for (ClusterMonitor monitor : List.copyOf(monitors.byCluster().values())) {
             if (monitor.expiryEnabled() != enabled) {
-                execute(monitor.cluster(), CommandExecutor.enableExpiry(enabled), now);
+                execute(monitor.cluster(), new Command.Expiry(enabled), now);
                 log.expiry(monitor.cluster(), enabled);
             }
         }
     }
 
-    private void execute(String cluster, JsonObject command, Instant now) {
+    private void execute(String cluster, Command command, Instant now) {
         monitors.run(cluster, monitor -> monitors.execute(monitor, command, now), monitor -> {});
     }
 

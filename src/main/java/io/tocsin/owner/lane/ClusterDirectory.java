@@ -40,6 +40,11 @@ public final class ClusterDirectory {
         return Math.floorMod(cluster.hashCode() * 0x9E3779B9, lanes.size());
     }
 
+    /** The lane that has a cluster if this member owns it. */
+    public LaneClient lane(String cluster) {
+        return lanes.get(laneOf(cluster));
+    }
+
     /** The lanes by their number. */
     public List<LaneClient> lanes() {
         return lanes;

@@ -8,12 +8,12 @@ import io.tocsin.membership.Ownership;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.monitor.ChangedRules;
 import io.tocsin.monitor.ClusterMonitor;
-import io.tocsin.monitor.CommandExecutor;
 import io.tocsin.monitor.CommandResult;
 import io.tocsin.monitor.OutputSettings;
 import io.tocsin.monitor.PresentState;
 import io.tocsin.monitor.Step;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.simulate.RoutePreview;
 import io.tocsin.store.FencedException;
@@ -24,7 +24,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -211,9 +210,9 @@ final class ClusterMonitors {
     }
 
     /** Records a command, then executes it. */
-    CommandResult execute(ClusterMonitor monitor, JsonObject command, Instant now) {
+    CommandResult execute(ClusterMonitor monitor, Command command, Instant now) {
         recorder.command(monitor, command, now);
-        return CommandExecutor.run(monitor, command, now);
+        return monitor.execute(command, now);
     }
 
     /**
@@ -337,10 +336,10 @@ final class ClusterMonitors {
                 current -> {
                     // what was decided while restoring is of that instant, also in a replay
                     commit(current, restored.step());
-                    execute(current, CommandExecutor.clockJumped(clock.jumps()), now);
+                    execute(current, new Command.ClockJump(clock.jumps().toMillis()), now);
                     if (restoring.compareTo(ClusterAssignment.MIN_PAUSE) >= 0) {
                         // no telemetry was taken meanwhile
-                        execute(current, CommandExecutor.resumeAfterPause(restoring), now);
+                        execute(current, new Command.Pause(restoring), now);
                     }
                 },
                 current -> current.advance(now));

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.port.Command;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.RuleChange;
 import io.vertx.core.Context;
@@ -66,8 +67,8 @@ public final class LaneClient {
     }
 
     /** Executes a valid command; completes once it is committed, with the alert or another answer. */
-    public Future<JsonObject> execute(JsonObject command) {
-        return call(verticle -> verticle.execute(command), false, TIMEOUT_MS);
+    public Future<JsonObject> execute(String cluster, Command command) {
+        return call(verticle -> verticle.execute(cluster, command), false, TIMEOUT_MS);
     }
 
     /** Answers a query; the answer is in {@code result}. */

@@ -5,12 +5,12 @@ import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.PresentState;
+import io.tocsin.port.Command;
 import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -52,14 +52,14 @@ final class LaneRecorder {
         recording.add(new RecordingEntry.Tick(recording.lane(), now));
     }
 
-    void command(ClusterMonitor monitor, JsonObject command, Instant now) {
+    void command(ClusterMonitor monitor, Command command, Instant now) {
         if (recording != null) {
-            Life life = monitor.registry().life(command.getString("alert_id"));
+            Life life = monitor.registry().life(command.alertId());
             recording.add(new RecordingEntry.Command(
                     recording.lane(),
                     now,
                     monitor.cluster(),
-                    command.encode(),
+                    command.json().encode(),
                     life == null ? null : life.alert().key()));
         }
     }

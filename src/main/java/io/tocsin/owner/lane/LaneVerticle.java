@@ -8,7 +8,6 @@ import io.tocsin.membership.Ownership;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
-import io.tocsin.monitor.CommandExecutor;
 import io.tocsin.monitor.CommandResult;
 import io.tocsin.owner.query.ChartLimit;
 import io.tocsin.owner.query.LaneQueries;
@@ -16,6 +15,7 @@ import io.tocsin.owner.query.RecentHistory;
 import io.tocsin.owner.query.RouteTestService;
 import io.tocsin.owner.query.TimeLimitedExecutor;
 import io.tocsin.owner.query.WhyNotService;
+import io.tocsin.port.Command;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.RuleChange;
 import io.tocsin.record.Recorder;
@@ -289,10 +289,9 @@ public final class LaneVerticle extends VerticleBase {
     }
 
     /** As {@link LaneClient#execute}, on the lane's thread. */
-    Future<JsonObject> execute(JsonObject command) {
-        String cluster = command.getString("cluster");
-        if (CommandExecutor.isNoOpWithoutMonitor(command)
-                && !monitors.byCluster().containsKey(cluster)) {
+    Future<JsonObject> execute(String cluster, Command command) {
+        boolean aboutProblem = command instanceof Command.RulesVerdict || command instanceof Command.MemberProblem;
+        if (aboutProblem && command.problem() == null && !monitors.byCluster().containsKey(cluster)) {
             return Future.succeededFuture();
         }
         assignment.detectPause(now(), refusesTelemetry());
@@ -303,7 +302,7 @@ public final class LaneVerticle extends VerticleBase {
                         return notDone(done.cause());
                     }
                     return result[0].reason() == null
-                            ? Future.succeededFuture(CommandExecutor.reply(result[0], done.result()))
+                            ? Future.succeededFuture(result[0].reply(done.result()))
                             : Refusals.failed(result[0].code(), result[0].reason());
                 });
     }

@@ -1,5 +1,6 @@
 package io.tocsin.cli.scenario;
 
+import io.tocsin.port.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.demo.DemoStory;
@@ -163,8 +164,7 @@ class DemoRulesTest {
                         .map(one -> ScenarioMessage.of(new JsonObject(one.toString()), ScenarioSimulator.BEGIN))
                         .toList()));
                 if (i == DemoStory.ACKNOWLEDGE) {
-                    simulator.acknowledge(
-                            "demo", failure(changes), new Scenario.Acknowledge(Map.of(), "dana", "on it", null));
+                    simulator.execute("demo", new Command.Acknowledge(failure(changes), "dana", "on it", null, null));
                 }
             }
             simulator.advance(pace.multipliedBy(DemoStory.STEPS).plus(afterwards));

@@ -9,8 +9,8 @@ import io.tocsin.collect.MappingSettings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Telemetry;
-import io.tocsin.monitor.CommandExecutor;
 import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.port.Command;
 import io.tocsin.record.PackedTelemetry;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -439,7 +439,7 @@ class PostedAlertsTest {
         a.finds();
         runUntil(310);
         second = 900;
-        CommandExecutor.run(fixture.monitor(), CommandExecutor.resumeAfterPause(Duration.ofSeconds(590)), at(second));
+        fixture.monitor().execute(new Command.Pause(Duration.ofSeconds(590)), at(second));
         runUntil(1800);
 
         assertThat(story).filteredOn(line -> !line.endsWith("stale")).containsExactly("0 DiskFull fired");
