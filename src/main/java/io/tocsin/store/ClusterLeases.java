@@ -6,22 +6,47 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.store.Rows.StoredLife;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import org.jdbi.v3.core.Handle;
+import java.util.function.Supplier;
 
 /** Claims monitored clusters for this process, reads what is stored of them, and releases them. */
 final class ClusterLeases {
+    // sorted by this process: a server may need longer for so many documents than a statement may take
+    private static final String OPEN =
+            "SELECT " + Rows.LIFE + " FROM alert WHERE cluster = ? AND state IN ('pending', 'firing', 'acknowledged')";
+    private static final String MUTED =
+            "SELECT " + Rows.LIFE + " FROM alert WHERE cluster = ? AND muted = 1 ORDER BY life, id";
+    private static final String UNREPORTED = "SELECT " + Rows.LIFE + " FROM alert WHERE cluster = ? AND unreported = 1";
+    private static final String LIFE_FLOOR = "SELECT life_floor FROM owner WHERE cluster = ?";
+    private static final String LIVES = "SELECT alert_type, subject, lives FROM life WHERE cluster = ? AND lives > ?";
+    private static final String SOURCES =
+            "SELECT node, check_name, last_seen, silent, ttl_millis FROM source WHERE cluster = ? ORDER BY name";
+
+    // the expression keeps SQLite from reading all alerts that the cluster ever had
+    private static final String ENDED_LATELY = " FROM alert WHERE cluster || '' = ? AND resolved_at >= ?";
+
+    // see Transition.recovery()
+    private static final String RECOVERED = "SELECT " + Rows.LIFE + ENDED_LATELY
+            + " AND EXISTS (SELECT 1 FROM transition"
+            + " WHERE alert_id = alert.id AND kind = 'routed' AND by_whom IS NOT NULL)";
+
+    private static final String FIRED = "SELECT alert_type, subject, node, fired_at, severity, resolved_at"
+            + ENDED_LATELY + " AND fired_at IS NOT NULL AND muted <> 2 ORDER BY fired_at, id";
+
+    private static final Comparator<Life> OLDEST_FIRST = Comparator.comparing(
+                    (Life life) -> life.alert().since())
+            .thenComparing(life -> life.alert().id());
+
     private final LeaseClaims claims;
     private final Leases leases;
     private final WriteThread writer;
@@ -48,8 +73,9 @@ final class ClusterLeases {
         leases.claimed(CLUSTER, cluster, epoch);
         // only this process writes to the cluster now, and not before this method returns,
         // so a reader can load it while the write thread goes on with heartbeats
-        return reader.read(what, h -> StoredCluster.read(h, cluster, epoch, MicrosColumn.of(clock.instant())))
-                .decoded(rows);
+        // in a transaction the driver fetches rows in portions, so that no answer keeps the server busy for long
+        return reader.read(what, h -> h.inTransaction(same -> read(same.getConnection(), cluster, epoch)))
+                .get();
     }
 
     private LeaseClaims.Permit permit(String what, String cluster) {
@@ -74,156 +100,69 @@ final class ClusterLeases {
                 .thenAccept(any -> leases.released(CLUSTER, cluster, known));
     }
 
-    /** The rows of a cluster, read in one transaction; decoded after it, so that it stays short. */
-    private record StoredCluster(
-            long epoch,
-            List<Rows.StoredLife> open,
-            long lifeFloor,
-            Map<AlertKey, Long> lives,
-            List<Transaction.SourceSeen> sources,
-            List<ClusterSnapshot.Fired> fired,
-            List<Rows.StoredLife> muted,
-            List<Rows.StoredLife> recovered,
-            List<Rows.StoredLife> unreported) {
-        // sorted by this process: a server may need longer for so many documents than a statement may take
-        private static final String OPEN = "SELECT " + Rows.LIFE
-                + " FROM alert WHERE cluster = ? AND state IN ('pending', 'firing', 'acknowledged')";
-        private static final String MUTED =
-                "SELECT " + Rows.LIFE + " FROM alert WHERE cluster = ? AND muted = 1 ORDER BY life, id";
-        private static final String UNREPORTED =
-                "SELECT " + Rows.LIFE + " FROM alert WHERE cluster = ? AND unreported = 1";
-        private static final String LIFE_FLOOR = "SELECT life_floor FROM owner WHERE cluster = ?";
-        private static final String LIVES =
-                "SELECT alert_type, subject, lives FROM life WHERE cluster = ? AND lives > ?";
-        private static final String SOURCES =
-                "SELECT node, check_name, last_seen, silent, ttl_millis FROM source WHERE cluster = ? ORDER BY name";
+    /** Reads the rows of a cluster. The result decodes them, so that the transaction stays short. */
+    private Supplier<ClusterSnapshot> read(Connection c, String cluster, long epoch) throws SQLException {
+        List<StoredLife> open = StatementBatch.query(c, OPEN, StoredLife::new, cluster);
+        List<StoredLife> muted = StatementBatch.query(c, MUTED, StoredLife::new, cluster);
+        long lifeFloor = StatementBatch.query(c, LIFE_FLOOR, row -> row.getLong(1), cluster)
+                .get(0);
+        Map<AlertKey, Long> lives = new HashMap<>();
+        // earlier versions stored long subjects whole, next to which there may be the shortened one
+        StatementBatch.each(
+                c, LIVES, row -> lives.merge(key(cluster, row), row.getLong(3), Math::max), cluster, lifeFloor);
+        List<Transaction.SourceSeen> sources = StatementBatch.query(c, SOURCES, ClusterLeases::source, cluster);
+        long recent = recent(c);
+        List<StoredLife> recovered = StatementBatch.query(c, RECOVERED, StoredLife::new, cluster, recent);
+        List<ClusterSnapshot.Fired> fired = fired(c, cluster, recent);
+        List<StoredLife> unreported = StatementBatch.query(c, UNREPORTED, StoredLife::new, cluster);
+        return () -> new ClusterSnapshot(
+                epoch,
+                open.stream().map(rows::life).sorted(OLDEST_FIRST).toList(),
+                lives,
+                sources,
+                fired,
+                muted.stream().map(rows::life).toList(),
+                recovered.stream().map(rows::life).toList(),
+                lifeFloor,
+                unreported.stream().map(rows::life).sorted(OLDEST_FIRST).toList());
+    }
 
-        // the expression keeps SQLite from reading all alerts that the cluster ever had
-        private static final String ENDED_LATELY = " FROM alert WHERE cluster || '' = ? AND resolved_at >= ?";
+    private static AlertKey key(String cluster, ResultSet row) throws SQLException {
+        return new AlertKey(cluster, row.getString(1), row.getString(2));
+    }
 
-        // see Transition.recovery()
-        private static final String RECOVERED = "SELECT " + Rows.LIFE + ENDED_LATELY
-                + " AND EXISTS (SELECT 1 FROM transition"
-                + " WHERE alert_id = alert.id AND kind = 'routed' AND by_whom IS NOT NULL)";
+    private static Transaction.SourceSeen source(ResultSet row) throws SQLException {
+        int flags = row.getInt(4);
+        return new Transaction.SourceSeen(
+                row.getString(1), row.getString(2), Rows.instant(row, 3), flags % 2 == 1, row.getLong(5), flags / 2);
+    }
 
-        private static final String FIRED = "SELECT alert_type, subject, node, fired_at, severity, resolved_at"
-                + ENDED_LATELY + " AND fired_at IS NOT NULL AND muted <> 2 ORDER BY fired_at, id";
+    /** {@link ClusterSnapshot#RECENT} before the newest end of an alert. */
+    private long recent(Connection c) throws SQLException {
+        // of all clusters, as the index has them in order; another member's clock may be ahead
+        long newestEnd = StatementBatch.query(c, "SELECT MAX(resolved_at) FROM alert", row -> row.getLong(1))
+                .get(0);
+        return Math.min(newestEnd, MicrosColumn.of(clock.instant())) - ClusterSnapshot.RECENT.toMillis() * 1000;
+    }
 
-        private static final Comparator<Life> OLDEST_FIRST = Comparator.comparing(
-                        (Life life) -> life.alert().since())
-                .thenComparing(life -> life.alert().id());
-
-        static StoredCluster read(Handle handle, String cluster, long epoch, long now) throws SQLException {
-            // in a transaction the driver fetches rows in portions, so that no answer keeps the server busy for long
-            return handle.inTransaction(same -> read(same.getConnection(), cluster, epoch, now));
-        }
-
-        private static StoredCluster read(Connection connection, String cluster, long epoch, long now)
-                throws SQLException {
-            List<Rows.StoredLife> open = read(connection, OPEN, cluster, Rows.StoredLife::new);
-            List<Rows.StoredLife> muted = read(connection, MUTED, cluster, Rows.StoredLife::new);
-            long lifeFloor =
-                    read(connection, LIFE_FLOOR, cluster, row -> row.getLong(1)).get(0);
-            Map<AlertKey, Long> lives = new HashMap<>();
-            read(
-                    connection,
-                    LIVES,
-                    cluster,
-                    // earlier versions stored long subjects whole, next to which there may be the shortened one
-                    row -> lives.merge(
-                            new AlertKey(cluster, row.getString(1), row.getString(2)), row.getLong(3), Math::max),
-                    lifeFloor);
-            List<Transaction.SourceSeen> sources = read(
-                    connection,
-                    SOURCES,
-                    cluster,
-                    row -> new Transaction.SourceSeen(
-                            row.getString(1),
-                            row.getString(2),
-                            Rows.instant(row, 3),
-                            row.getInt(4) % 2 == 1,
-                            row.getLong(5),
-                            row.getInt(4) / 2));
-            long recent = recent(connection, now);
-            List<Rows.StoredLife> recovered = read(connection, RECOVERED, cluster, Rows.StoredLife::new, recent);
-            return new StoredCluster(
-                    epoch,
-                    open,
-                    lifeFloor,
-                    lives,
-                    sources,
-                    fired(connection, cluster, recent),
-                    muted,
-                    recovered,
-                    read(connection, UNREPORTED, cluster, Rows.StoredLife::new));
-        }
-
-        /** {@link ClusterSnapshot#RECENT} before the newest end of an alert. */
-        private static long recent(Connection connection, long now) throws SQLException {
-            // of all clusters, as the index has them in order; another member's clock may be ahead
-            long newestEnd;
-            try (PreparedStatement newest = connection.prepareStatement("SELECT MAX(resolved_at) FROM alert");
-                    ResultSet row = newest.executeQuery()) {
-                newestEnd = row.next() ? row.getLong(1) : 0;
-            }
-            return Math.min(newestEnd, now) - ClusterSnapshot.RECENT.toMillis() * 1000;
-        }
-
-        private static List<ClusterSnapshot.Fired> fired(Connection connection, String cluster, long since)
-                throws SQLException {
-            List<ClusterSnapshot.Fired> fired = read(
-                    connection,
-                    FIRED,
-                    cluster,
-                    row -> new ClusterSnapshot.Fired(
-                            new AlertKey(cluster, row.getString(1), row.getString(2)),
-                            row.getString(3),
-                            Rows.instant(row, 4),
-                            Rows.constant(Severity.class, row.getString(5)),
-                            Rows.instant(row, 6)),
-                    since);
-            Instant newest = fired.stream()
-                    .map(ClusterSnapshot.Fired::ended)
-                    .max(Comparator.naturalOrder())
-                    .orElse(Instant.MIN);
-            return fired.stream()
-                    .filter(one -> !one.ended().plus(ClusterSnapshot.RECENT).isBefore(newest))
-                    .toList();
-        }
-
-        private static <T> List<T> read(
-                Connection connection, String sql, String cluster, RowReader<T> reader, Long... more)
-                throws SQLException {
-            try (PreparedStatement statement = connection.prepareStatement(sql)) {
-                statement.setString(1, cluster);
-                for (int i = 0; i < more.length; i++) {
-                    statement.setLong(2 + i, more[i]);
-                }
-                List<T> all = new ArrayList<>();
-                try (ResultSet row = statement.executeQuery()) {
-                    while (row.next()) {
-                        all.add(reader.read(row));
-                    }
-                }
-                return all;
-            }
-        }
-
-        ClusterSnapshot decoded(Rows rows) {
-            return new ClusterSnapshot(
-                    epoch,
-                    open.stream().map(rows::life).sorted(OLDEST_FIRST).toList(),
-                    lives,
-                    sources,
-                    fired,
-                    muted.stream().map(rows::life).toList(),
-                    recovered.stream().map(rows::life).toList(),
-                    lifeFloor,
-                    unreported.stream().map(rows::life).sorted(OLDEST_FIRST).toList());
-        }
-
-        private interface RowReader<T> {
-            T read(ResultSet row) throws SQLException;
-        }
+    private static List<ClusterSnapshot.Fired> fired(Connection c, String cluster, long since) throws SQLException {
+        List<ClusterSnapshot.Fired> fired = StatementBatch.query(
+                c,
+                FIRED,
+                row -> new ClusterSnapshot.Fired(
+                        key(cluster, row),
+                        row.getString(3),
+                        Rows.instant(row, 4),
+                        Rows.constant(Severity.class, row.getString(5)),
+                        Rows.instant(row, 6)),
+                cluster,
+                since);
+        Instant newest = fired.stream()
+                .map(ClusterSnapshot.Fired::ended)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        return fired.stream()
+                .filter(one -> !one.ended().plus(ClusterSnapshot.RECENT).isBefore(newest))
+                .toList();
     }
 }

@@ -4,8 +4,6 @@ import io.tocsin.model.Wire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.Query;
 
 /** A SELECT with only the conditions that are set, so that the database finds the index for each combination. */
 final class ConditionalQuery {
@@ -36,11 +34,13 @@ final class ConditionalQuery {
         }
     }
 
-    Query query(Handle handle, String order, int limit) {
-        Query query = handle.createQuery(sql + order);
-        for (int i = 0; i < bindings.size(); i++) {
-            query.bind(i, bindings.get(i));
-        }
-        return query.bind(bindings.size(), limit);
+    /**
+     * Reads the rows.
+     *
+     * @param end follows the conditions, and has a placeholder for the limit
+     */
+    <T> List<T> list(ReadPool reader, String what, String end, int limit, StatementBatch.RowReader<T> rows) {
+        bindings.add(limit);
+        return reader.list(what, sql + end, rows, bindings.toArray());
     }
 }

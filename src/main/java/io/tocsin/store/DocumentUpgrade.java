@@ -53,12 +53,8 @@ final class DocumentUpgrade {
         }
         int all = 0;
         for (int slice = 0; slice < SLICES && !finished; slice++) {
-            List<Rows.StoredLife> texts = reader.read(
-                    "reading alerts of an earlier version",
-                    h -> h.createQuery(TEXTS)
-                            .bind(0, after)
-                            .map((row, context) -> new Rows.StoredLife(row))
-                            .list());
+            List<Rows.StoredLife> texts =
+                    reader.list("reading alerts of an earlier version", TEXTS, Rows.StoredLife::new, after);
             finished = texts.size() < SLICE;
             if (!texts.isEmpty()) {
                 List<Packed> slicePacked = packed(texts);

@@ -1,7 +1,6 @@
 package io.tocsin.store;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -79,8 +78,7 @@ final class LeaseClaims {
      * @throws LeaseHeldException if another live process holds it
      */
     Permit permit(Handle handle, Kind kind, String name) {
-        return handle.createQuery(kind.read)
-                .bind(0, name)
+        return handle.select(kind.read, name)
                 .map((row, context) -> permit(row, kind, name))
                 .findOne()
                 .orElse(new Permit(0, null, -1));
@@ -106,12 +104,12 @@ final class LeaseClaims {
     long take(Connection connection, Kind kind, String name, Permit permit) throws SQLException {
         try {
             if (mode.alone()) {
-                return epoch(connection, kind.take, name).orElseThrow();
+                return epoch(connection, kind.take, name, mode.self().name()).orElseThrow();
             }
             if (permit.dead != null) {
                 refuseIfAlive(connection, kind, name, permit);
             }
-            return epoch(connection, kind.takeIfUnchanged, name, permit.epoch)
+            return epoch(connection, kind.takeIfUnchanged, name, mode.self().name(), permit.epoch)
                     .orElseThrow(() -> new LeaseHeldException(kind, name, null));
         } catch (SQLException fault) {
             if (!mode.alone() && permit.dead != null && SqlErrors.locked(fault)) {
@@ -124,30 +122,15 @@ final class LeaseClaims {
 
     private static void refuseIfAlive(Connection connection, Kind kind, String name, Permit permit)
             throws SQLException {
-        if (StatementBatch.update(connection, LOCK_HEARTBEAT, permit.dead, permit.beat) == 1) {
-            return;
-        }
-        try (PreparedStatement select = connection.prepareStatement(HAS_HEARTBEAT)) {
-            select.setString(1, permit.dead);
-            try (ResultSet row = select.executeQuery()) {
-                if (row.next()) {
-                    throw new LeaseHeldException(kind, name, permit.dead);
-                }
-            }
+        if (StatementBatch.update(connection, LOCK_HEARTBEAT, permit.dead, permit.beat) != 1
+                && StatementBatch.first(connection, HAS_HEARTBEAT, row -> true, permit.dead)
+                        .isPresent()) {
+            throw new LeaseHeldException(kind, name, permit.dead);
         }
     }
 
-    private Optional<Long> epoch(Connection connection, String sql, String name, Long... expected) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setString(1, name);
-            statement.setString(2, mode.self().name());
-            for (int i = 0; i < expected.length; i++) {
-                statement.setLong(3 + i, expected[i]);
-            }
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() ? Optional.of(row.getLong(1)) : Optional.empty();
-            }
-        }
+    private static Optional<Long> epoch(Connection connection, String sql, Object... values) throws SQLException {
+        return StatementBatch.first(connection, sql, row -> row.getLong(1), values);
     }
 
     /** Releases a lease, for good if it is retired; does nothing if the epoch has changed. */

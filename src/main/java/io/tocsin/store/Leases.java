@@ -114,9 +114,8 @@ public final class Leases {
         for (Kind kind : Kind.values()) {
             all.put(
                     kind,
-                    handle.createQuery(kind.all())
-                            .map((row, context) -> new Row(row.getString(1), row.getLong(2), row.getString(3)))
-                            .list());
+                    ReadPool.list(
+                            handle, kind.all(), row -> new Row(row.getString(1), row.getLong(2), row.getString(3))));
         }
         return all;
     }

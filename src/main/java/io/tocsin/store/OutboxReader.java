@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 import org.slf4j.Logger;
@@ -89,36 +91,34 @@ final class OutboxReader {
 
     /** The epoch of the receiver's lease; -1 if it was never taken. */
     static long epoch(Handle handle, String receiver) {
-        return handle.createQuery(EPOCH)
-                .bind(0, receiver)
-                .mapTo(Long.class)
-                .findOne()
-                .orElse(-1L);
+        return handle.select(EPOCH, receiver).mapTo(Long.class).findOne().orElse(-1L);
     }
 
     /** What waits for a receiver, the most urgent first. */
     static List<Key> waiting(Handle handle, String receiver, int limit) {
-        return handle.createQuery(WAITING)
-                .bind(0, receiver)
-                .bind(1, limit)
-                .map((row, context) -> new Key(row.getString(1), row.getLong(2)))
-                .list();
+        return ReadPool.list(handle, WAITING, row -> new Key(row.getString(1), row.getLong(2)), receiver, limit);
     }
 
     /** All rows of some alerts for a receiver, by alert and revision. */
     Map<String, List<OutboxRow>> ofAlerts(Handle handle, String receiver, Collection<String> alerts) {
         Map<String, List<OutboxRow>> all = new LinkedHashMap<>();
-        List<String> ids = List.copyOf(alerts);
-        for (int from = 0; from < ids.size(); from += ALERTS) {
-            List<String> some = ids.subList(from, Math.min(from + ALERTS, ids.size()));
-            Query query = handle.createQuery(OF_ALERTS + ", ?".repeat(some.size() - 1) + ") ORDER BY n.revision")
-                    .bind(0, receiver);
-            for (int i = 0; i < some.size(); i++) {
-                query.bind(i + 1, some.get(i));
-            }
-            all.putAll(byAlert(query, receiver));
+        for (List<String> some : slices(alerts)) {
+            String sql = OF_ALERTS + ", ?".repeat(some.size() - 1) + ") ORDER BY n.revision";
+            all.putAll(byAlert(
+                    handle.select(
+                            sql,
+                            Stream.concat(Stream.of(receiver), some.stream()).toArray()),
+                    receiver));
         }
         return all;
+    }
+
+    /** Ids of alerts in as few lists as statements can read. */
+    static List<List<String>> slices(Collection<String> alerts) {
+        List<String> ids = List.copyOf(alerts);
+        return IntStream.iterate(0, from -> from < ids.size(), from -> from + ALERTS)
+                .mapToObj(from -> ids.subList(from, Math.min(from + ALERTS, ids.size())))
+                .toList();
     }
 
     /**
@@ -126,8 +126,7 @@ final class OutboxReader {
      * a fall of the severity.
      */
     Map<String, List<OutboxRow>> exceptions(Handle handle, String receiver, Instant now) {
-        return byAlert(
-                handle.createQuery(EXCEPTIONS).bind(0, receiver).bind(1, MicrosColumn.of(now.minus(ENDED))), receiver);
+        return byAlert(handle.select(EXCEPTIONS, receiver, MicrosColumn.of(now.minus(ENDED))), receiver);
     }
 
     private Map<String, List<OutboxRow>> byAlert(Query query, String receiver) {
@@ -173,14 +172,14 @@ final class OutboxReader {
     }
 
     /** Since when the readings under some alerts, {@link #ALERTS} at most, are normal; without those whose readings are not. */
-    static Map<String, Instant> normalSince(Handle handle, List<String> alerts) {
-        Query query = handle.createQuery(NORMAL + ", ?".repeat(alerts.size() - 1) + ")");
-        for (int i = 0; i < alerts.size(); i++) {
-            query.bind(i, alerts.get(i));
-        }
+    static Map<String, Instant> normalSince(Handle handle, List<String> alerts) throws SQLException {
         Map<String, Instant> since = new HashMap<>();
-        query.map((row, context) -> Map.entry(row.getString(1), Rows.instant(row, 2)))
-                .forEach(one -> since.put(one.getKey(), one.getValue()));
+        String sql = NORMAL + ", ?".repeat(alerts.size() - 1) + ")";
+        StatementBatch.each(
+                handle.getConnection(),
+                sql,
+                row -> since.put(row.getString(1), Rows.instant(row, 2)),
+                alerts.toArray());
         return since;
     }
 
@@ -193,14 +192,10 @@ final class OutboxReader {
     }
 
     static long backlog(Handle handle, String receiver) {
-        return handle.createQuery(BACKLOG).bind(0, receiver).mapTo(Long.class).one();
+        return handle.select(BACKLOG, receiver).mapTo(Long.class).one();
     }
 
-    static Instant oldest(Handle handle, String receiver) {
-        return handle.createQuery(OLDEST)
-                .bind(0, receiver)
-                .map((row, context) -> Optional.ofNullable(Rows.instant(row, 1)))
-                .one()
-                .orElse(null);
+    static Optional<Instant> oldest(Handle handle, String receiver) {
+        return handle.select(OLDEST, receiver).mapTo(Long.class).findOne().map(MicrosColumn::at);
     }
 }

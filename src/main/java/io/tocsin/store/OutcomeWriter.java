@@ -8,7 +8,6 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -170,7 +169,9 @@ final class OutcomeWriter {
 
     private void writeAttempt(Connection connection, Outcome outcome) throws SQLException {
         Notification n = outcome.notification();
-        StoredAttempts stored = storedAttempts(connection, n);
+        StoredAttempts stored = StatementBatch.first(
+                        connection, ATTEMPTS, this::storedAttempts, n.alertId(), n.receiver(), n.revision())
+                .orElse(new StoredAttempts(List.of(), 0));
         List<Notification.Attempt> attempts = outcome.attemptsAfter(stored.attempts);
         boolean repeat = stored.unsure == 2 && outcome.state() == NotificationState.SENT;
         StatementBatch.update(
@@ -214,17 +215,9 @@ final class OutcomeWriter {
 
     private record StoredAttempts(List<Notification.Attempt> attempts, int unsure) {}
 
-    private StoredAttempts storedAttempts(Connection connection, Notification n) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(ATTEMPTS)) {
-            select.setString(1, n.alertId());
-            select.setString(2, n.receiver());
-            select.setLong(3, n.revision());
-            try (ResultSet row = select.executeQuery()) {
-                boolean found = row.next();
-                String text = found ? row.getString(1) : null;
-                return new StoredAttempts(text == null ? List.of() : json.attempts(text), found ? row.getInt(2) : 0);
-            }
-        }
+    private StoredAttempts storedAttempts(ResultSet row) throws SQLException {
+        String text = row.getString(1);
+        return new StoredAttempts(text == null ? List.of() : json.attempts(text), row.getInt(2));
     }
 
     /** Marks notifications as skipped, for the reasons that they have. */
@@ -243,17 +236,13 @@ final class OutcomeWriter {
      * number; if it is {@link #SLICE} there may be more.
      */
     static int skipSuperseded(Connection connection, String receiver) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(SUPERSEDED);
-                StatementBatch skip = new StatementBatch(connection, SKIP)) {
-            select.setString(1, receiver);
-            select.setInt(2, SLICE);
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    String why = DeliveryPlan.supersededBy(
-                            row.getLong(3), Rows.constant(ChangeKind.class, row.getString(4)));
-                    skip.add(why, row.getString(1), receiver, row.getLong(2));
-                }
-            }
+        try (StatementBatch skip = new StatementBatch(connection, SKIP)) {
+            StatementBatch.RowVisitor mark = row -> {
+                String why =
+                        DeliveryPlan.supersededBy(row.getLong(3), Rows.constant(ChangeKind.class, row.getString(4)));
+                skip.add(why, row.getString(1), receiver, row.getLong(2));
+            };
+            StatementBatch.each(connection, SUPERSEDED, mark, receiver, SLICE);
             return skip.execute();
         }
     }
@@ -276,16 +265,10 @@ final class OutcomeWriter {
     private static int markUnsure(
             Connection connection, String receiver, Instant now, Instant reached, String condition)
             throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(SELECT_SURE + condition + " LIMIT " + SLICE);
-                StatementBatch unsure = new StatementBatch(connection, UNSURE)) {
-            select.setString(1, receiver);
-            select.setLong(2, MicrosColumn.of(now));
-            select.setLong(3, MicrosColumn.of(reached));
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    unsure.add(row.getString(1), receiver, row.getLong(2));
-                }
-            }
+        try (StatementBatch unsure = new StatementBatch(connection, UNSURE)) {
+            String sql = SELECT_SURE + condition + " LIMIT " + SLICE;
+            StatementBatch.RowVisitor mark = row -> unsure.add(row.getString(1), receiver, row.getLong(2));
+            StatementBatch.each(connection, sql, mark, receiver, MicrosColumn.of(now), MicrosColumn.of(reached));
             return unsure.execute();
         }
     }

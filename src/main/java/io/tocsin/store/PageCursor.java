@@ -57,10 +57,15 @@ record PageCursor(long micros, String id) implements Comparable<PageCursor> {
             int colon = plain.indexOf(':');
             return new PageCursor(Long.parseLong(plain.substring(0, Math.max(colon, 0))), plain.substring(colon + 1));
         } catch (IllegalArgumentException unreadable) {
-            throw new IllegalArgumentException(
-                    "cursor: " + Text.quoted(text, 60) + " is invalid; use the next_cursor of a page unchanged",
-                    unreadable);
+            throw invalid(text, unreadable);
         }
+    }
+
+    /** The exception for a text that is no cursor. */
+    static IllegalArgumentException invalid(String text, Exception why) {
+        return new IllegalArgumentException(
+                "cursor: " + Text.quoted(text, 60) + " is invalid; use the next_cursor of a page unchanged",
+                why);
     }
 
     /**

@@ -2,8 +2,11 @@ package io.tocsin.store;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.tocsin.store.StatementBatch.RowReader;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -78,6 +81,21 @@ final class ReadPool implements AutoCloseable {
             works = !SqlErrors.unavailable(fault);
             throw StoreException.of(what, fault);
         }
+    }
+
+    /** The rows of one query, read on the caller's thread. */
+    <T> List<T> list(String what, String sql, RowReader<T> rows, Object... values) {
+        return read(what, handle -> list(handle, sql, rows, values));
+    }
+
+    /** The same within {@link #read} or {@link #readAsync}. */
+    static <T> List<T> list(Handle handle, String sql, RowReader<T> rows, Object... values) {
+        return handle.select(sql, values).map((row, context) -> rows.read(row)).list();
+    }
+
+    /** The row of a query that has one at most, read on the caller's thread. */
+    <T> Optional<T> first(String what, String sql, RowReader<T> rows, Object... values) {
+        return list(what, sql, rows, values).stream().findFirst();
     }
 
     private <T> T once(Reading<T> reading) throws SQLException {

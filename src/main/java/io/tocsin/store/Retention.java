@@ -2,11 +2,11 @@ package io.tocsin.store;
 
 import io.tocsin.model.Limit;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Deletes what is past its retention, in slices, so that commits are written in between. */
 final class Retention {
@@ -145,14 +145,10 @@ final class Retention {
         }
         String what = "deleting counters of retired clusters";
         BlockingResult.of(writer.run(what, c -> StatementBatch.update(c, RAISE_RETIRED, LeaseClaims.RETIRED)), what);
-        Map<String, Long> floors = reader.read(
-                "reading which counters are needed",
-                h -> h.createQuery(FLOORS).reduceRows(new TreeMap<>(), (all, row) -> {
-                    all.put(row.getColumn(1, String.class), row.getColumn(2, Long.class));
-                    return all;
-                }));
+        List<Map.Entry<String, Long>> floors = reader.list(
+                "reading which counters are needed", FLOORS, row -> Map.entry(row.getString(1), row.getLong(2)));
         int rows = 0;
-        for (Map.Entry<String, Long> one : floors.entrySet()) {
+        for (Map.Entry<String, Long> one : floors) {
             Slice old =
                     (c, most) -> StatementBatch.update(c, COUNTERS, one.getValue(), one.getKey(), one.getValue(), most);
             rows += rows < MOST_COUNTERS ? sliced("life", old, MOST_COUNTERS - rows) : 0;
@@ -162,12 +158,7 @@ final class Retention {
 
     /** No index covers the references of alerts, so a reader goes through all alerts by pages. */
     private int ruleSets(Long before) {
-        List<String> old = reader.read(
-                "reading old rule sets",
-                h -> h.createQuery(OLD_RULES)
-                        .bind(0, before)
-                        .mapTo(String.class)
-                        .list());
+        List<String> old = reader.list("reading old rule sets", OLD_RULES, row -> row.getString(1), before);
         int rows = 0;
         for (String hash : old) {
             if (!referredTo(hash)) {
@@ -185,17 +176,9 @@ final class Retention {
     private boolean referredTo(String hash) {
         Page page = new Page("", false);
         while (page.last != null && !page.refers) {
-            String after = page.last;
-            page = reader.read(
-                    "reading which rules alerts refer to",
-                    h -> h.createQuery(REFERS)
-                            .bind(0, hash)
-                            .bind(1, "%\"" + hash + "\"%")
-                            .bind(2, "%" + hash + "\n%")
-                            .bind(3, after)
-                            .bind(4, PAGE)
-                            .map((row, context) -> new Page(row.getString(1), row.getInt(2) == 1))
-                            .one());
+            Object[] values = {hash, "%\"" + hash + "\"%", "%" + hash + "\n%", page.last, PAGE};
+            page = reader.list("reading which rules alerts refer to", REFERS, Page::of, values)
+                    .get(0);
         }
         return page.refers;
     }
@@ -232,7 +215,11 @@ final class Retention {
     }
 
     /** A page of alerts up to the id {@code last}, which is null after the last page. */
-    private record Page(String last, boolean refers) {}
+    private record Page(String last, boolean refers) {
+        static Page of(ResultSet row) throws SQLException {
+            return new Page(row.getString(1), row.getInt(2) == 1);
+        }
+    }
 
     /** Deletes at most {@code most} entries with their dependent rows; returns the number of rows. */
     private interface Slice {

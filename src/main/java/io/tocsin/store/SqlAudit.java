@@ -62,16 +62,8 @@ final class SqlAudit implements AuditLog {
         if (cursor != null) {
             select.and("(at, id) < (?, ?)", cursor.micros(), cursor.id());
         }
-        List<Entry> found = reader.read(
-                "reading the audit log",
-                h -> select.query(h, " ORDER BY at DESC, id DESC LIMIT ?", limit + 1)
-                        .map((row, context) -> entry(row))
-                        .list());
-        return page(found, limit);
-    }
-
-    /** The first entries, and the cursor if there was one more than the limit. */
-    private static Page page(List<Entry> found, int limit) {
+        List<Entry> found = select.list(
+                reader, "reading the audit log", " ORDER BY at DESC, id DESC LIMIT ?", limit + 1, SqlAudit::entry);
         if (found.size() <= limit) {
             return new Page(found, null);
         }

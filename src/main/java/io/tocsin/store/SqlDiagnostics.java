@@ -23,21 +23,12 @@ final class SqlDiagnostics {
         select.equal("type", query.type());
         select.equal("node", query.node());
         select.equal("alert_id", query.alertId());
-        DiagnosticId key = DiagnosticId.of(query.cursor());
-        if (key != null) {
-            select.and(
-                    "(at, epoch, seq, cluster) < (?, ?, ?, ?)", key.atMicros(), key.epoch(), key.seq(), key.cluster());
+        if (query.cursor() != null) {
+            select.and("(at, epoch, seq, cluster) < (?, ?, ?, ?)", key(query.cursor()));
         }
-        List<Diagnostics.Entry> found = reader.read(
-                "reading diagnostics",
-                h -> select.query(h, " ORDER BY at DESC, epoch DESC, seq DESC, cluster DESC LIMIT ?", query.limit() + 1)
-                        .map((row, context) -> kept(row))
-                        .list());
-        return page(found, query.limit());
-    }
-
-    /** The first entries, and the cursor if there was one more than the limit. */
-    private static Diagnostics.Page page(List<Diagnostics.Entry> found, int limit) {
+        int limit = query.limit();
+        String order = " ORDER BY at DESC, epoch DESC, seq DESC, cluster DESC LIMIT ?";
+        List<Diagnostics.Entry> found = select.list(reader, "reading diagnostics", order, limit + 1, this::entry);
         if (found.size() <= limit) {
             return new Diagnostics.Page(List.copyOf(found), null);
         }
@@ -46,25 +37,30 @@ final class SqlDiagnostics {
     }
 
     Optional<Diagnostics.Entry> one(String id) {
-        DiagnosticId key;
+        Object[] key;
         try {
-            key = DiagnosticId.of(id);
+            key = key(id);
         } catch (IllegalArgumentException none) {
             return Optional.empty();
         }
-        return reader.read(
-                "reading a diagnostic",
-                h -> h.createQuery(COLUMNS + " WHERE cluster = ? AND epoch = ? AND seq = ? AND at = ?")
-                        .bind(0, key.cluster())
-                        .bind(1, key.epoch())
-                        .bind(2, key.seq())
-                        .bind(3, key.atMicros())
-                        .map((row, context) -> kept(row))
-                        .findOne());
+        String sql = COLUMNS + " WHERE at = ? AND epoch = ? AND seq = ? AND cluster = ?";
+        return reader.first("reading a diagnostic", sql, this::entry, key);
     }
 
-    private Diagnostics.Entry kept(ResultSet row) throws SQLException {
-        DiagnosticId key = new DiagnosticId(row.getLong(1), row.getLong(2), row.getLong(3), row.getString(4));
-        return new Diagnostics.Entry(key.text(), Rows.instant(row, 1), json.telemetry(row.getString(5)));
+    /** Its id is also the cursor of the place after it. */
+    private Diagnostics.Entry entry(ResultSet row) throws SQLException {
+        PageCursor id = new PageCursor(row.getLong(1), row.getLong(2) + ":" + row.getLong(3) + ":" + row.getString(4));
+        return new Diagnostics.Entry(id.text(), Rows.instant(row, 1), json.telemetry(row.getString(5)));
+    }
+
+    /** The columns {@code at}, {@code epoch}, {@code seq} and {@code cluster} in an id. */
+    private static Object[] key(String id) {
+        PageCursor cursor = PageCursor.of(id);
+        String[] rest = cursor.id().split(":", 3);
+        try {
+            return new Object[] {cursor.micros(), Long.parseLong(rest[0]), Long.parseLong(rest[1]), rest[2]};
+        } catch (NumberFormatException | IndexOutOfBoundsException unreadable) {
+            throw PageCursor.invalid(id, unreadable);
+        }
     }
 }

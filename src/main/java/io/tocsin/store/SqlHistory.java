@@ -6,6 +6,8 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Transition;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,8 @@ final class SqlHistory implements History {
     /** What a text search looks through: a document has all of it, a packed alert has columns. */
     private static final String SEARCHED_TEXT = "LOWER(document || alert_type || ' ' || subject || ' '"
             + " || COALESCE(node, '') || ' ' || COALESCE(message, ''))";
+
+    private static final String LIVES = "SELECT " + Rows.LIFE + " FROM alert WHERE ";
 
     private final ReadPool reader;
     private final DegradedMode degradedMode;
@@ -92,11 +96,8 @@ final class SqlHistory implements History {
         }
         ConditionalQuery select = new ConditionalQuery("SELECT COUNT(*) FROM (SELECT 1 AS one FROM alert");
         filter(select, query);
-        return reader.read(
-                "counting alerts",
-                h -> select.query(h, " LIMIT ?) matching", Integer.MAX_VALUE)
-                        .mapTo(Long.class)
-                        .one());
+        return select.list(reader, "counting alerts", " LIMIT ?) matching", Integer.MAX_VALUE, row -> row.getLong(1))
+                .get(0);
     }
 
     /** The number with the alerts that the database does not have yet. */
@@ -159,11 +160,8 @@ final class SqlHistory implements History {
         if (cursor != null) {
             select.and("(began_at, id) < (?, ?)", cursor.micros(), cursor.id());
         }
-        List<Alert> alerts = reader.read(
-                "reading alerts",
-                h -> select.query(h, " ORDER BY began_at DESC, id DESC LIMIT ?", limit + 1)
-                        .map((row, context) -> rows.alert(row))
-                        .list());
+        List<Alert> alerts = select.list(
+                reader, "reading alerts", " ORDER BY began_at DESC, id DESC LIMIT ?", limit + 1, rows::alert);
         return PageCursor.page(alerts, limit, null);
     }
 
@@ -190,68 +188,53 @@ final class SqlHistory implements History {
     public Optional<Life> life(String alertId) {
         return degradedMode
                 .overlaid(overlay -> overlay.covers(alertId) ? overlay.life(alertId) : null)
-                .orElseGet(() -> storedLife(alertId));
+                .orElseGet(() -> reader.first("reading an alert", LIVES + "id = ?", this::life, alertId));
     }
 
-    private Optional<Life> storedLife(String alertId) {
-        return reader.read(
-                "reading an alert",
-                h -> h.createQuery("SELECT " + Rows.LIFE + " FROM alert WHERE id = ?")
-                        .bind(0, alertId)
-                        .map((row, context) -> rows.life(new Rows.StoredLife(row)))
-                        .findOne());
+    private Life life(ResultSet row) throws SQLException {
+        return rows.life(new Rows.StoredLife(row));
     }
 
     @Override
     public List<Life> endedSince(String cluster, Instant since) {
-        return reader.read(
+        return reader.list(
                 "reading resolved alerts",
-                h -> h.createQuery("SELECT " + Rows.LIFE + " FROM alert" + " WHERE resolved_at >= ? AND cluster = ?")
-                        .bind(0, MicrosColumn.of(since))
-                        .bind(1, cluster)
-                        .map((row, context) -> rows.life(new Rows.StoredLife(row)))
-                        .list());
+                LIVES + "resolved_at >= ? AND cluster = ?",
+                this::life,
+                MicrosColumn.of(since),
+                cluster);
     }
 
     @Override
     public List<Transition> transitions(String alertId) {
+        String sql = "SELECT " + Rows.TRANSITION + " FROM transition WHERE alert_id = ? ORDER BY revision, seq";
         return combined(
-                () -> reader.read(
-                        "reading transitions",
-                        h -> h.createQuery("SELECT " + Rows.TRANSITION
-                                        + " FROM transition WHERE alert_id = ? ORDER BY revision, seq")
-                                .bind(0, alertId)
-                                .map((row, context) -> rows.transition(row))
-                                .list()),
+                () -> reader.list("reading transitions", sql, rows::transition, alertId),
                 (overlay, stored) -> overlay.transitions(alertId, stored));
     }
 
     @Override
     public List<Notification> notifications(String alertId) {
+        String sql = "SELECT " + Rows.NOTIFICATION
+                + " FROM notification n WHERE n.alert_id = ? ORDER BY n.revision, n.receiver";
         return combined(
-                () -> reader.read(
-                        "reading notifications",
-                        h -> h.createQuery("SELECT " + Rows.NOTIFICATION
-                                        + " FROM notification n WHERE n.alert_id = ? ORDER BY n.revision, n.receiver")
-                                .bind(0, alertId)
-                                .map((row, context) -> rows.notification(row))
-                                .list()),
+                () -> reader.list("reading notifications", sql, rows::notification, alertId),
                 (overlay, stored) -> overlay.notifications(alertId, stored));
     }
 
     @Override
     public Optional<RuleInfo> rule(String ruleHash, String name) {
-        return reader.read(
+        String sql = "SELECT file, line, family, doc, drl FROM rule WHERE hash = ? AND name = ?";
+        return reader.first(
                 "reading a rule",
-                h -> h.createQuery("SELECT file, line, family, doc, drl FROM rule WHERE hash = ? AND name = ?")
-                        .bind(0, ruleHash)
-                        .bind(1, name)
-                        .map((row, context) -> new RuleInfo(
-                                new RuleRef(name, row.getString(1), row.getInt(2)),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getString(5)))
-                        .findOne());
+                sql,
+                row -> new RuleInfo(
+                        new RuleRef(name, row.getString(1), row.getInt(2)),
+                        row.getString(3),
+                        row.getString(4),
+                        row.getString(5)),
+                ruleHash,
+                name);
     }
 
     @Override
@@ -271,6 +254,8 @@ final class SqlHistory implements History {
 
     @Override
     public long resolvedSince(Instant since) {
-        return stats.resolvedSince(since);
+        String sql = "SELECT COUNT(*) FROM alert WHERE resolved_at >= ?";
+        return reader.list("counting alerts", sql, row -> row.getLong(1), MicrosColumn.of(since))
+                .get(0);
     }
 }

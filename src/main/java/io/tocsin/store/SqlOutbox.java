@@ -105,7 +105,7 @@ final class SqlOutbox implements Outbox {
         }
         return reader.readAsync(
                 "reading the answers of " + Text.clean(receiver),
-                h -> h.createQuery(ANSWERS).bind(0, alertId).bind(1, receiver).mapTo(String.class).stream()
+                h -> h.select(ANSWERS, alertId, receiver).mapTo(String.class).stream()
                         .flatMap(attempts -> json.attempts(attempts).stream())
                         .filter(attempt -> attempt.outcome().equals("sent"))
                         .map(Notification.Attempt::progress)
@@ -367,7 +367,6 @@ final class SqlOutbox implements Outbox {
     public Optional<Instant> oldest(String receiver) {
         return known(receiver, DeliveryQueue::oldest)
                 .orElseGet(() -> reader.read(
-                        "reading the outbox of " + Text.clean(receiver),
-                        h -> Optional.ofNullable(OutboxReader.oldest(h, receiver))));
+                        "reading the outbox of " + Text.clean(receiver), h -> OutboxReader.oldest(h, receiver)));
     }
 }

@@ -90,8 +90,7 @@ final class SqlRecords<T> implements RecordStore<T> {
     @Override
     public List<T> all() {
         String sql = select + " ORDER BY " + table.order() + ", " + table.key();
-        List<Optional<T>> rows = reader.read(
-                "reading the " + table.kind() + "s", h -> StatementBatch.query(h.getConnection(), sql, this::valid));
+        List<Optional<T>> rows = reader.list("reading the " + table.kind() + "s", sql, this::valid);
         return rows.stream().flatMap(Optional::stream).toList();
     }
 

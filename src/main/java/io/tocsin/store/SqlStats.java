@@ -1,6 +1,7 @@
 package io.tocsin.store;
 
 import io.tocsin.model.NotificationState;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -9,7 +10,6 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jdbi.v3.core.Handle;
 
 /** Statistics of a time window, in SQL. */
 final class SqlStats {
@@ -19,6 +19,11 @@ final class SqlStats {
     private static final String FIRED = " FROM alert WHERE began_at >= ? AND fired_at IS NOT NULL";
     private static final String SUMS = "COUNT(*), COUNT(acknowledged_at), SUM(acknowledged_at - fired_at),"
             + " COUNT(resolved_at), SUM(resolved_at - fired_at)";
+
+    private static final String WITHOUT_RULES =
+            "SELECT " + Rows.ALERT + ", acknowledged_at, resolved_at, fired_at" + FIRED + " AND fired_by IS NULL";
+    private static final String NOTIFICATIONS = "SELECT receiver, state, COUNT(*), SUM(spared) FROM notification"
+            + " WHERE alert_id IN (SELECT id" + FIRED + ") GROUP BY receiver, state";
 
     private final ReadPool reader;
     private final Rows rows;
@@ -31,30 +36,18 @@ final class SqlStats {
     History.Stats since(Instant since) {
         Long from = MicrosColumn.of(since);
         return reader.read("reading statistics", h -> {
-            Groups groups = groups(h, from);
-            Map<String, Map<String, Long>> byReceiver = new TreeMap<>();
-            Map<String, Long> suppressed = new TreeMap<>();
-            Map<String, Long> grouped = new TreeMap<>();
-            countNotifications(h, from, byReceiver, suppressed, grouped);
+            Groups groups = groups(h.getConnection(), from);
+            StatementBatch.each(h.getConnection(), NOTIFICATIONS, groups::addNotifications, from);
             return new History.Stats(
                     groups.all.statistics(),
                     statistics(groups.rules),
                     Collections.unmodifiableMap(groups.types),
                     statistics(groups.severities),
                     most(statistics(groups.nodes)),
-                    Collections.unmodifiableMap(byReceiver),
-                    Collections.unmodifiableMap(suppressed),
-                    Collections.unmodifiableMap(grouped));
+                    Collections.unmodifiableMap(groups.byReceiver),
+                    Collections.unmodifiableMap(groups.suppressed),
+                    Collections.unmodifiableMap(groups.grouped));
         });
-    }
-
-    long resolvedSince(Instant since) {
-        return reader.read(
-                "counting alerts",
-                h -> h.createQuery("SELECT COUNT(*) FROM alert WHERE resolved_at >= ?")
-                        .bind(0, MicrosColumn.of(since))
-                        .mapTo(Long.class)
-                        .one());
     }
 
     private static void sums(ResultSet row, int column, AlertStatistics.Sums sums) throws SQLException {
@@ -73,6 +66,9 @@ final class SqlStats {
         private final Map<String, Long> types = new TreeMap<>();
         private final Map<String, AlertStatistics.Sums> severities = new TreeMap<>();
         private final Map<String, AlertStatistics.Sums> nodes = new TreeMap<>();
+        private final Map<String, Map<String, Long>> byReceiver = new TreeMap<>();
+        private final Map<String, Long> suppressed = new TreeMap<>();
+        private final Map<String, Long> grouped = new TreeMap<>();
         private boolean withoutRules;
 
         private void add(ResultSet row) throws SQLException {
@@ -93,39 +89,38 @@ final class SqlStats {
             }
         }
 
+        private void addNotifications(ResultSet row) throws SQLException {
+            String receiver = row.getString(1);
+            NotificationState state = Rows.constant(NotificationState.class, row.getString(2));
+            byReceiver.computeIfAbsent(receiver, any -> new TreeMap<>()).put(state.wire(), row.getLong(3));
+            long spared = row.getLong(4);
+            if (spared > 0 && state == NotificationState.SKIPPED) {
+                suppressed.put(receiver, spared);
+            } else if (spared > 0 && state == NotificationState.SENT) {
+                grouped.put(receiver, spared);
+            }
+        }
+
         private static AlertStatistics.Sums of(Map<String, AlertStatistics.Sums> sums, String name) {
             return sums.computeIfAbsent(name, any -> new AlertStatistics.Sums());
         }
     }
 
-    private Groups groups(Handle handle, Long from) {
+    private Groups groups(Connection connection, Long from) throws SQLException {
         Groups groups = new Groups();
-        handle.createQuery("SELECT severity, node, alert_type, fired_by, " + SUMS + FIRED
-                        + " GROUP BY severity, node, alert_type, fired_by")
-                .bind(0, from)
-                .map((row, context) -> {
-                    groups.add(row);
-                    return true;
-                })
-                .forEach(any -> {});
+        String by = "severity, node, alert_type, fired_by";
+        StatementBatch.each(connection, "SELECT " + by + ", " + SUMS + FIRED + " GROUP BY " + by, groups::add, from);
         if (groups.withoutRules) {
-            addRulesOfDocuments(handle, from, groups);
+            // alerts that are older than the column fired_by have their rules in the document only
+            StatementBatch.each(connection, WITHOUT_RULES, row -> addRules(row, groups), from);
         }
         return groups;
     }
 
-    /** Alerts that are older than the column {@code fired_by} have their rules in the document only. */
-    private void addRulesOfDocuments(Handle handle, Long from, Groups groups) {
-        handle.createQuery("SELECT " + Rows.ALERT + ", acknowledged_at, resolved_at, fired_at" + FIRED
-                        + " AND fired_by IS NULL")
-                .bind(0, from)
-                .map((row, context) -> {
-                    for (String rule : NameColumn.rules(rows.alert(row))) {
-                        Groups.of(groups.rules, rule).add(row.getLong(6), number(row, 4), number(row, 5));
-                    }
-                    return true;
-                })
-                .forEach(any -> {});
+    private void addRules(ResultSet row, Groups groups) throws SQLException {
+        for (String rule : NameColumn.rules(rows.alert(row))) {
+            Groups.of(groups.rules, rule).add(row.getLong(6), number(row, 4), number(row, 5));
+        }
     }
 
     private static Map<String, AlertStatistics> most(Map<String, AlertStatistics> nodes) {
@@ -146,32 +141,5 @@ final class SqlStats {
         Map<String, AlertStatistics> statistics = new TreeMap<>();
         sums.forEach((name, sum) -> statistics.put(name, sum.statistics()));
         return Collections.unmodifiableMap(statistics);
-    }
-
-    private static void countNotifications(
-            Handle handle,
-            Long from,
-            Map<String, Map<String, Long>> byReceiver,
-            Map<String, Long> suppressed,
-            Map<String, Long> grouped) {
-        handle.createQuery("""
-            SELECT receiver, state, COUNT(*), SUM(spared) FROM notification
-            WHERE alert_id IN (SELECT id FROM alert WHERE began_at >= ? AND fired_at IS NOT NULL)
-            GROUP BY receiver, state\
-            """)
-                .bind(0, from)
-                .map((row, context) -> {
-                    String receiver = row.getString(1);
-                    NotificationState state = Rows.constant(NotificationState.class, row.getString(2));
-                    byReceiver.computeIfAbsent(receiver, any -> new TreeMap<>()).put(state.wire(), row.getLong(3));
-                    long spared = row.getLong(4);
-                    if (spared > 0 && state == NotificationState.SKIPPED) {
-                        suppressed.put(receiver, spared);
-                    } else if (spared > 0 && state == NotificationState.SENT) {
-                        grouped.put(receiver, spared);
-                    }
-                    return true;
-                })
-                .forEach(any -> {});
     }
 }

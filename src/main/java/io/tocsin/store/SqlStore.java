@@ -57,10 +57,6 @@ public final class SqlStore implements Store {
     private final SqlAudit audit;
     private final RecordStore<Silence> silences;
     private final RecordStore<Takeover> takeovers;
-    private final DocumentStore onCall;
-    private final DocumentStore checkIns;
-    private final DocumentStore scrapeJobs;
-    private final DocumentStore push;
     private final PhoneStore phone;
     private final RecordStore<UsedLink> usedLinks;
     private final RecordStore<ServiceIncident> serviceIncidents;
@@ -123,11 +119,7 @@ public final class SqlStore implements Store {
         this.audit = new SqlAudit(reader, writer);
         this.silences = new SqlRecords<>(RecordTable.SILENCES, reader, writer);
         this.takeovers = new SqlRecords<>(RecordTable.TAKEOVERS, reader, writer);
-        this.onCall = new SqlDocuments("oncall", "document about rotas", reader, writer);
-        this.checkIns = new SqlDocuments("checkin", "check-in", reader, writer);
-        this.scrapeJobs = new SqlDocuments("scrape_job", "scrape job", reader, writer);
-        this.push = new SqlDocuments("push", "push subscription", reader, writer);
-        this.phone = new SqlPhoneStore(reader, writer, history, degradedMode);
+        this.phone = new PhoneStore(reader, writer, history, degradedMode);
         this.usedLinks = new SqlRecords<>(RecordTable.USED_LINKS, reader, writer);
         this.serviceIncidents = new SqlRecords<>(RecordTable.SERVICE_INCIDENTS, reader, writer);
         this.retention = new Retention(settings.keep(), writer, reader, heartbeat, meters);
@@ -220,22 +212,22 @@ public final class SqlStore implements Store {
 
     @Override
     public DocumentStore onCall() {
-        return onCall;
+        return new SqlDocuments("oncall", "document about rotas", reader, writer);
     }
 
     @Override
     public DocumentStore checkIns() {
-        return checkIns;
+        return new SqlDocuments("checkin", "check-in", reader, writer);
     }
 
     @Override
     public DocumentStore scrapeJobs() {
-        return scrapeJobs;
+        return new SqlDocuments("scrape_job", "scrape job", reader, writer);
     }
 
     @Override
     public DocumentStore push() {
-        return push;
+        return new SqlDocuments("push", "push subscription", reader, writer);
     }
 
     @Override
@@ -312,11 +304,9 @@ public final class SqlStore implements Store {
 
     @Override
     public List<String> clusters() {
-        return reader.read(
-                "reading the clusters",
-                h -> h.createQuery(CLUSTERS).mapTo(String.class).stream()
-                        .sorted()
-                        .toList());
+        return reader.list("reading the clusters", CLUSTERS, row -> row.getString(1)).stream()
+                .sorted()
+                .toList();
     }
 
     @Override

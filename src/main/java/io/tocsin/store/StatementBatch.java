@@ -68,14 +68,19 @@ final class StatementBatch implements AutoCloseable {
     /** Executes a query; returns all its rows. */
     static <T> List<T> query(Connection connection, String sql, RowReader<T> reader, Object... values)
             throws SQLException {
+        List<T> all = new ArrayList<>();
+        each(connection, sql, row -> all.add(reader.read(row)), values);
+        return all;
+    }
+
+    /** Executes a query, and visits its rows without keeping them. */
+    static void each(Connection connection, String sql, RowVisitor visitor, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, values);
             try (ResultSet row = statement.executeQuery()) {
-                List<T> all = new ArrayList<>();
                 while (row.next()) {
-                    all.add(reader.read(row));
+                    visitor.visit(row);
                 }
-                return all;
             }
         }
     }
@@ -100,5 +105,10 @@ final class StatementBatch implements AutoCloseable {
     /** Reads the present row of a result. */
     interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
+    }
+
+    /** Takes the present row of a result. */
+    interface RowVisitor {
+        void visit(ResultSet row) throws SQLException;
     }
 }
