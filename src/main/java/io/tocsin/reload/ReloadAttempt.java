@@ -3,48 +3,37 @@ package io.tocsin.reload;
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.model.Text;
+import io.tocsin.model.Wire;
 import io.tocsin.port.RuleChange;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * One attempt to reload the rules, and its result.
  *
  * @param at when it ended
  * @param before the rules in force before
- * @param inForce the rules in force since
  * @param prepared the loaded rules, or what is wrong with them
  * @param lanes how the lanes changed
- * @param error why the rules are not in force, in one line; null if they are
+ * @param confirmed false if a lane got the rules and did not answer in time
  */
 record ReloadAttempt(
-        Instant at,
-        Trigger trigger,
-        Outcome outcome,
-        RuleSet before,
-        RuleSet inForce,
-        PreparedRuleSet prepared,
-        RuleChange lanes,
-        String error) {
+        Instant at, Trigger trigger, RuleSet before, PreparedRuleSet prepared, RuleChange lanes, boolean confirmed) {
 
-    enum Trigger {
+    enum Trigger implements Wire {
         /** A file changed. */
         CHANGE,
         /** {@code POST /-/reload}. */
         HTTP,
         /** {@code SIGHUP}. */
-        SIGNAL;
-
-        String wire() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SIGNAL
     }
 
-    enum Outcome {
+    enum Outcome implements Wire {
         /** The new rules, or the new configuration, are in force. */
         TAKEN(200),
         /** The files equal what is in force. */
@@ -60,21 +49,37 @@ record ReloadAttempt(
         Outcome(int status) {
             this.status = status;
         }
+    }
 
-        String wire() {
-            return name().toLowerCase(Locale.ROOT);
+    /** The rules in force since. */
+    RuleSet inForce() {
+        return prepared.rules() == null ? before : prepared.rules();
+    }
+
+    Outcome outcome() {
+        if (succeeded()) {
+            return before.hash().equals(inForce().hash()) ? Outcome.UNCHANGED : Outcome.TAKEN;
         }
+        return confirmed && prepared.failure() == null ? Outcome.REFUSED : Outcome.FAILED;
     }
 
     boolean succeeded() {
-        return error == null;
+        return confirmed && prepared.rules() != null;
+    }
+
+    /** Why the rules are not in force, in one line; null if they are. */
+    String error() {
+        if (prepared.rules() != null) {
+            return confirmed ? null : "not every lane has confirmed the new rules in time; all will use them";
+        }
+        return prepared.failure() == null ? Text.counted(prepared.errors().size(), "problem") : prepared.failure();
     }
 
     /** Whether it failed for the same reasons as another attempt. */
     boolean failedLike(ReloadAttempt other) {
         return other != null
                 && !succeeded()
-                && error.equals(other.error)
+                && error().equals(other.error())
                 && prepared.errors().equals(other.prepared.errors());
     }
 
@@ -83,7 +88,7 @@ record ReloadAttempt(
      * be read, as while their folder is replaced. The latter is worth only one retry.
      */
     boolean isWorthRetrying(boolean isRetry) {
-        return outcome == Outcome.FAILED
+        return outcome() == Outcome.FAILED
                 || !isRetry && prepared.errors().stream().anyMatch(one -> one.line() == 1 && one.column() == 1);
     }
 
@@ -118,7 +123,7 @@ record ReloadAttempt(
         if (succeeded() && prepared.scenarios().caseCount() > 0) {
             return prepared.scenarios().cases();
         }
-        return before.hash().equals(inForce.hash()) ? previous : null;
+        return before.hash().equals(inForce().hash()) ? previous : null;
     }
 
     static int countFiles(RuleSet rules) {
@@ -128,8 +133,8 @@ record ReloadAttempt(
 
     /** The entry of the audit log. */
     JsonObject auditEntry() {
-        String detail = outcome.wire() + ", hash " + inForce.hash() + (succeeded() ? "" : ", " + error);
-        return auditEntry(trigger, outcome, "rules", detail);
+        String detail = outcome().wire() + ", hash " + inForce().hash() + (succeeded() ? "" : ", " + error());
+        return auditEntry(trigger, outcome(), "rules", detail);
     }
 
     static JsonObject auditEntry(Trigger trigger, Outcome outcome, String target, String detail) {
@@ -143,9 +148,10 @@ record ReloadAttempt(
 
     /** The response of {@code POST /-/reload}. */
     JsonObject json(Path folder) {
+        RuleSet inForce = inForce();
         RuleSetDifference difference = RuleSetDifference.of(before, inForce);
         JsonObject json = new JsonObject()
-                .put("result", outcome.wire())
+                .put("result", outcome().wire())
                 .put("at", at.toString())
                 .put("trigger", trigger.wire())
                 .put("rule_hash", inForce.hash())
@@ -163,7 +169,7 @@ record ReloadAttempt(
                 .put("clusters_failed", lanes.failed())
                 .put("pause_ms", Math.round(lanes.pauseMillis() * 10) / 10.0);
         if (!succeeded()) {
-            json.put("error", error);
+            json.put("error", error());
         }
         return json.put("problems", json(errors(folder))).put("warnings", json(warnings(folder)));
     }

@@ -73,7 +73,7 @@ final class RuleReloader extends Reloader {
         if (refusedAtStart.isEmpty()) {
             problems.report(SUBJECT, inForce());
         } else {
-            report(rejected(Trigger.CHANGE, activeRules.current(), PreparedRuleSet.refused(refusedAtStart)), false);
+            report(withoutLanes(Trigger.CHANGE, PreparedRuleSet.refused(refusedAtStart)), false);
         }
     }
 
@@ -128,62 +128,26 @@ final class RuleReloader extends Reloader {
         RuleSet current = activeRules.current();
         RuleSet next = prepared.rules();
         if (next == null) {
-            return Future.succeededFuture(rejected(trigger, current, prepared));
+            return Future.succeededFuture(withoutLanes(trigger, prepared));
         }
         if (trigger == Trigger.CHANGE && next.hash().equals(current.hash())) {
             return worker.executeBlocking(() -> {
                 next.close();
-                return new ReloadAttempt(
-                        clock.get(), trigger, Outcome.UNCHANGED, current, current, prepared, RuleChange.NONE, null);
+                return withoutLanes(trigger, prepared);
             });
         }
         return lanes.apply(next)
                 .transform(reply -> worker.executeBlocking(() -> {
                     // a lane that did not answer in time uses the old rules until it processes the new ones
                     activeRules.replace(next, reply.succeeded());
-                    return reply.succeeded()
-                            ? onAllLanes(trigger, current, prepared, reply.result())
-                            : notOnAllLanes(trigger, current, prepared);
+                    RuleChange change = reply.succeeded() ? reply.result() : RuleChange.NONE;
+                    return new ReloadAttempt(clock.get(), trigger, current, prepared, change, reply.succeeded());
                 }));
     }
 
-    private ReloadAttempt rejected(Trigger trigger, RuleSet current, PreparedRuleSet prepared) {
-        boolean failed = prepared.failure() != null;
-        int errors = prepared.errors().size();
-        return new ReloadAttempt(
-                clock.get(),
-                trigger,
-                failed ? Outcome.FAILED : Outcome.REFUSED,
-                current,
-                current,
-                prepared,
-                RuleChange.NONE,
-                failed ? prepared.failure() : Text.counted(errors, "problem"));
-    }
-
-    private ReloadAttempt onAllLanes(Trigger trigger, RuleSet before, PreparedRuleSet prepared, RuleChange change) {
-        boolean same = before.hash().equals(prepared.rules().hash());
-        return new ReloadAttempt(
-                clock.get(),
-                trigger,
-                same ? Outcome.UNCHANGED : Outcome.TAKEN,
-                before,
-                prepared.rules(),
-                prepared,
-                change,
-                null);
-    }
-
-    private ReloadAttempt notOnAllLanes(Trigger trigger, RuleSet before, PreparedRuleSet prepared) {
-        return new ReloadAttempt(
-                clock.get(),
-                trigger,
-                Outcome.FAILED,
-                before,
-                prepared.rules(),
-                prepared,
-                RuleChange.NONE,
-                "not every lane has confirmed the new rules in time; all will use them");
+    /** An attempt whose rules no lane gets. */
+    private ReloadAttempt withoutLanes(Trigger trigger, PreparedRuleSet prepared) {
+        return new ReloadAttempt(clock.get(), trigger, activeRules.current(), prepared, RuleChange.NONE, true);
     }
 
     /** Publishes the result of an attempt. Repeated failures of automatic retries are logged only once. */
