@@ -307,18 +307,7 @@ public final class NotificationPlanner {
         heard.addAll(old.heard());
         Set<String> passedOver = new TreeSet<>(old.passedOver());
         passedOver.addAll(unreached);
-        Tracking tracking = new Tracking(
-                old.life(),
-                old.holds(),
-                old.clearSince(),
-                heard,
-                old.escalatedTo(),
-                passedOver,
-                old.recovery(),
-                old.history(),
-                old.reportTo(),
-                reminders);
-        return new Life(life.alert(), tracking, life.because());
+        return new Life(life.alert(), old.withReceivers(heard, passedOver, reminders), life.because());
     }
 
     private String detail(ChangeKind kind) {

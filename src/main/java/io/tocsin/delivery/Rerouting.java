@@ -168,17 +168,6 @@ public final class Rerouting {
         Tracking old = alert.tracking();
         Set<String> passedOver = new HashSet<>(old.passedOver());
         passedOver.removeAll(receivers);
-        Tracking tracking = new Tracking(
-                old.life(),
-                old.holds(),
-                old.clearSince(),
-                receivers,
-                old.escalatedTo(),
-                passedOver,
-                old.recovery(),
-                old.history(),
-                old.reportTo(),
-                reminders);
-        return new Life(alert.alert(), tracking, alert.because());
+        return new Life(alert.alert(), old.withReceivers(receivers, passedOver, reminders), alert.because());
     }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Open alerts whose supporting readings are missing. Marks an alert for evaluation when one of its series reports again. */
-final class AwaitedEvidence {
+public final class AwaitedEvidence {
     private static final String ANY = "*";
     private static final String SOURCE = "source:";
     private static final String TREND = "trend:";
@@ -38,7 +38,8 @@ final class AwaitedEvidence {
         return missing.isEmpty();
     }
 
-    void await(AlertKey key, List<Because> lost) {
+    /** Marks a key as soon as one of the series behind its lost reasons reports again. */
+    public void await(AlertKey key, List<Because> lost) {
         Set<String> names = new HashSet<>();
         lost.forEach(because -> names.addAll(names(because.facts())));
         if (names.equals(missing.get(key))) {
@@ -70,7 +71,8 @@ final class AwaitedEvidence {
         return names.isEmpty() ? Set.of(ANY) : names;
     }
 
-    void stop(AlertKey key) {
+    /** Ends {@link #await}. */
+    public void stop(AlertKey key) {
         Set<String> names = missing.remove(key);
         if (names == null) {
             return;

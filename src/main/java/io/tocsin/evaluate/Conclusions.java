@@ -32,7 +32,7 @@ import org.kie.api.runtime.rule.Match;
  * What rules conclude at present, and the keys and alerts to evaluate because of it. Derived cluster health is a fact of the
  * engine, everything else only where a rule matches it.
  */
-final class Conclusions extends DefaultAgendaEventListener implements RuleRuntimeEventListener {
+public final class Conclusions extends DefaultAgendaEventListener implements RuleRuntimeEventListener {
     private static final Set<Class<?>> TYPES = Stream.concat(
                     Stream.of(Finding.class), AlertConclusions.TYPES.keySet().stream())
             .collect(Collectors.toUnmodifiableSet());
@@ -87,8 +87,8 @@ final class Conclusions extends DefaultAgendaEventListener implements RuleRuntim
         count[1] = at;
     }
 
-    /** As {@link RuleSession#useReceivers}. */
-    void useReceivers(Predicate<String> other) {
+    /** Sets how to tell whether a name leads to a receiver at present, which decides if rows leave a critical alert alone. */
+    public void useReceivers(Predicate<String> other) {
         reaches = other;
     }
 
@@ -137,7 +137,7 @@ final class Conclusions extends DefaultAgendaEventListener implements RuleRuntim
     }
 
     /** How many keys have findings. */
-    int keyCount() {
+    public int keyCount() {
         return findings.size();
     }
 
@@ -172,7 +172,7 @@ final class Conclusions extends DefaultAgendaEventListener implements RuleRuntim
     }
 
     /** The cluster health that rules derived last; null if there is none. */
-    ClusterHealth health() {
+    public ClusterHealth health() {
         ClusterHealth last = null;
         for (ClusterHealth health : healths) {
             last = health;
@@ -195,7 +195,7 @@ final class Conclusions extends DefaultAgendaEventListener implements RuleRuntim
     }
 
     /** The keys marked since the last call, sorted. */
-    List<AlertKey> drainKeys() {
+    public List<AlertKey> drainKeys() {
         if (previous != null) {
             markedKeys.addAll(previous.changedKeys(findings));
         }
@@ -209,7 +209,7 @@ final class Conclusions extends DefaultAgendaEventListener implements RuleRuntim
     }
 
     /** The alerts marked since the last call, sorted. Call {@link #drainKeys} before. */
-    List<String> drainAlerts() {
+    public List<String> drainAlerts() {
         if (previous != null) {
             alerts.changedSince(previous.alerts).forEach(markedAlerts::add);
             previous = null;
@@ -231,7 +231,7 @@ final class Conclusions extends DefaultAgendaEventListener implements RuleRuntim
     }
 
     /** By rule, how often it has fired, and when it last did, milliseconds since 1970. */
-    Map<String, long[]> firingCounts() {
+    public Map<String, long[]> firingCounts() {
         return firingCounts;
     }
 

@@ -3,15 +3,11 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.Because;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;
-import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
-import io.tocsin.model.Timing;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,7 +27,7 @@ import org.kie.api.time.SessionPseudoClock;
  * findings, escalations and routes come out. Time is given by the caller. Belongs to one thread.
  *
  * <p>One step: {@link #put(Reading) put} readings until one returns {@link PutResult#AGAIN}, or {@link #expire}; then
- * {@link #fire}. Evaluate the {@linkplain #drainChangedKeys changed keys} and {@linkplain #drainChangedAlerts alerts}, put what
+ * {@link #fire}. Evaluate the {@linkplain Conclusions#drainKeys changed keys} and {@linkplain Conclusions#drainAlerts alerts}, put what
  * became of the alerts, and fire again, until nothing changes.
  */
 public final class RuleSession implements AutoCloseable {
@@ -69,12 +65,7 @@ public final class RuleSession implements AutoCloseable {
         void visit(AlertKey key, String node, Instant at);
     }
 
-    /** A session that begins at an instant with nothing but the topology. */
-    public RuleSession(RuleSet rules, SessionSettings settings, Instant now) {
-        this(rules, settings, Set.of(), now);
-    }
-
-    /** The same without some of the rules. */
+    /** A session that begins at an instant with nothing but the topology, and without the excluded rules. */
     public RuleSession(RuleSet rules, SessionSettings settings, Set<String> excluded, Instant now) {
         this.rules = rules;
         this.settings = settings;
@@ -187,24 +178,9 @@ public final class RuleSession implements AutoCloseable {
         }
     }
 
-    /** Restores a stored source; it falls silent unless it reports within its time to live. */
-    public void restore(SeenSource stored, Instant now) {
-        facts.sources().restore(stored, now);
-    }
-
-    /** Restores the labels of a silent node, by a fact under a stored alert. */
-    public void restoreLabels(Source stored) {
-        facts.sources().restoreLabels(stored);
-    }
-
     /** Has an alert about silent nodes continue that was open before a restart, though not all labels are known yet. */
     public void restoreSilentNodes(String subject) {
         facts.sources().silentNodes().restore(subject);
-    }
-
-    /** Extends the time after which sources fall silent by an outage in which none could report. */
-    public void postponeSilence(Duration outage, Instant end) {
-        facts.sources().postponeSilence(outage, end);
     }
 
     /**
@@ -230,7 +206,7 @@ public final class RuleSession implements AutoCloseable {
         facts.forget(distinguished);
         Map<String, Reading> newest = new LinkedHashMap<>();
         for (Series one : distinguished) {
-            Reading reading = withoutVaryingLabels(one.reading);
+            Reading reading = varyingLabels().without(one.reading);
             newest.merge(reading.key(), reading, (a, b) -> a.receivedAt().isAfter(b.receivedAt()) ? a : b);
         }
         return newest.values();
@@ -241,14 +217,6 @@ public final class RuleSession implements AutoCloseable {
         facts.forget(facts.sources().seriesOf(node).stream()
                 .filter(one -> gone.test(one.reading))
                 .toList());
-    }
-
-    /**
-     * Removes a check that has not reported since it was restored, and its node unless that has other checks or any series. A
-     * check with series goes with the last of them.
-     */
-    public void forgetCheck(String node, String check) {
-        facts.sources().removeRestored(node, check);
     }
 
     /** Whether a finding is on a series, or an alert waits for its next reading. */
@@ -265,41 +233,6 @@ public final class RuleSession implements AutoCloseable {
     /** Ends {@link #forget}, and what an ended alert has removed, after the alerts were assessed. */
     public void endForgetting() {
         facts.endForgetting();
-    }
-
-    /** The transient nodes that have been silent for long enough to count as gone, since the last call. */
-    public List<String> drainGoneNodes() {
-        return facts.sources().drainGone();
-    }
-
-    /** The labels that were found since the last call to take a new value in each reading. */
-    public List<VaryingLabel> drainVaryingLabels() {
-        return facts.varyingLabels().drainFound();
-    }
-
-    /** The labels that distinguish series again since the last call, as no reading has had them for an hour. */
-    public List<VaryingLabel> drainEndedLabels() {
-        return facts.varyingLabels().drainEnded();
-    }
-
-    /** The same reading without the labels that take a new value each time, which distinguish no series. */
-    public Reading withoutVaryingLabels(Reading reading) {
-        return facts.varyingLabels().without(reading);
-    }
-
-    /** The same timing without the labels that take a new value each time. */
-    public Timing withoutVaryingLabels(Timing timing) {
-        return facts.varyingLabels().without(timing);
-    }
-
-    /** Continues to leave a label out that an earlier session found. */
-    public void restore(VaryingLabel label) {
-        facts.varyingLabels().add(label, clock.getCurrentTime());
-    }
-
-    /** Finds known nodes by their other names. */
-    public NodeNames nodeNames() {
-        return facts.sources().names();
     }
 
     /** Whether a node of this name has reported or is configured. */
@@ -319,16 +252,6 @@ public final class RuleSession implements AutoCloseable {
                 || settings.transientNodes().stream()
                         .anyMatch(one ->
                                 one.matches(reading.node(), reading.labels()) && !one.matches(other, reading.labels()));
-    }
-
-    /** Groups of nodes whose names differ in letter case only; null if they are the same as at the last call. */
-    public Collection<Set<String>> drainSimilarNodes() {
-        return facts.sources().drainSimilar();
-    }
-
-    /** Extends the time after which the sources of a reading fall silent, while the reading itself cannot be put yet. */
-    public void postponeSilence(Reading reading, Instant until) {
-        facts.sources().postponeSilence(reading, until);
     }
 
     /** When to {@link #expire} next; null for never. */
@@ -368,11 +291,6 @@ public final class RuleSession implements AutoCloseable {
         routeRows.apply(alert, clock.getCurrentTime());
         alerts.put(alert);
         conclusions.mark(alert.id());
-    }
-
-    /** Sets how to tell whether a name leads to a receiver at present, which decides if rows leave a critical alert alone. */
-    public void useReceivers(Predicate<String> reaches) {
-        conclusions.useReceivers(reaches);
     }
 
     /** Removes the stale readings and silent sources under a finding, so that it does not hold any more. */
@@ -481,49 +399,9 @@ public final class RuleSession implements AutoCloseable {
         return quarantined;
     }
 
-    /** The keys whose findings have changed since the last call, sorted. */
-    public List<AlertKey> drainChangedKeys() {
-        return conclusions.drainKeys();
-    }
-
-    /** The alerts whose escalations or routes may have changed since the last call, sorted. Call {@link #drainChangedKeys} before. */
-    public List<String> drainChangedAlerts() {
-        return conclusions.drainAlerts();
-    }
-
-    /** Marks a key as changed as soon as one of the series behind its lost reasons reports again. */
-    public void awaitEvidence(AlertKey key, List<Because> lost) {
-        evidence.await(key, lost);
-    }
-
-    /** Ends {@link #awaitEvidence}. */
-    public void stopAwaitingEvidence(AlertKey key) {
-        evidence.stop(key);
-    }
-
-    /** The sources that first reported, fell silent or came back since the last call. */
-    public List<SeenSource> drainChangedSources() {
-        return facts.sources().drainChanged();
-    }
-
-    /** The names of the sources that were removed since the last call. */
-    public List<String> drainRemovedSources() {
-        return facts.sources().drainRemoved();
-    }
-
-    /** The keys of the series that were removed since the last call. */
-    public List<String> drainRemovedSeries() {
-        return facts.series().drainRemoved();
-    }
-
     /** The findings for a key. */
     public List<Standing> findings(AlertKey key) {
         return conclusions.findings(key);
-    }
-
-    /** How many keys have findings. */
-    public int findings() {
-        return conclusions.keyCount();
     }
 
     /** What rules conclude about alerts. Do not keep it: {@link #quarantine} and {@link #reload} begin another one. */
@@ -537,16 +415,6 @@ public final class RuleSession implements AutoCloseable {
         return derived != null ? derived : facts.receivedHealth();
     }
 
-    /** The health of the cluster that rules derive; null if none does. */
-    public ClusterHealth derivedHealth() {
-        return conclusions.health();
-    }
-
-    /** Whether any reading under a finding is fresh; null if there is no reading under it. */
-    public Boolean fresh(Standing standing) {
-        return lookup.fresh(standing.facts());
-    }
-
     /** The present state of series and sources. */
     public FactLookup lookup() {
         return lookup;
@@ -557,17 +425,6 @@ public final class RuleSession implements AutoCloseable {
         return facts.series().all().stream().map(one -> one.reading).toList();
     }
 
-    /** The newest reading of every series that has another one since the last call; null at the first, which starts tracking. */
-    public List<Reading> drainChangedReadings() {
-        List<Series> changed = facts.series().drainChanged();
-        return changed == null ? null : changed.stream().map(one -> one.reading).toList();
-    }
-
-    /** Ends the tracking for {@link #drainChangedReadings}. */
-    public void stopTrackingChanges() {
-        facts.series().stopTrackingChanges();
-    }
-
     /** The names of the nodes that have reported. */
     public List<String> nodes() {
         return facts.sources().all().stream()
@@ -576,9 +433,29 @@ public final class RuleSession implements AutoCloseable {
                 .toList();
     }
 
-    /** The nodes and checks that have reported. */
-    public List<SeenSource> sources() {
-        return facts.sources().all();
+    /** The nodes and checks. */
+    public SourceTable sources() {
+        return facts.sources();
+    }
+
+    /** The series, and which of them have changed. */
+    public SeriesMap series() {
+        return facts.series();
+    }
+
+    /** The labels that take a new value in each reading. */
+    public VaryingLabels varyingLabels() {
+        return facts.varyingLabels();
+    }
+
+    /** The alerts that wait for missing readings. */
+    public AwaitedEvidence awaited() {
+        return evidence;
+    }
+
+    /** What the rules conclude, and which keys and alerts are to be evaluated because of it. */
+    public Conclusions conclusions() {
+        return conclusions;
     }
 
     /** Visits the alerts that fired within the last hour; those of one key in their order. */
@@ -586,19 +463,9 @@ public final class RuleSession implements AutoCloseable {
         facts.recurrences().each(visitor);
     }
 
-    /** By rule, how often it has fired in this session, and when it last did, milliseconds since 1970. */
-    public Map<String, long[]> firingCounts() {
-        return conclusions.firingCounts();
-    }
-
     /** How many series there are. */
     public int size() {
         return facts.series().size();
-    }
-
-    /** The length of the engine's longest list of fired matches; it grows without end if ended ones are not removed. */
-    int longestMatchList() {
-        return conclusions.longestMatchList();
     }
 
     @Override

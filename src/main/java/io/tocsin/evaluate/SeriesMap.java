@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.model.Reading;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,7 +12,7 @@ import java.util.Map;
  * and again, so the series that followed the last time is tried before the key is looked up: one object that is needed anyway,
  * instead of a search in a large table.
  */
-final class SeriesMap {
+public final class SeriesMap {
     private final Map<String, Series> series = new LinkedHashMap<>();
     private final List<String> removed = new ArrayList<>();
 
@@ -56,18 +57,22 @@ final class SeriesMap {
         }
     }
 
-    /** The series with another reading since the last call; null at the first call, which starts the tracking. */
-    List<Series> drainChanged() {
+    /** The newest reading of each series that has another one since the last call; null at the first call, which starts the tracking. */
+    public List<Reading> drainChanged() {
         List<Series> drained = changed;
         changed = new ArrayList<>();
-        if (drained != null) {
-            drained.forEach(one -> one.changed = false);
-            drained.removeIf(Series::isRemoved);
+        if (drained == null) {
+            return null;
         }
-        return drained;
+        drained.forEach(one -> one.changed = false);
+        return drained.stream()
+                .filter(one -> !one.isRemoved())
+                .map(one -> one.reading)
+                .toList();
     }
 
-    void stopTrackingChanges() {
+    /** Ends the tracking for {@link #drainChanged}. */
+    public void stopTrackingChanges() {
         if (changed != null) {
             drainChanged();
             changed = null;
@@ -75,7 +80,7 @@ final class SeriesMap {
     }
 
     /** The keys of the series that were removed since the last call. */
-    List<String> drainRemoved() {
+    public List<String> drainRemoved() {
         if (removed.isEmpty()) {
             return List.of();
         }

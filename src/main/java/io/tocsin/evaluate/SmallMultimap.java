@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /** A multimap that takes little memory where nearly every key has one or a few values. */
 final class SmallMultimap<K, V> {
@@ -12,25 +11,11 @@ final class SmallMultimap<K, V> {
     private static final int FEW = 4;
 
     private final Map<K, Set<V>> values = new HashMap<>();
-    private final UnaryOperator<Set<V>> intern;
-
-    SmallMultimap() {
-        this(set -> set);
-    }
-
-    /**
-     * For sets of values that many keys have in common.
-     *
-     * @param intern returns one instance for equal immutable sets
-     */
-    SmallMultimap(UnaryOperator<Set<V>> intern) {
-        this.intern = intern;
-    }
 
     void add(K key, V value) {
         Set<V> before = values.get(key);
         if (before == null) {
-            values.put(key, intern.apply(Set.of(value)));
+            values.put(key, Set.of(value));
             return;
         }
         Set<V> after = before.size() > FEW ? before : new HashSet<>(before);
@@ -53,14 +38,10 @@ final class SmallMultimap<K, V> {
     }
 
     private void put(K key, Set<V> changed) {
-        values.put(key, changed.size() > FEW ? changed : intern.apply(Set.copyOf(changed)));
+        values.put(key, changed.size() > FEW ? changed : Set.copyOf(changed));
     }
 
     Set<V> get(K key) {
         return values.getOrDefault(key, Set.of());
-    }
-
-    Set<K> keys() {
-        return values.keySet();
     }
 }

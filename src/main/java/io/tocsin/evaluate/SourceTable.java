@@ -28,7 +28,7 @@ import org.kie.api.runtime.KieSession;
  * that could not report, as before a start, has a grace period of its time to live first. Facts are updated only when silence
  * or the number of observers changes.
  */
-final class SourceTable {
+public final class SourceTable {
     private final SessionSettings settings;
     private final ExpiryWheel expiries;
     private final Map<String, SourceState> sources = new LinkedHashMap<>();
@@ -88,8 +88,8 @@ final class SourceTable {
         startGrace(source, now);
     }
 
-    /** Adds or updates a source as it was stored. */
-    void restore(SeenSource stored, Instant now) {
+    /** Adds or updates a source as it was stored; it falls silent unless it reports within its time to live. */
+    public void restore(SeenSource stored, Instant now) {
         long lastSeen = stored.lastSeen().toEpochMilli();
         SourceState source = get(stored.node(), stored.check());
         if (source == null) {
@@ -301,7 +301,7 @@ final class SourceTable {
     }
 
     /** Restores the labels of a silent node whose readings are not known any more. */
-    void restoreLabels(Source stored) {
+    public void restoreLabels(Source stored) {
         SourceState source = stored.check() == null ? get(stored.node(), null) : null;
         if (source != null && source.silent && source.labels.isEmpty()) {
             silentNodes.remove(source);
@@ -344,7 +344,7 @@ final class SourceTable {
     }
 
     /** Postpones silence after an interval in which no source could report, by the length of the interval. */
-    void postponeSilence(Duration outage, Instant end) {
+    public void postponeSilence(Duration outage, Instant end) {
         long begin = end.minus(outage).toEpochMilli();
         for (SourceState source : sources.values()) {
             long silentAt = Math.max(source.graceUntil, source.lastSeen + ttl(source));
@@ -355,7 +355,7 @@ final class SourceTable {
     }
 
     /** Postpones the silence of a reading's sources at least until an instant. */
-    void postponeSilence(Reading reading, Instant until) {
+    public void postponeSilence(Reading reading, Instant until) {
         SourceState node = get(reporter(reading), null);
         SourceState check = reading instanceof HealthCheck one ? get(one.node(), one.checkName()) : null;
         if (node != null) {
@@ -420,7 +420,7 @@ final class SourceTable {
     }
 
     /** The transient nodes that were silent for long enough since the last call. */
-    List<String> drainGone() {
+    public List<String> drainGone() {
         if (gone.isEmpty()) {
             return List.of();
         }
@@ -429,12 +429,13 @@ final class SourceTable {
         return nodes;
     }
 
-    NodeNames names() {
+    /** Finds known nodes by their other names. */
+    public NodeNames names() {
         return names;
     }
 
     /** Groups of nodes whose names differ in letter case only; null if they are the same as at the last call. */
-    Collection<Set<String>> drainSimilar() {
+    public Collection<Set<String>> drainSimilar() {
         if (!similarChanged) {
             return null;
         }
@@ -489,7 +490,7 @@ final class SourceTable {
     }
 
     /** Removes a check without series, and then its node if nothing else is known to report about it. */
-    void removeRestored(String node, String check) {
+    public void removeRestored(String node, String check) {
         SourceState source = get(node, check);
         if (source == null || source.series > 0) {
             return;
@@ -538,7 +539,7 @@ final class SourceTable {
     }
 
     /** The sources that first reported, fell silent or came back since the last call. */
-    List<SeenSource> drainChanged() {
+    public List<SeenSource> drainChanged() {
         if (changed.isEmpty()) {
             return List.of();
         }
@@ -551,7 +552,7 @@ final class SourceTable {
     }
 
     /** The names of the sources that were removed since the last call and have not reported again. */
-    List<String> drainRemoved() {
+    public List<String> drainRemoved() {
         if (removed.isEmpty()) {
             return List.of();
         }
@@ -562,7 +563,7 @@ final class SourceTable {
     }
 
     /** The sources that have reported. */
-    List<SeenSource> all() {
+    public List<SeenSource> all() {
         return sources.values().stream()
                 .filter(source -> source.reported)
                 .map(SourceState::stored)

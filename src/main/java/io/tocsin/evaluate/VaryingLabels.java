@@ -26,7 +26,7 @@ import java.util.Set;
  * live; or there are {@value #MANY} of them, a tenth of which were not reported again for ten seconds. The latter does not
  * count for {@code metric} and {@code resource_usage}, which have as many label sets as their senders like.
  */
-final class VaryingLabels {
+public final class VaryingLabels {
     static final int FEW = 100;
 
     /** The number of nodes at which a label counts as varying on all of them. */
@@ -72,7 +72,7 @@ final class VaryingLabels {
     }
 
     /** The same reading, whose series varying labels do not distinguish. */
-    Reading without(Reading reading) {
+    public Reading without(Reading reading) {
         Head head = reading.head();
         if (byKind.isEmpty() || head.labels().isEmpty()) {
             return reading;
@@ -91,7 +91,7 @@ final class VaryingLabels {
     }
 
     /** The same timing, so that labels which vary in the readings made of timings do not keep it apart from others. */
-    Timing without(Timing timing) {
+    public Timing without(Timing timing) {
         Head head = timing.head();
         if (byKind.isEmpty() || head.labels().isEmpty()) {
             return timing;
@@ -111,7 +111,7 @@ final class VaryingLabels {
      *
      * @return the label with the nodes on which it was found before
      */
-    VaryingLabel add(VaryingLabel label, long now) {
+    public VaryingLabel add(VaryingLabel label, long now) {
         Map<String, Varying> ofKind = byKind.computeIfAbsent(label.kind(), any -> new HashMap<>());
         Varying known = ofKind.get(label.label());
         if (known == null) {
@@ -146,12 +146,12 @@ final class VaryingLabels {
     }
 
     /** The labels found since the last call. */
-    List<VaryingLabel> drainFound() {
+    public List<VaryingLabel> drainFound() {
         return drain(found);
     }
 
     /** The labels that distinguish series again since the last call. */
-    List<VaryingLabel> drainEnded() {
+    public List<VaryingLabel> drainEnded() {
         return drain(ended);
     }
 

@@ -99,6 +99,11 @@ public record Head(
         return new Head(cluster, node, observed, received, labels, ttl, fresh, key, infoLabels);
     }
 
+    /** The same with another {@link #timestamp} and {@link #receivedAt}. */
+    public Head withTimes(Instant observed, Instant received) {
+        return new Head(cluster, node, observed, received, labels, ttl, fresh, key, infoLabels);
+    }
+
     /**
      * The instant that orders the readings of a series: the earlier of timestamp and receipt, so that a source whose
      * clock is ahead does not shut out its own later readings.

@@ -32,31 +32,16 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
 
     /** The same, clear since an instant. */
     public Life clear(Instant since) {
-        return with(since, tracking.reportTo());
+        return new Life(alert, tracking.withEnd(since, tracking.reportTo()), because);
     }
 
     /** The same with other {@link Tracking#reportTo}. */
     public Life reportingTo(Set<String> receivers) {
-        return with(tracking.clearSince(), receivers);
+        return new Life(alert, tracking.withEnd(tracking.clearSince(), receivers), because);
     }
 
     /** Whether it has ended during a maintenance, and the report about that is not planned yet. */
     public boolean unreported() {
         return !tracking.reportTo().isEmpty();
-    }
-
-    private Life with(Instant clearSince, Set<String> reportTo) {
-        Tracking other = new Tracking(
-                tracking.life(),
-                tracking.holds(),
-                clearSince,
-                tracking.heard(),
-                tracking.escalatedTo(),
-                tracking.passedOver(),
-                tracking.recovery(),
-                tracking.history(),
-                reportTo,
-                tracking.reminders());
-        return new Life(alert, other, because);
     }
 }

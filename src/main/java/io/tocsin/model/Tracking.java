@@ -90,6 +90,15 @@ public record Tracking(
         return clearSince != null || history.flapsAndIsClear();
     }
 
+    /** The same after notifications were planned: with other {@link #heard}, {@link #passedOver} and {@link #reminders}. */
+    public Tracking withReceivers(Set<String> notified, Set<String> missed, Map<String, Instant> due) {
+        return new Tracking(life, holds, clearSince, notified, escalatedTo, missed, recovery, history, reportTo, due);
+    }
+
+    Tracking withEnd(Instant clear, Set<String> toTell) {
+        return new Tracking(life, holds, clear, heard, escalatedTo, passedOver, recovery, history, toTell, reminders);
+    }
+
     /**
      * Since when a rule has held one severity for the key, whatever its value did meanwhile.
      *

@@ -3,7 +3,6 @@ package io.tocsin.monitor;
 import io.tocsin.alert.Lifecycle;
 import io.tocsin.alert.Signal;
 import io.tocsin.evaluate.FactLookup;
-import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.VaryingLabel;
@@ -25,7 +24,6 @@ import io.tocsin.model.Trend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -72,13 +70,11 @@ public final class AlertEvidence {
     }
 
     /** Adds the finding that a rule failed and is quarantined. */
-    void ruleQuarantined(String rule, RuleFault fault) {
-        AlertKey key = new AlertKey(settings.cluster(), InternalFindings.QUARANTINED, rule);
-        internal.put(key, InternalFindings.quarantined(rules.ref(rule), fault.getMessage()));
-        changedInternalKeys.add(key);
+    void ruleQuarantined(String rule, String reason) {
+        report(InternalFindings.QUARANTINED, rule, InternalFindings.quarantined(rules.ref(rule), reason));
     }
 
-    /** Sets the finding about what a member reports; null if that is in order. */
+    /** Sets an internal finding; null removes it. */
     void report(String alertType, String subject, Standing finding) {
         setInternal(new AlertKey(settings.cluster(), alertType, subject), finding);
     }
@@ -94,13 +90,7 @@ public final class AlertEvidence {
         toBeRepeated.put(alert.key(), now.plus(REPEATED_WITHIN));
     }
 
-    /** Adds the finding that a person keeps recovery actions from a node. */
-    void recoveryOff(String node, String message) {
-        setInternal(
-                InternalFindings.recoveryOffKey(settings.cluster(), node), InternalFindings.recoveryOff(node, message));
-    }
-
-    /** Removes the finding of {@link #recoveryOff}, whose alert ends. */
+    /** Removes the finding of {@link InternalFindings#recoveryOff}, whose alert ends. */
     void endRecoveryOff(String node) {
         internal.remove(InternalFindings.recoveryOffKey(settings.cluster(), node));
     }
@@ -118,42 +108,15 @@ public final class AlertEvidence {
     /** Adds the finding that a label takes a new value in each reading, or removes it. */
     void labelVaries(VaryingLabel label, boolean varies) {
         Standing finding = InternalFindings.varies(label);
-        set(List.of(key(finding)), varies ? List.of(finding) : List.of());
+        setInternal(key(finding), varies ? finding : null);
     }
 
-    /** Sets the findings about nodes whose names differ in letter case only. */
-    void similarNodes(Collection<Set<String>> groups) {
-        List<AlertKey> before = internal.keySet().stream()
-                .filter(key -> key.alertType().equals(InternalFindings.SIMILAR_NODES))
-                .toList();
-        set(before, groups.stream().map(InternalFindings::similar).toList());
-    }
-
-    /** Sets the findings about the clocks of nodes. */
-    void clocks(List<Standing> findings) {
-        replace(ClockFindings.TYPES, findings);
-    }
-
-    /** Sets the findings about names in alerts of other systems. */
-    void doubtfulNodes(List<Standing> findings) {
-        replace(Set.of(InternalFindings.DOUBTFUL_NODE), findings);
-    }
-
-    private void replace(Set<String> types, List<Standing> findings) {
-        List<AlertKey> before = internal.keySet().stream()
+    /** Replaces all internal findings of some alert types. */
+    void replace(Set<String> types, List<Standing> findings) {
+        List.copyOf(internal.keySet()).stream()
                 .filter(key -> types.contains(key.alertType()))
-                .toList();
-        set(before, findings);
-    }
-
-    /** Replaces some internal findings. */
-    private void set(List<AlertKey> before, List<Standing> findings) {
-        internal.keySet().removeAll(before);
-        changedInternalKeys.addAll(before);
-        for (Standing finding : findings) {
-            internal.put(key(finding), finding);
-            changedInternalKeys.add(key(finding));
-        }
+                .forEach(key -> setInternal(key, null));
+        findings.forEach(this::assume);
     }
 
     private AlertKey key(Standing standing) {
@@ -171,11 +134,7 @@ public final class AlertEvidence {
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toSet());
         rules = other;
-        List<AlertKey> quarantined = internal.keySet().stream()
-                .filter(key -> key.alertType().equals(InternalFindings.QUARANTINED))
-                .toList();
-        internal.keySet().removeAll(quarantined);
-        changedInternalKeys.addAll(quarantined);
+        replace(Set.of(InternalFindings.QUARANTINED), List.of());
     }
 
     /** Returns the keys whose internal findings changed since the last call. */
@@ -345,7 +304,7 @@ public final class AlertEvidence {
     Boolean fresh(List<Standing> standing) {
         Boolean any = null;
         for (Standing one : standing) {
-            Boolean fresh = session.fresh(one);
+            Boolean fresh = session.lookup().fresh(one.facts());
             if (Boolean.TRUE.equals(fresh)) {
                 return true;
             }

@@ -21,6 +21,7 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reading;
+import io.tocsin.model.Route;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Transition;
@@ -260,21 +261,6 @@ public final class AlertRegistry {
         return messageGroups;
     }
 
-    /** Has the incidents of consequences go on as those of the causes that have fired in this step. */
-    void passIncidentsOn(Recipients recipients, Set<String> incidentReceivers, Instant now) {
-        incidents.passOn(
-                cause -> recipients
-                        .of(cause, session.concluded().routes(cause.id()), now)
-                        .keySet(),
-                incidentReceivers,
-                now);
-    }
-
-    /** The same alert with the names of its present consequences; remembers them. */
-    Life withConsequences(Life life) {
-        return incidents.withConsequences(life);
-    }
-
     /** Replaces an open alert whose incident changed, and has it stored. */
     private void replaceAndStore(Life life) {
         sharedIncidents.changed(open.put(life.alert().key(), life), life);
@@ -296,13 +282,69 @@ public final class AlertRegistry {
         return step;
     }
 
-    /** Returns the step that was being built and begins the next one. */
-    StepBuilder takeStep() {
-        StepBuilder taken = step;
+    /** Plans the notifications of the step that was being built, returns it, and begins the next one. */
+    StepBuilder finishStep(Instant now) {
+        incidents.passOn(
+                cause -> recipients
+                        .get()
+                        .of(cause, session.concluded().routes(cause.id()), now)
+                        .keySet(),
+                incidentReceivers,
+                now);
+        StepBuilder finished = step;
+        finished.alerts(this::life).forEach(alert -> planNotifications(alert, now));
         step = new StepBuilder();
         ended.endStep();
         escalations.endStep();
-        return taken;
+        return finished;
+    }
+
+    /** Decides who is notified of an alert and when, and remembers that with the alert. */
+    private void planNotifications(StepBuilder.ChangedAlert alert, Instant now) {
+        String id = alert.life.alert().id();
+        Recipients present = recipients.get();
+        alert.namePeople(present, now);
+        List<Transition> transitions = alert.transitions();
+        Set<Route> grouped =
+                present.grouped(alert.life.alert(), session.concluded().grouped(id), now);
+        if (!transitions.isEmpty()) {
+            Life shown = incidents.withConsequences(alert.life);
+            if (!grouped.isEmpty() && transitions.stream().anyMatch(one -> one.kind() == ChangeKind.FIRED)) {
+                shown = sharedIncidents.join(shown, grouped, now);
+            }
+            rememberNotified(alert, sharedIncidents.shared(shown));
+        }
+        NotificationPlanner.Plan plan = NotificationPlanner.plan(
+                alert.life,
+                step.unplanned(transitions),
+                session.concluded().routes(id),
+                present,
+                updatingReceivers,
+                incidentReceivers,
+                now);
+        rememberNotified(alert, plan.life());
+        for (Notification one : sharedIncidents.plan(plan)) {
+            // the reminders of a receiver are due together as it is
+            step.send(plan.reminded().contains(one.receiver()) ? one : messageGroups.plan(one, grouped));
+        }
+        step.sendReport(alert.life, present, now);
+    }
+
+    /** Stores which receivers were notified, unless the alert has resolved meanwhile. */
+    private void rememberNotified(StepBuilder.ChangedAlert alert, Life life) {
+        if (life == alert.life) {
+            return;
+        }
+        alert.life = life;
+        alert.store = true;
+        reports.update(life);
+        reminders.planned(life);
+        Life old = open.get(life.alert().key());
+        if (old != null
+                && old.alert().id().equals(life.alert().id())
+                && life.alert().open()) {
+            sharedIncidents.changed(open.put(life.alert().key(), life), life);
+        }
     }
 
     /** The open alert with this id; null if there is none. */
@@ -381,18 +423,6 @@ public final class AlertRegistry {
     /** A copy of the alerts that ended during a maintenance and wait for the report about it. */
     List<Life> unreportedLives() {
         return reports.waiting();
-    }
-
-    /** Stores which receivers were notified, unless the alert has resolved meanwhile. */
-    void rememberNotified(Life life) {
-        reports.update(life);
-        reminders.planned(life);
-        Life old = open.get(life.alert().key());
-        if (old != null
-                && old.alert().id().equals(life.alert().id())
-                && life.alert().open()) {
-            sharedIncidents.changed(open.put(life.alert().key(), life), life);
-        }
     }
 
     /** Whether all readings that support an open alert are known and fresh. */
@@ -514,7 +544,7 @@ public final class AlertRegistry {
             open.remove(former);
             unstoredFigures.remove(former);
             deadlines.remove(former);
-            session.stopAwaitingEvidence(former);
+            session.awaited().stop(former);
             open.put(key, renamed);
             keysById.put(renamed.alert().id(), key);
             session.put(renamed.alert());
@@ -645,7 +675,7 @@ public final class AlertRegistry {
             sharedIncidents.changed(open.remove(key), null);
             keysById.remove(alert.id());
             deadlines.remove(key);
-            session.stopAwaitingEvidence(key);
+            session.awaited().stop(key);
             Suppression suppression = alert.suppression();
             if (suppression != null && suppression.kind() == Suppression.Kind.MAINTENANCE) {
                 life = reportLater(life, now);
@@ -706,9 +736,9 @@ public final class AlertRegistry {
         deadlines.set(key, next != null && next.isBefore(now) ? now : next);
         List<Because> awaited = evidence.awaited(life, now);
         if (awaited.isEmpty()) {
-            session.stopAwaitingEvidence(key);
+            session.awaited().stop(key);
         } else {
-            session.awaitEvidence(key, awaited);
+            session.awaited().await(key, awaited);
         }
     }
 

@@ -59,6 +59,10 @@ final class AlertSenders {
 
         /** It leaves a time to live after this instant unless it repeats the alert; null if nothing speaks against it. */
         private Instant doubtedFrom;
+
+        boolean isUnrepeated() {
+            return missed.compareTo(ttl) >= 0;
+        }
     }
 
     private final FactLookup lookup;
@@ -246,24 +250,27 @@ final class AlertSenders {
             return List.of();
         }
         countedAt = now;
-        alerts.keySet().removeIf(key -> !lookup.contains(key));
         // senders without a name cannot be told apart
         heard.remove("");
-        List<Reading> next = new ArrayList<>();
-        for (String key : List.copyOf(alerts.keySet())) {
-            alerts.get(key).forEach((name, sender) -> count(sender, heard.get(name)));
-            addIfAny(next, leave(key, one -> one.missed.compareTo(one.ttl) >= 0, now));
-        }
+        List<String> due = new ArrayList<>();
+        alerts.keySet().removeIf(key -> !lookup.contains(key));
+        alerts.forEach((key, senders) -> senders.forEach((name, sender) -> {
+            if (count(sender, heard.get(name))) {
+                due.add(key);
+            }
+        }));
         heard.clear();
-        return next;
+        return leave(due, Sender::isUnrepeated, now);
     }
 
-    private static void count(Sender sender, Instant heardAt) {
+    /** Returns whether the sender has now been heard for too long without repeating the alert. */
+    private static boolean count(Sender sender, Instant heardAt) {
         if (heardAt != null && heardAt.isAfter(sender.countedAt)) {
             Duration gap = Duration.between(sender.countedAt, heardAt);
             sender.missed = sender.missed.plus(Collections.min(List.of(gap, sender.ttl.dividedBy(REPETITIONS))));
             sender.countedAt = heardAt;
         }
+        return sender.isUnrepeated();
     }
 
     /** When {@link #due} has to be called next; null if no sender is in doubt. */
@@ -276,11 +283,8 @@ final class AlertSenders {
         if (nextDue == null || nextDue.isAfter(now)) {
             return List.of();
         }
-        List<Reading> next = new ArrayList<>();
         doubted.retainAll(alerts.keySet());
-        for (String key : List.copyOf(doubted)) {
-            addIfAny(next, leave(key, one -> isDue(one, now), now));
-        }
+        List<Reading> next = leave(List.copyOf(doubted), one -> isDue(one, now), now);
         nextDue = null;
         doubted.removeIf(key -> {
             Instant due = null;
@@ -293,9 +297,11 @@ final class AlertSenders {
         return next;
     }
 
-    private static void addIfAny(List<Reading> readings, Reading reading) {
-        if (reading != null) {
-            readings.add(reading);
-        }
+    private List<Reading> leave(List<String> keys, Predicate<Sender> which, Instant now) {
+        return keys.stream()
+                .distinct()
+                .map(key -> leave(key, which, now))
+                .filter(Objects::nonNull)
+                .toList();
     }
 }

@@ -117,7 +117,7 @@ public final class ClusterMonitor implements AutoCloseable {
         this.session =
                 new RuleSession(rules, settings.session(), settings.stuck().keySet(), now);
         try {
-            session.useReceivers(name -> recipients().leadsToReceiver(name, now()));
+            session.conclusions().useReceivers(name -> recipients().leadsToReceiver(name, now()));
             this.late = new LateReadings(
                     session, settings.session().defaultTtl(), settings.session().staleAfter());
             this.evidence = new AlertEvidence(rules, session, settings, now);
@@ -129,11 +129,11 @@ public final class ClusterMonitor implements AutoCloseable {
                             one.silent(),
                             one.ttlMillis(),
                             one.transientNodesId()))
-                    .forEach(source -> session.restore(source, now));
+                    .forEach(source -> session.sources().restore(source, now));
             restored.open().stream()
                     .flatMap(life -> AlertEvidence.facts(life).stream())
                     .filter(Source.class::isInstance)
-                    .forEach(fact -> session.restoreLabels((Source) fact));
+                    .forEach(fact -> session.sources().restoreLabels((Source) fact));
             restored.open().stream()
                     .map(Life::alert)
                     .filter(alert -> alert.node() == null)
@@ -168,10 +168,11 @@ public final class ClusterMonitor implements AutoCloseable {
         for (Life life : restored) {
             recoveries.restore(life, now);
             if (life.alert().alertType().equals(InternalFindings.RECOVERY_OFF)) {
-                evidence.recoveryOff(life.alert().node(), life.alert().message());
+                evidence.assume(InternalFindings.recoveryOff(
+                        life.alert().node(), life.alert().message()));
             } else if (life.alert().alertType().equals(InternalFindings.LABEL_VARIES)) {
                 VaryingLabel label = InternalFindings.label(life.alert());
-                session.restore(label);
+                session.varyingLabels().add(label, now.toEpochMilli());
                 evidence.labelVaries(label, true);
             } else if (InternalFindings.isReported(life.alert())) {
                 evidence.restoreReported(life.alert(), now);
@@ -213,7 +214,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** Adds findings about the names in telemetry: labels that vary, and nodes that differ in letter case only. */
     private void updateNameFindings() {
-        for (VaryingLabel label : session.drainVaryingLabels()) {
+        for (VaryingLabel label : session.varyingLabels().drainFound()) {
             Collection<Reading> newest = session.forget(label);
             String because = "label " + label.label() + " takes a new value in each reading";
             alerts.end(this::isOnlyOnForgotten, new Signal.Gone(Cause.READING, because, null), now);
@@ -228,14 +229,16 @@ public final class ClusterMonitor implements AutoCloseable {
                 }
             }
         }
-        session.drainEndedLabels().forEach(label -> evidence.labelVaries(label, false));
-        Collection<Set<String>> similar = session.drainSimilarNodes();
+        session.varyingLabels().drainEnded().forEach(label -> evidence.labelVaries(label, false));
+        Collection<Set<String>> similar = session.sources().drainSimilar();
         if (similar != null) {
-            evidence.similarNodes(similar);
+            evidence.replace(
+                    Set.of(InternalFindings.SIMILAR_NODES),
+                    similar.stream().map(InternalFindings::similar).toList());
         }
         List<Standing> doubts = nodeResolver.drainDoubts();
         if (doubts != null) {
-            evidence.doubtfulNodes(doubts);
+            evidence.replace(Set.of(InternalFindings.DOUBTFUL_NODE), doubts);
         }
     }
 
@@ -252,7 +255,7 @@ public final class ClusterMonitor implements AutoCloseable {
             alerts.step().diagnostic(reading);
         }
         Reading present =
-                late.present(session.withoutVaryingLabels(nodeResolver.resolve(reading, now, this::separate)));
+                late.present(session.varyingLabels().without(nodeResolver.resolve(reading, now, this::separate)));
         Reading next = present instanceof ExternalAlert alert ? senders.present(alert, now) : present;
         PutResult result = present == null ? PutResult.OLDER : next == null ? PutResult.TAKEN : take(next);
         if (present != null && result == PutResult.OLDER) {
@@ -292,7 +295,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private void put(Event event) {
         if (event instanceof Timing timing) {
-            put(session.withoutVaryingLabels(timing));
+            put(session.varyingLabels().without(timing));
         } else if (event instanceof SystemState state) {
             put(state);
         } else {
@@ -340,7 +343,7 @@ public final class ClusterMonitor implements AutoCloseable {
     private void forgetSeries(SystemState gone) {
         Object reason = gone.stateData().getOrDefault("reason", "their source is gone");
         if (gone.stateData().get(SystemState.CHECK) instanceof String check) {
-            session.forgetCheck(nodeResolver.nodeOf(gone.node()), check);
+            session.sources().removeRestored(nodeResolver.nodeOf(gone.node()), check);
         }
         forgetSeries(gone.node(), new GoneSeries(gone), Text.cut(reason.toString(), 300));
     }
@@ -360,7 +363,8 @@ public final class ClusterMonitor implements AutoCloseable {
         Set<String> series = new HashSet<>();
         for (Percentile statistic : Percentile.values()) {
             Reading latency = new LatencyMetric(idle.head(), operation, 0, statistic, null);
-            String key = session.withoutVaryingLabels(nodeResolver.resolve(latency, now, this::separate))
+            String key = session.varyingLabels()
+                    .without(nodeResolver.resolve(latency, now, this::separate))
                     .key();
             Reading last = session.lookup().reading(key);
             if (last != null && !last.timestamp().isAfter(late.sentAt(idle, key)) && session.isEvidence(key)) {
@@ -419,7 +423,9 @@ public final class ClusterMonitor implements AutoCloseable {
     private void updateClockFindings() {
         Map<String, Duration> wrong = late.drainWrongClocks();
         if (wrong != null) {
-            evidence.clocks(ClockFindings.of(cluster(), wrong, session.nodes().size(), clockJumps));
+            evidence.replace(
+                    ClockFindings.TYPES,
+                    ClockFindings.of(cluster(), wrong, session.nodes().size(), clockJumps));
         }
     }
 
@@ -433,7 +439,7 @@ public final class ClusterMonitor implements AutoCloseable {
         } catch (RuntimeException | StackOverflowError thrown) {
             settleLoop.quarantine(RuleFault.of(thrown));
         }
-        for (String node : session.drainGoneNodes()) {
+        for (String node : session.sources().drainGone()) {
             String because = "node " + node + " is gone: it is silent, and telemetry.transient_nodes lists it";
             forget(node, Cause.EXPIRY, because, null);
             alerts.step().forgotten(new Step.ForgottenNode(node, because, null, false));
@@ -456,10 +462,10 @@ public final class ClusterMonitor implements AutoCloseable {
             return CommandResult.refused("node " + node + " is listed in clusters." + cluster()
                     + ".nodes of the configuration; remove it there first");
         }
-        boolean known =
-                session.sources().stream().anyMatch(source -> source.node().equals(node))
-                        || alerts.openLives().stream()
-                                .anyMatch(life -> node.equals(life.alert().node()));
+        boolean known = session.sources().all().stream()
+                        .anyMatch(source -> source.node().equals(node))
+                || alerts.openLives().stream()
+                        .anyMatch(life -> node.equals(life.alert().node()));
         if (!known) {
             return CommandResult.unknownNode(cluster(), node, session.nodes());
         }
@@ -520,7 +526,7 @@ public final class ClusterMonitor implements AutoCloseable {
      */
     void resumeAfterPause(Command.Pause pause, Instant at) {
         Instant readingsFrom = at.plusMillis(pause.nextMs());
-        session.postponeSilence(Duration.ofMillis(pause.lostMs()), at);
+        session.sources().postponeSilence(Duration.ofMillis(pause.lostMs()), at);
         senders.listenFrom(readingsFrom);
         evidence.pause(Duration.ofMillis(pause.wholeMs()), readingsFrom);
         alerts.step().collapseEscalations();
@@ -662,18 +668,23 @@ public final class ClusterMonitor implements AutoCloseable {
         if (storeWorks) {
             alerts.forgetLifeNumbers(now);
         }
-        alerts.passIncidentsOn(recipients, settings.incidentReceivers(), now);
-        return alerts.takeStep()
-                .build(this, drainSources(storeWorks), session.drainRemovedSources(), session.drainRemovedSeries());
+        return alerts.finishStep(now)
+                .build(
+                        cluster(),
+                        epoch,
+                        now,
+                        PresentState.stored(drainSources(storeWorks)),
+                        session.sources().drainRemoved(),
+                        session.series().drainRemoved());
     }
 
     private List<SeenSource> drainSources(boolean storesReports) {
-        List<SeenSource> changed = session.drainChangedSources();
+        List<SeenSource> changed = session.sources().drainChanged();
         if (!storesReports || now.isBefore(sourcesStoredAt.plus(STORE_SOURCES_EVERY))) {
             return changed;
         }
         Set<SeenSource> reported = new LinkedHashSet<>(changed);
-        session.sources().stream()
+        session.sources().all().stream()
                 .filter(source -> !source.lastSeen().isBefore(sourcesStoredAt))
                 .forEach(reported::add);
         sourcesStoredAt = now;
@@ -693,7 +704,7 @@ public final class ClusterMonitor implements AutoCloseable {
     /** Whether it has no readings, no sources, no open alerts and none that wait for the report about a maintenance. */
     public boolean isEmpty() {
         return session.size() == 0
-                && session.sources().isEmpty()
+                && session.sources().all().isEmpty()
                 && alerts.openLives().isEmpty()
                 && alerts.unreportedLives().isEmpty();
     }

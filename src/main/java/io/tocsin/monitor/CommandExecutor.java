@@ -141,10 +141,10 @@ final class CommandExecutor {
             return CommandResult.unknownNode(
                     monitor.cluster(), node, monitor.session().nodes());
         }
-        evidence.recoveryOff(
+        evidence.assume(InternalFindings.recoveryOff(
                 node,
                 "no further recovery actions on " + node + ", set by " + by + (reason.isEmpty() ? "" : ": " + reason)
-                        + "; resolve this alert to allow them");
+                        + "; resolve this alert to allow them"));
         settleLoop.settle(Cause.COMMAND, now);
         return CommandResult.done(alerts.life(InternalFindings.recoveryOffKey(monitor.cluster(), node))
                 .alert());

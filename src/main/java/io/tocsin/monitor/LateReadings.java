@@ -179,7 +179,7 @@ final class LateReadings {
         }
         if (reading != null) {
             keep(reading, one.readings);
-            session.postponeSilence(reading, silentAt(reading, one.trend));
+            session.sources().postponeSilence(reading, silentAt(reading, one.trend));
         }
         nextVerdict = Math.min(nextVerdict, wholeSecond(one.trend.dueAt()));
         return null;
@@ -250,7 +250,7 @@ final class LateReadings {
         boolean isLate = delay > NodeClock.PRESENT_MS
                 && (clock == null || !clock.knows(delay, event.receivedAt().toEpochMilli()));
         return isLate
-                && session.sources().stream()
+                && session.sources().all().stream()
                         .anyMatch(source -> source.node().equals(event.node())
                                 && source.lastSeen().isAfter(event.timestamp()));
     }

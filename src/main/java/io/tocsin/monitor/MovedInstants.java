@@ -167,16 +167,6 @@ final class MovedInstants {
             return reading;
         }
         Instant observed = head.timestamp() == null ? null : head.timestamp().plus(by);
-        return reading.with(new Head(
-                        head.cluster(),
-                        head.node(),
-                        observed,
-                        head.receivedAt().plus(by),
-                        head.labels(),
-                        head.ttl(),
-                        head.fresh(),
-                        head.key(),
-                        head.infoLabels())
-                .notAfter(now));
+        return reading.with(head.withTimes(observed, head.receivedAt().plus(by)).notAfter(now));
     }
 }

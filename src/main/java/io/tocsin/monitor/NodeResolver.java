@@ -71,7 +71,7 @@ final class NodeResolver {
                     : resolveTelemetry(reading, now, twoMachines);
         }
         if (resolved instanceof HealthCheck check && check.details().get("address") instanceof String address) {
-            session.nodeNames().reached(check.node(), address);
+            session.sources().names().reached(check.node(), address);
         }
         return resolved;
     }
@@ -79,7 +79,7 @@ final class NodeResolver {
     /** An address leads to no node here: after a restart it is known only later, and the series would change their node. */
     private Reading resolveTelemetry(Reading reading, Instant now, Consumer<String> twoMachines) {
         String name = reading.node();
-        Set<String> meant = session.nodeNames().namedAlike(name);
+        Set<String> meant = session.sources().names().namedAlike(name);
         if (meant.isEmpty()) {
             aliases.remove(name);
             return reading;
@@ -127,8 +127,9 @@ final class NodeResolver {
     private Reading resolveAlert(ExternalAlert alert, Instant now) {
         String name = alert.node();
         String host = Loopback.is(name) ? host(alert.repeatedBy()) : name;
-        Set<String> meant =
-                session.knowsNode(host) ? Set.of(host) : session.nodeNames().meant(host);
+        Set<String> meant = session.knowsNode(host)
+                ? Set.of(host)
+                : session.sources().names().meant(host);
         boolean open = session.lookup().contains(alert.key());
         Set<String> candidates = new TreeSet<>(meant);
         if (resolved.containsKey(host)) {

@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.evaluate.SeenSource;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
@@ -34,10 +35,7 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                 .sorted(Comparator.comparing((Life life) -> life.alert().since())
                         .thenComparing(life -> life.alert().id()))
                 .toList();
-        List<Transaction.SourceSeen> sources = monitor.session().sources().stream()
-                .map(one -> new Transaction.SourceSeen(
-                        one.node(), one.check(), one.lastSeen(), one.silent(), one.ttlMillis(), one.transientNodesId()))
-                .toList();
+
         List<ClusterSnapshot.Fired> fired = new ArrayList<>();
         monitor.session()
                 .eachFiring((key, node, at) -> fired.add(new ClusterSnapshot.Fired(key, node, at, null, null)));
@@ -45,12 +43,20 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                 monitor.epoch(),
                 open,
                 monitor.registry().lifeNumbers(),
-                sources,
+                stored(monitor.session().sources().all()),
                 fired,
                 monitor.registry().mutedLives(),
                 List.of(),
                 monitor.registry().lifeFloor(),
                 monitor.registry().unreportedLives());
+    }
+
+    /** Sources as the store takes them. */
+    static List<Transaction.SourceSeen> stored(List<SeenSource> sources) {
+        return sources.stream()
+                .map(one -> new Transaction.SourceSeen(
+                        one.node(), one.check(), one.lastSeen(), one.silent(), one.ttlMillis(), one.transientNodesId()))
+                .toList();
     }
 
     /**

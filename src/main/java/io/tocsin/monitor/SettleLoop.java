@@ -75,9 +75,9 @@ final class SettleLoop {
                 cause = causeAfterFault;
                 continue;
             }
-            changedKeys.addAll(session.drainChangedKeys());
+            changedKeys.addAll(session.conclusions().drainKeys());
             changedKeys.addAll(evidence.drainChangedKeys());
-            changedAlerts.addAll(session.drainChangedAlerts());
+            changedAlerts.addAll(session.conclusions().drainAlerts());
             if (changedKeys.isEmpty() && changedAlerts.isEmpty()) {
                 break;
             }
@@ -118,7 +118,7 @@ final class SettleLoop {
     }
 
     private void publishHealth(Instant now) {
-        ClusterHealth derived = session.derivedHealth();
+        ClusterHealth derived = session.conclusions().health();
         if (derived != null && !derived.equals(health)) {
             alerts.step().derived(derived.with(Head.of(settings.cluster(), null, now, null)));
         }
@@ -129,7 +129,7 @@ final class SettleLoop {
     void excludeStuck(Map<String, String> rules) {
         rules.forEach((rule, reason) -> {
             counters.addFault(Set.of(rule), reason);
-            evidence.ruleQuarantined(rule, RuleFault.stuck(rule, reason));
+            evidence.ruleQuarantined(rule, reason);
         });
     }
 
@@ -152,7 +152,7 @@ final class SettleLoop {
                             + fault.getMessage(),
                     fault);
         }
-        culprits.forEach(rule -> evidence.ruleQuarantined(rule, fault));
+        culprits.forEach(rule -> evidence.ruleQuarantined(rule, fault.getMessage()));
     }
 
     /** Finds the rule that keeps one run of the loop from ending. */

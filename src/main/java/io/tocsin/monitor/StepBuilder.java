@@ -1,7 +1,6 @@
 package io.tocsin.monitor;
 
 import io.tocsin.delivery.NotificationPlanner;
-import io.tocsin.evaluate.SeenSource;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -9,7 +8,6 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Life;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
@@ -17,42 +15,46 @@ import io.tocsin.oncall.Recipients;
 import io.tocsin.store.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/**
- * Collects the decisions of one step and builds the {@link Step} from them: what to store, what to publish, and a
- * notification for each receiver that {@link NotificationPlanner} selects.
- */
+/** Collects the decisions and notifications of one step, and builds the {@link Step} from them: what to store and to publish. */
 final class StepBuilder {
     /** An alert that changed in this step, or whose routes did. */
-    private static final class ChangedAlert {
-        private Life life;
+    static final class ChangedAlert {
+        /** As it is stored and published; planning its notifications may replace it. */
+        Life life;
+
+        /** Whether it has to be stored. */
+        boolean store;
+
         private boolean discarded;
-        private boolean store;
         private final List<NumberedChange> changes = new ArrayList<>(2);
 
-        private List<Transition> transitions() {
+        List<Transition> transitions() {
             List<Transition> transitions = new ArrayList<>(changes.size());
-            changes.forEach(one -> transitions.add(one.change().transition()));
+            changes.forEach(one -> transitions.add(one.transition));
             return transitions;
+        }
+
+        /** Has its escalations say who is on call. */
+        void namePeople(Recipients recipients, Instant now) {
+            changes.replaceAll(one -> new NumberedChange(
+                    one.number, one.alert, NotificationPlanner.withPeople(one.transition, recipients, now)));
         }
     }
 
-    /** A change with its place in the order of the step. */
-    private record NumberedChange(int number, Step.Changed change) {
-        private NumberedChange withPeople(Recipients recipients, Instant now) {
-            Transition before = change.transition();
-            Transition named = NotificationPlanner.withPeople(before, recipients, now);
-            return named == before ? this : new NumberedChange(number, new Step.Changed(change.alert(), named));
-        }
-    }
+    /** A transition with its place in the order of the step, and the alert after it. */
+    private record NumberedChange(int number, Alert alert, Transition transition) {}
 
     private final Map<String, ChangedAlert> alerts = new LinkedHashMap<>();
     private final List<Transaction.Change> lapsed = new ArrayList<>();
@@ -71,10 +73,10 @@ final class StepBuilder {
     /** The receivers at whose services people answered alerts, by alert. */
     private final Map<String, String> answeredAt = new HashMap<>();
 
-    /** Transitions whose notifications are planned already, and these notifications. */
+    /** Transitions whose notifications are planned already. */
     private final Set<Transition> plannedFor = new HashSet<>();
 
-    private final List<Notification> planned = new ArrayList<>();
+    private final List<Notification> notifications = new ArrayList<>();
 
     private long lifeFloor;
     private boolean collapseEscalations;
@@ -98,9 +100,9 @@ final class StepBuilder {
         alert.store = true;
         for (Transition transition : transitions) {
             if (collapseEscalations && transition.kind() == ChangeKind.ESCALATED) {
-                alert.changes.removeIf(one -> one.change().transition().kind() == ChangeKind.ESCALATED);
+                alert.changes.removeIf(one -> one.transition.kind() == ChangeKind.ESCALATED);
             }
-            alert.changes.add(new NumberedChange(nextNumber++, new Step.Changed(life.alert(), transition)));
+            alert.changes.add(new NumberedChange(nextNumber++, life.alert(), transition));
         }
     }
 
@@ -120,9 +122,9 @@ final class StepBuilder {
     }
 
     /** Adds the notifications of transitions of this step, for which no others are planned. */
-    void planned(List<Transition> transitions, List<Notification> notifications) {
+    void planned(List<Transition> transitions, List<Notification> planned) {
         plannedFor.addAll(transitions);
-        planned.addAll(notifications);
+        notifications.addAll(planned);
     }
 
     /** Has receivers told of an alert of this step that ended during a maintenance, which is over at an instant. */
@@ -166,123 +168,91 @@ final class StepBuilder {
     }
 
     /**
-     * Builds the step.
+     * The alerts whose notifications are to be planned: those that changed, and firing ones whose routes may have.
+     *
+     * @param open an open alert by its id; null if there is none
+     */
+    Collection<ChangedAlert> alerts(Function<String, Life> open) {
+        for (String id : rerouted) {
+            Life life = alerts.containsKey(id) ? null : open.apply(id);
+            if (life != null && life.alert().state() == AlertState.FIRING) {
+                alerts.computeIfAbsent(id, any -> new ChangedAlert()).life = life;
+            }
+        }
+        return alerts.values();
+    }
+
+    /** Those of some transitions whose notifications are not {@link #planned}. */
+    List<Transition> unplanned(List<Transition> transitions) {
+        return plannedFor.isEmpty()
+                ? transitions
+                : transitions.stream().filter(one -> !plannedFor.contains(one)).toList();
+    }
+
+    /** Adds a notification. */
+    void send(Notification one) {
+        notifications.add(NotificationPlanner.withoutEcho(one, answeredAt.get(one.alertId())));
+    }
+
+    /** Adds the notifications of the {@link #report} about an alert, if it has one. */
+    void sendReport(Life life, Recipients recipients, Instant now) {
+        Report report = reports.get(life.alert().id());
+        if (report != null) {
+            // the open alerts that this step releases count from its end too
+            Instant over = report.over.isAfter(now) ? report.over : now;
+            Set<String> configured = new HashSet<>(report.receivers);
+            configured.retainAll(recipients.receivers());
+            notifications.addAll(NotificationPlanner.afterMaintenance(life, configured, over));
+        }
+    }
+
+    /**
+     * Builds the step, once its notifications are planned.
      *
      * @param seen the sources to store
      * @param removedSources names of the sources to delete from the store
      * @param removedSeries keys of the series that no longer exist
      */
-    Step build(ClusterMonitor monitor, List<SeenSource> seen, List<String> removedSources, List<String> removedSeries) {
-        for (String id : rerouted) {
-            Life life = alerts.containsKey(id) ? null : monitor.registry().life(id);
-            if (life != null && life.alert().state() == AlertState.FIRING) {
-                alerts.computeIfAbsent(id, any -> new ChangedAlert()).life = life;
+    Step build(
+            String cluster,
+            long epoch,
+            Instant now,
+            List<Transaction.SourceSeen> seen,
+            List<String> removedSources,
+            List<String> removedSeries) {
+        List<Transaction.Change> changes = new ArrayList<>(lapsed);
+        Step.Changed[] published = new Step.Changed[nextNumber];
+        for (ChangedAlert alert : alerts.values()) {
+            if (alert.store) {
+                changes.add(new Transaction.Change(alert.life, alert.transitions(), alert.discarded));
+            }
+            for (NumberedChange one : alert.changes) {
+                boolean last = one == alert.changes.get(alert.changes.size() - 1);
+                published[one.number] = new Step.Changed(last ? alert.life.alert() : one.alert, one.transition);
+                deriveMetricAlert(one, now);
             }
         }
-        List<Transaction.Change> changes = new ArrayList<>(lapsed);
-        List<Notification> notifications = new ArrayList<>(planned);
-        List<NumberedChange> published = new ArrayList<>();
-        for (ChangedAlert alert : alerts.values()) {
-            add(alert, monitor, changes, notifications, published);
-        }
-        published.sort(Comparator.comparingInt(NumberedChange::number));
-        List<Transaction.SourceSeen> sources = seen.stream()
-                .map(one -> new Transaction.SourceSeen(
-                        one.node(), one.check(), one.lastSeen(), one.silent(), one.ttlMillis(), one.transientNodesId()))
-                .toList();
         return new Step(
                 new Transaction(
-                        monitor.cluster(),
-                        monitor.epoch(),
-                        monitor.now(),
+                        cluster,
+                        epoch,
+                        now,
                         changes,
                         notifications,
-                        sources,
+                        seen,
                         removedSources,
                         diagnostics,
                         List.copyOf(forgotten),
                         lifeFloor),
-                published.stream().map(NumberedChange::change).toList(),
+                Stream.of(published).filter(Objects::nonNull).toList(),
                 derived,
                 removedSeries,
                 forgottenNodes,
                 recoveries);
     }
 
-    private void add(
-            ChangedAlert alert,
-            ClusterMonitor monitor,
-            List<Transaction.Change> changes,
-            List<Notification> notifications,
-            List<NumberedChange> published) {
-        Recipients recipients = monitor.recipients();
-        alert.changes.replaceAll(one -> one.withPeople(recipients, monitor.now()));
-        List<Transition> transitions = alert.transitions();
-        Set<String> routes =
-                monitor.session().concluded().routes(alert.life.alert().id());
-        Set<Route> grouped = recipients.grouped(
-                alert.life.alert(),
-                monitor.session().concluded().grouped(alert.life.alert().id()),
-                monitor.now());
-        if (!transitions.isEmpty()) {
-            Life shown = monitor.registry().withConsequences(alert.life);
-            if (!grouped.isEmpty() && transitions.stream().anyMatch(one -> one.kind() == ChangeKind.FIRED)) {
-                shown = monitor.registry().sharedIncidents().join(shown, grouped, monitor.now());
-            }
-            shown = monitor.registry().sharedIncidents().shared(shown);
-            if (shown != alert.life) {
-                alert.life = shown;
-                monitor.registry().rememberNotified(shown);
-            }
-        }
-        List<Transition> unplanned = plannedFor.isEmpty()
-                ? transitions
-                : transitions.stream().filter(one -> !plannedFor.contains(one)).toList();
-        NotificationPlanner.Plan plan = NotificationPlanner.plan(
-                alert.life,
-                unplanned,
-                routes,
-                recipients,
-                monitor.settings().updatingReceivers(),
-                monitor.settings().incidentReceivers(),
-                monitor.now());
-        Life life = plan.life();
-        if (life != alert.life) {
-            monitor.registry().rememberNotified(life);
-        }
-        if (alert.store || life != alert.life) {
-            changes.add(new Transaction.Change(life, transitions, alert.discarded));
-        }
-        for (Notification one : monitor.registry().sharedIncidents().plan(plan)) {
-            // the reminders of a receiver are due together as it is
-            Notification due = plan.reminded().contains(one.receiver())
-                    ? one
-                    : monitor.registry().messageGroups().plan(one, grouped);
-            notifications.add(NotificationPlanner.withoutEcho(due, answeredAt.get(one.alertId())));
-        }
-        Report report = reports.get(life.alert().id());
-        if (report != null) {
-            // the open alerts that this step releases count from its end too
-            Instant over = report.over.isAfter(monitor.now()) ? report.over : monitor.now();
-            Set<String> configured = new HashSet<>(report.receivers);
-            configured.retainAll(recipients.receivers());
-            notifications.addAll(NotificationPlanner.afterMaintenance(life, configured, over));
-        }
-        for (int i = 0; i < alert.changes.size(); i++) {
-            NumberedChange one = alert.changes.get(i);
-            boolean outdated = i == alert.changes.size() - 1 && one.change().alert() != life.alert();
-            published.add(
-                    outdated
-                            ? new NumberedChange(
-                                    one.number(),
-                                    new Step.Changed(life.alert(), one.change().transition()))
-                            : one);
-            deriveMetricAlert(one.change(), monitor.now());
-        }
-    }
-
     /** Publishes an alert on a threshold as a {@link MetricAlert} too, when it fires. */
-    private void deriveMetricAlert(Step.Changed change, Instant now) {
+    private void deriveMetricAlert(NumberedChange change, Instant now) {
         Alert alert = change.alert();
         if (change.transition().kind() == ChangeKind.FIRED
                 && alert.node() != null

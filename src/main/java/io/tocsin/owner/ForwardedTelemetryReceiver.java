@@ -1,7 +1,5 @@
 package io.tocsin.owner;
 
-import static io.vertx.core.eventbus.ReplyFailure.RECIPIENT_FAILURE;
-
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
@@ -9,13 +7,13 @@ import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.port.Refusals;
 import io.tocsin.record.PackedTelemetry;
 import io.tocsin.record.RecordingException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.Message;
-import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,7 +86,7 @@ final class ForwardedTelemetryReceiver {
         try {
             reply = evaluate.apply(clusters, new TelemetryBatch(only, () -> unpack(packed, clusters)));
         } catch (RecordingException fault) {
-            reply = Future.failedFuture(new ReplyException(RECIPIENT_FAILURE, Failure.INVALID, fault.getMessage()));
+            reply = Refusals.failed(Failure.INVALID, fault.getMessage());
         }
         return reply.onFailure(fault -> {
             if (code(fault) == Failure.INVALID) {
@@ -112,7 +110,7 @@ final class ForwardedTelemetryReceiver {
     }
 
     private static int code(Throwable fault) {
-        return fault instanceof ReplyException reply && reply.failureCode() > 0 ? reply.failureCode() : Failure.BUSY;
+        return Refusals.code(fault) > 0 ? Refusals.code(fault) : Failure.BUSY;
     }
 
     private static long parse(String text) {

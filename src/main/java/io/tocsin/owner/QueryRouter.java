@@ -53,11 +53,7 @@ final class QueryRouter implements Queries {
         JsonObject query = asked.json();
         if (query.getString("what").equals("route-test")) {
             // it needs no monitor, and all lanes have the same rules
-            return directory
-                    .lanes()
-                    .get(0)
-                    .query(query)
-                    .map(answer -> asked.result().cast(answer.getValue("result")));
+            return directory.lanes().get(0).query(query).map(asked.result()::cast);
         }
         boolean needsCluster =
                 Set.of("why-not", "series").contains(query.getString("what")) && query.getString("cluster") == null;
@@ -158,7 +154,7 @@ final class QueryRouter implements Queries {
 
     private Future<List<JsonObject>> requestLanes(JsonObject query) {
         String cluster = query.getString("cluster");
-        List<Future<JsonObject>> answers = new ArrayList<>();
+        List<Future<Object>> answers = new ArrayList<>();
         for (int lane = 0; lane < directory.lanes().size(); lane++) {
             if (cluster == null || lane == directory.laneOf(cluster)) {
                 answers.add(directory.lanes().get(lane).query(query));
@@ -166,7 +162,7 @@ final class QueryRouter implements Queries {
         }
         return Future.all(answers)
                 .map(all -> answers.stream()
-                        .map(answer -> answer.result().put("member", ownership.self()))
+                        .map(answer -> JsonObject.of("result", answer.result(), "member", ownership.self()))
                         .toList());
     }
 

@@ -6,6 +6,7 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.model.Telemetry;
+import io.tocsin.port.Refusals;
 import io.tocsin.record.PackedTelemetry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -114,8 +115,7 @@ final class TelemetryForwarder {
             packet = Buffer.buffer(PackedTelemetry.of(messages));
         } catch (RuntimeException invalid) {
             failed.increment(messages.size());
-            return Future.failedFuture(new ReplyException(
-                    ReplyFailure.RECIPIENT_FAILURE, Failure.INVALID, "cannot be encoded: " + invalid.getMessage()));
+            return Refusals.failed(Failure.INVALID, "cannot be encoded: " + invalid.getMessage());
         }
         DeliveryOptions options = new DeliveryOptions()
                 .setSendTimeout(REPLY_TIMEOUT_MS)

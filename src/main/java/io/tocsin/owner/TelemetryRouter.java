@@ -75,7 +75,7 @@ final class TelemetryRouter {
         if (inFlight + size > MAX_IN_FLIGHT) {
             registry.counter("tocsin_intake_refused_total", "reason", "too many readings wait")
                     .increment(size);
-            return busy(inFlight + " readings are waiting; try again in a second");
+            return Refusals.failed(Failure.BUSY, inFlight + " readings are waiting; try again in a second");
         }
         inFlight += size;
         List<String> rejected = new ArrayList<>(0);
@@ -145,17 +145,15 @@ final class TelemetryRouter {
         if (attempt == MAX_ATTEMPTS) {
             registry.counter("tocsin_intake_refused_total", "reason", "no member takes its cluster")
                     .increment(size);
-            return busy("no member monitors cluster "
-                    + remaining.messages().get(0).cluster() + " at present; try again in a second");
+            return Refusals.failed(
+                    Failure.BUSY,
+                    "no member monitors cluster " + remaining.messages().get(0).cluster()
+                            + " at present; try again in a second");
         }
         registry.counter("tocsin_rerouted_total").increment(size);
         Promise<Void> sent = Promise.promise();
         vertx.setTimer(RETRY_MS, timer -> send(remaining, attempt + 1).onComplete(sent));
         return sent.future();
-    }
-
-    private static <T> Future<T> busy(String reason) {
-        return Refusals.failed(Failure.BUSY, reason);
     }
 
     /** Returns the clusters that the other member does not own; all of them if it is unreachable. */

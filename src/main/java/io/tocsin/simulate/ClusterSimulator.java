@@ -74,7 +74,10 @@ public final class ClusterSimulator implements AutoCloseable {
     public Map<String, Long> fired() {
         Map<String, Long> fired = new TreeMap<>(firedEarlier);
         if (monitor != null) {
-            monitor.session().firingCounts().forEach((rule, times) -> fired.merge(rule, times[0], Long::sum));
+            monitor.session()
+                    .conclusions()
+                    .firingCounts()
+                    .forEach((rule, times) -> fired.merge(rule, times[0], Long::sum));
         }
         return fired;
     }

@@ -68,7 +68,7 @@ public record CriticalRouting(RuleSet rules, ZoneId zone, Instant now, List<Aler
         SessionSettings session = new SessionSettings(sample.cluster(), null, TTL, TTL, new SeriesLimit(100), zone);
         MonitorSettings settings =
                 new MonitorSettings(session, receivers.recipients().receivers());
-        ClusterSnapshot empty = new ClusterSnapshot(1, List.of(), Map.of(), List.of());
+        ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
         try (ClusterMonitor monitor = new ClusterMonitor(rules, settings, empty, now)) {
             monitor.useRecipients(receivers.recipients());
             monitor.put(List.of(sample), now);

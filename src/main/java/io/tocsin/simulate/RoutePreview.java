@@ -79,7 +79,7 @@ public final class RoutePreview {
         this.start = start;
         this.simulator = new ClusterSimulator(rules);
         this.beforeEscalation = new RuleSession(rules, session(), setup.stuck.keySet(), start);
-        beforeEscalation.useReceivers(name -> setup.recipients.leadsToReceiver(name, now()));
+        beforeEscalation.conclusions().useReceivers(name -> setup.recipients.leadsToReceiver(name, now()));
     }
 
     /** The answer for an alert that fires at an instant. Runs the rules, so it blocks. */

@@ -44,33 +44,9 @@ public record ClusterSnapshot(
         unreported = List.copyOf(unreported);
     }
 
-    /** With the lives of all keys, and without unreported alerts. */
-    public ClusterSnapshot(
-            long epoch,
-            List<Life> open,
-            Map<AlertKey, Long> lives,
-            List<Transaction.SourceSeen> sources,
-            List<Fired> fired,
-            List<Life> muted,
-            List<Life> recovered) {
-        this(epoch, open, lives, sources, fired, muted, recovered, 0, List.of());
-    }
-
-    /** Without ended alerts that had recovery actions. */
-    public ClusterSnapshot(
-            long epoch,
-            List<Life> open,
-            Map<AlertKey, Long> lives,
-            List<Transaction.SourceSeen> sources,
-            List<Fired> fired,
-            List<Life> muted) {
-        this(epoch, open, lives, sources, fired, muted, List.of());
-    }
-
-    /** Without recently resolved and muted alerts. */
-    public ClusterSnapshot(
-            long epoch, List<Life> open, Map<AlertKey, Long> lives, List<Transaction.SourceSeen> sources) {
-        this(epoch, open, lives, sources, List.of(), List.of());
+    /** Of a cluster of which nothing is known but some open alerts. */
+    public static ClusterSnapshot of(long epoch, List<Life> open) {
+        return new ClusterSnapshot(epoch, open, Map.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
     }
 
     /**

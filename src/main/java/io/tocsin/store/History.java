@@ -6,7 +6,6 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
 import java.time.Instant;
 import java.util.List;
@@ -55,13 +54,6 @@ public interface History {
     /** The diagnostic with an id; empty if it is not stored. */
     Optional<Diagnostics.Entry> diagnostic(String id);
 
-    /** The newest diagnostics; null for any cluster or type. */
-    default List<Telemetry> diagnostics(String cluster, String type, int limit) {
-        return diagnostics(new Diagnostics.Query(cluster, type, null, null, null, limit)).diagnostics().stream()
-                .map(Diagnostics.Entry::telemetry)
-                .toList();
-    }
-
     /** Statistics of the alerts that fired and began at an instant or later. */
     Stats stats(Instant since);
 
@@ -88,19 +80,6 @@ public interface History {
             String idPrefix,
             String cursor,
             int limit) {
-        /** Matches any id. */
-        public Query(
-                Set<AlertState> states,
-                Set<Severity> severities,
-                String cluster,
-                String node,
-                String alertType,
-                String key,
-                String text,
-                String cursor,
-                int limit) {
-            this(states, severities, cluster, node, alertType, key, text, null, cursor, limit);
-        }
 
         /** Matches any key, text and id. */
         public Query(
@@ -111,7 +90,7 @@ public interface History {
                 String alertType,
                 String cursor,
                 int limit) {
-            this(states, severities, cluster, node, alertType, null, null, cursor, limit);
+            this(states, severities, cluster, node, alertType, null, null, null, cursor, limit);
         }
     }
 

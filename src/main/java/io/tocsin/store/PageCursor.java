@@ -64,8 +64,7 @@ record PageCursor(long micros, String id) implements Comparable<PageCursor> {
     /** The exception for a text that is no cursor. */
     static IllegalArgumentException invalid(String text, Exception why) {
         return new IllegalArgumentException(
-                "cursor: " + Text.quoted(text, 60) + " is invalid; use the next_cursor of a page unchanged",
-                why);
+                "cursor: " + Text.quoted(text, 60) + " is invalid; use the next_cursor of a page unchanged", why);
     }
 
     /**

@@ -42,33 +42,6 @@ public record Transaction(
         forgotten = List.copyOf(forgotten);
     }
 
-    /** With the same {@code lifeFloor} as before. */
-    public Transaction(
-            String cluster,
-            long epoch,
-            Instant at,
-            List<Change> changes,
-            List<Notification> notifications,
-            List<SourceSeen> sources,
-            List<String> gone,
-            List<Telemetry> diagnostics,
-            List<String> forgotten) {
-        this(cluster, epoch, at, changes, notifications, sources, gone, diagnostics, forgotten, 0);
-    }
-
-    /** Without forgotten nodes. */
-    public Transaction(
-            String cluster,
-            long epoch,
-            Instant at,
-            List<Change> changes,
-            List<Notification> notifications,
-            List<SourceSeen> sources,
-            List<String> gone,
-            List<Telemetry> diagnostics) {
-        this(cluster, epoch, at, changes, notifications, sources, gone, diagnostics, List.of());
-    }
-
     /** Whether there is nothing to write. */
     public boolean isEmpty() {
         return changes.isEmpty()
@@ -105,10 +78,6 @@ public record Transaction(
      */
     public record SourceSeen(
             String node, String check, Instant lastSeen, boolean silent, long ttlMillis, int transientNodesId) {
-        /** A source that is not transient. */
-        public SourceSeen(String node, String check, Instant lastSeen, boolean silent, long ttlMillis) {
-            this(node, check, lastSeen, silent, ttlMillis, 0);
-        }
 
         /** {@code n1} or {@code n1/check}. */
         public String name() {

@@ -30,10 +30,6 @@ sealed interface WriteRequest {
             Runnable degraded,
             CompletableFuture<Void> done)
             implements WriteRequest {
-        /** Written as text. */
-        Commit(Transaction transaction, long diagnostic, Runnable degraded, CompletableFuture<Void> done) {
-            this(transaction, null, diagnostic, degraded, done);
-        }
 
         /** The owner that it must be written for. */
         Owner owner() {

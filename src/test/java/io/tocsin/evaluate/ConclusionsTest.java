@@ -26,6 +26,7 @@ class ConclusionsTest {
     private final RuleSession session = new RuleSession(
             rules,
             new SessionSettings("c", null, Duration.ofHours(1), Duration.ofHours(24), new SeriesLimit(10)),
+            Set.of(),
             START);
     private int second;
 
@@ -107,14 +108,14 @@ class ConclusionsTest {
         assertThat(finding()).containsExactly("x is above 1", 2.0, 3.0);
         put("y", 4);
         assertThat(finding()).containsExactly("x is above 1", 2.0, 4.0);
-        session.drainChangedKeys();
+        session.conclusions().drainKeys();
 
         put("x", 0);
         assertThat(finding()).containsExactly("y is above 1", 4.0);
-        assertThat(session.drainChangedKeys()).containsExactly(KEY);
+        assertThat(session.conclusions().drainKeys()).containsExactly(KEY);
         put("y", 0);
         assertThat(finding()).isEmpty();
-        assertThat(session.drainChangedKeys()).containsExactly(KEY);
+        assertThat(session.conclusions().drainKeys()).containsExactly(KEY);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.tocsin.model.Metric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,7 @@ class FreshnessTest {
     private final RuleSession session = new RuleSession(
             rules,
             new SessionSettings("c", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(10)),
+            Set.of(),
             START);
 
     private static RuleSet rules() {
@@ -99,11 +101,11 @@ class FreshnessTest {
         put(0, 30);
         for (int second = 1; second <= 100; second++) {
             Head late = Head.of("c", "n", START, Duration.ofSeconds(30));
-            session.postponeSilence(new Metric(late, "late", 0), START.plusSeconds(1000 + 2 * second));
+            session.sources().postponeSilence(new Metric(late, "late", 0), START.plusSeconds(1000 + 2 * second));
         }
         assertThat(advance(1199)).isLessThanOrEqualTo(6);
-        assertThat(session.sources().get(0).silent()).isFalse();
+        assertThat(session.sources().all().get(0).silent()).isFalse();
         advance(1200);
-        assertThat(session.sources().get(0).silent()).isTrue();
+        assertThat(session.sources().all().get(0).silent()).isTrue();
     }
 }

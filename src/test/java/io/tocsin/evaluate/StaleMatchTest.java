@@ -9,6 +9,7 @@ import io.tocsin.model.Metric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A session whose readings cross limits again and again does not grow, and its findings stay right. */
@@ -40,6 +41,7 @@ class StaleMatchTest {
         session = new RuleSession(
                 rules,
                 new SessionSettings("c", null, Duration.ofHours(1), Duration.ofHours(24), new SeriesLimit(2 * SERIES)),
+                Set.of(),
                 START);
     }
 
@@ -66,7 +68,7 @@ class StaleMatchTest {
                 assertThat(hasFinding("x_high", node)).isEqualTo(above);
                 assertThat(hasFinding("y_above_x", node)).isEqualTo(above && node % 2 == 0);
             }
-            assertThat(session.longestMatchList()).isLessThanOrEqualTo(2 * SERIES);
+            assertThat(session.conclusions().longestMatchList()).isLessThanOrEqualTo(2 * SERIES);
         }
         session.close();
         rules.close();

@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ class TimeOfDayFactTest {
                 rules,
                 new SessionSettings(
                         "c", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(10), ZoneId.of(zone)),
+                Set.of(),
                 START);
     }
 

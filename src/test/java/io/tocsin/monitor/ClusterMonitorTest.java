@@ -240,6 +240,9 @@ class ClusterMonitorTest extends SharedRulesFixture {
                 stored.lives(),
                 stored.sources(),
                 List.of(new ClusterSnapshot.Fired(fixture.alert("memory_usage").key(), "n1", null, null, null)),
+                List.of(),
+                List.of(),
+                0,
                 List.of());
         MonitorSettings oneSeries = new MonitorSettings(
                 new SessionSettings("default", null, MonitorFixture.TTL, Duration.ofHours(24), new SeriesLimit(1)),

@@ -89,7 +89,7 @@ class EvidenceTest extends SharedRulesFixture {
         assertThat(end.detail()).startsWith("no news since stale_after");
         assertThat(end.cause()).isEqualTo(Cause.EXPIRY);
         assertThat(fixture.alerts()).isEmpty();
-        assertThat(fixture.monitor().session().sources()).isEmpty();
+        assertThat(fixture.monitor().session().sources().all()).isEmpty();
     }
 
     @Test

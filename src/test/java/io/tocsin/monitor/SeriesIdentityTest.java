@@ -854,7 +854,9 @@ class SeriesIdentityTest extends SharedRulesFixture {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of()));
+                List.of(),
+                List.of(),
+                0));
         fixture.changes.clear();
     }
 

@@ -121,7 +121,16 @@ class StormTest {
                         clock.instant()))
                 .toList();
         store.commit(new Transaction(
-                        "default", epoch, clock.instant(), List.of(), notifications, List.of(), List.of(), List.of()))
+                        "default",
+                        epoch,
+                        clock.instant(),
+                        List.of(),
+                        notifications,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        0))
                 .toCompletableFuture()
                 .join();
         vertx.eventBus().publish(io.tocsin.bus.Address.OUTBOX + "slack", "");
@@ -212,7 +221,16 @@ class StormTest {
                         one.createdAt().plusSeconds(one.alert().node().endsWith("0") ? 0 : 30)))
                 .toList();
         store.commit(new Transaction(
-                        "default", epoch, clock.instant(), List.of(), notifications, List.of(), List.of(), List.of()))
+                        "default",
+                        epoch,
+                        clock.instant(),
+                        List.of(),
+                        notifications,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        0))
                 .toCompletableFuture()
                 .join();
         vertx.eventBus().publish(io.tocsin.bus.Address.OUTBOX + "slack", "");
@@ -238,7 +256,16 @@ class StormTest {
                 .map(one -> one.because(Reason.MAINTENANCE_OVER))
                 .toList();
         store.commit(new Transaction(
-                        "default", epoch, clock.instant(), List.of(), notifications, List.of(), List.of(), List.of()))
+                        "default",
+                        epoch,
+                        clock.instant(),
+                        List.of(),
+                        notifications,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        0))
                 .toCompletableFuture()
                 .join();
         deploy();
@@ -341,7 +368,16 @@ class StormTest {
                 .map(one -> new Transaction.Change(new Life(one.alert(), tracking, List.of()), List.of(), false))
                 .toList();
         store.commit(new Transaction(
-                        "default", epoch, clock.instant(), changes, notifications, List.of(), List.of(), List.of()))
+                        "default",
+                        epoch,
+                        clock.instant(),
+                        changes,
+                        notifications,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        0))
                 .toCompletableFuture()
                 .join();
         vertx.eventBus().publish(io.tocsin.bus.Address.OUTBOX + "slack", "");
@@ -498,7 +534,9 @@ class StormTest {
                         List.of(notifications),
                         List.of(),
                         List.of(),
-                        List.of()))
+                        List.of(),
+                        List.of(),
+                        0))
                 .toCompletableFuture()
                 .join();
         vertx.eventBus().publish(io.tocsin.bus.Address.OUTBOX + "slack", "");

@@ -26,7 +26,7 @@ class ClusterLimitTest {
     @Test
     void clustersThatOtherMembersAdmittedCount(@TempDir Path data) {
         Store store = TestStores.sqlite(data);
-        ClusterDirectory directory = new ClusterDirectory(1);
+        ClusterDirectory directory = new ClusterDirectory(1, Set.of());
         ClusterLimit limit = new ClusterLimit(2, directory, store, new SimpleMeterRegistry());
         assertThat(limit.admits("own")).isTrue();
         directory.replaceKnown(List.of("own", "other"));

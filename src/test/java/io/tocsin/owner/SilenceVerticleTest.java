@@ -20,6 +20,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,7 +36,7 @@ class SilenceVerticleTest {
 
     @BeforeEach
     void deploy(Vertx vertx) {
-        ClusterDirectory directory = new ClusterDirectory(1);
+        ClusterDirectory directory = new ClusterDirectory(1, Set.of());
         directory.replaceKnown(List.of("default"));
         SilenceVerticle verticle = new SilenceVerticle(
                 new Silences(List.of()),

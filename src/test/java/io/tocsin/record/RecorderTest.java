@@ -183,7 +183,12 @@ class RecorderTest {
                 7,
                 List.of(),
                 Map.of(new AlertKey("east", "memory_usage", "n1"), 3L),
-                List.of(new Transaction.SourceSeen("n1", "http", T0, true, 30_000)));
+                List.of(new Transaction.SourceSeen("n1", "http", T0, true, 30_000, 0)),
+                List.of(),
+                List.of(),
+                List.of(),
+                0,
+                List.of());
         RecordingEntry[] entries = {
             new RecordingEntry.Opened(
                     0, T0, "east", "abc", stored, false, Map.of("abc rule", "rule \"x\" when then end")),

@@ -80,7 +80,7 @@ class DocumentUpgradeTest {
                     .extracting(Notification::alert)
                     .containsExactly(one.alert());
         }
-        History.Query search = new History.Query(null, null, null, null, null, null, "memory AT 90", null, 1000);
+        History.Query search = new History.Query(null, null, null, null, null, null, "memory AT 90", null, null, 1000);
         assertThat(store.history().alerts(search).alerts()).hasSameSizeAs(lives);
         assertThat(store.history().stats(T0).byReceiver())
                 .isEqualTo(Map.of("slack", Map.of("sent", lives.size() - 1L, "pending", 1L)));

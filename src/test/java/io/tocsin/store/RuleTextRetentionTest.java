@@ -60,7 +60,9 @@ class RuleTextRetentionTest {
                             List.of(),
                             List.of(),
                             List.of(),
-                            List.of()))
+                            List.of(),
+                            List.of(),
+                            0))
                     .toCompletableFuture()
                     .join();
             store.purge(day(100));

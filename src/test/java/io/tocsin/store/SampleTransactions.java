@@ -101,20 +101,23 @@ final class SampleTransactions {
     }
 
     static Transaction of(String cluster, long epoch, Transaction.Change... changes) {
-        return new Transaction(cluster, epoch, T0, List.of(changes), List.of(), List.of(), List.of(), List.of());
+        return new Transaction(
+                cluster, epoch, T0, List.of(changes), List.of(), List.of(), List.of(), List.of(), List.of(), 0);
     }
 
     static Transaction of(
             String cluster, long epoch, List<Transaction.Change> changes, List<Notification> notifications) {
-        return new Transaction(cluster, epoch, T0, changes, notifications, List.of(), List.of(), List.of());
+        return new Transaction(
+                cluster, epoch, T0, changes, notifications, List.of(), List.of(), List.of(), List.of(), 0);
     }
 
     static Transaction sources(String cluster, long epoch, List<Transaction.SourceSeen> sources, List<String> gone) {
-        return new Transaction(cluster, epoch, T0, List.of(), List.of(), sources, gone, List.of());
+        return new Transaction(cluster, epoch, T0, List.of(), List.of(), sources, gone, List.of(), List.of(), 0);
     }
 
     static Transaction diagnostics(String cluster, long epoch, List<Telemetry> diagnostics) {
-        return new Transaction(cluster, epoch, T0, List.of(), List.of(), List.of(), List.of(), diagnostics);
+        return new Transaction(
+                cluster, epoch, T0, List.of(), List.of(), List.of(), List.of(), diagnostics, List.of(), 0);
     }
 
     /** The result of a stage; throws its failure. */

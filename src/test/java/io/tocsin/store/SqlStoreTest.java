@@ -139,7 +139,7 @@ class SqlStoreTest {
                     Statement change = connection.createStatement()) {
                 change.execute("UPDATE diagnostic SET document = '{'");
             }
-            assertThatThrownBy(() -> store.history().diagnostics("main", DebugTrace.TYPE, 9))
+            assertThatThrownBy(() -> TestStores.diagnostics(store, "main", DebugTrace.TYPE, 9))
                     .isInstanceOf(StoreException.class);
             assertThat(store.reachable()).isTrue();
         }

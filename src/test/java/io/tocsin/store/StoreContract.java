@@ -81,7 +81,7 @@ abstract class StoreContract {
         long seen = store.claim("seen").epoch();
         done(store.commit(SampleTransactions.of("over", over, change(life("over", "n1", 1, 1, AlertState.RESOLVED)))));
         done(store.commit(SampleTransactions.of("open", open, change(life("open", "n1", 1, 1, AlertState.FIRING)))));
-        var source = new Transaction.SourceSeen("n1", null, SampleTransactions.T0, false, 60_000);
+        var source = new Transaction.SourceSeen("n1", null, SampleTransactions.T0, false, 60_000, 0);
         done(store.commit(SampleTransactions.sources("seen", seen, List.of(source), List.of())));
         assertThat(store.clusters()).containsExactly("open", "over", "passed", "seen");
         done(store.retire("over", over));
@@ -381,9 +381,9 @@ abstract class StoreContract {
     @Test
     void sourcesAreStoredUntilTheyAreDeleted() {
         long epoch = store.claim("main").epoch();
-        var node = new Transaction.SourceSeen("n1", null, T0, false, 15_000);
-        var check = new Transaction.SourceSeen("n1", "ping", T0, false, 30_000);
-        var silent = new Transaction.SourceSeen("n1", null, at(60), true, 15_000);
+        var node = new Transaction.SourceSeen("n1", null, T0, false, 15_000, 0);
+        var check = new Transaction.SourceSeen("n1", "ping", T0, false, 30_000, 0);
+        var silent = new Transaction.SourceSeen("n1", null, at(60), true, 15_000, 0);
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(node, check), List.of())));
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(silent), List.of("n1/ping"))));
         assertThat(store.claim("main").sources()).containsExactly(silent);
@@ -442,7 +442,8 @@ abstract class StoreContract {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(gone.alert().node()))));
+                List.of(gone.alert().node()),
+                0)));
         assertThat(store.claim("main").fired())
                 .extracting(ClusterSnapshot.Fired::node)
                 .containsExactly(other.alert().node());
@@ -452,7 +453,7 @@ abstract class StoreContract {
     void sourcesAreStoredPerCluster() {
         long one = store.claim("one").epoch();
         long two = store.claim("two").epoch();
-        var node = new Transaction.SourceSeen("n1", null, T0, false, 15_000);
+        var node = new Transaction.SourceSeen("n1", null, T0, false, 15_000, 0);
         store.commit(SampleTransactions.sources("one", one, List.of(node), List.of()));
         done(store.commit(SampleTransactions.sources("two", two, List.of(node), List.of())));
         done(store.commit(SampleTransactions.sources("one", one, List.of(), List.of("n1"))));
@@ -568,13 +569,13 @@ abstract class StoreContract {
             traces.add(new DebugTrace(Head.of("main", "n1", at(i), Duration.ZERO), "db", "slow", Map.of()));
         }
         done(store.commit(SampleTransactions.diagnostics("main", epoch, traces)));
-        assertThat(store.history().diagnostics("main", DebugTrace.TYPE, 2))
+        assertThat(TestStores.diagnostics(store, "main", DebugTrace.TYPE, 2))
                 .containsExactly(traces.get(4), traces.get(3));
-        assertThat(store.history().diagnostics(null, null, 9)).hasSize(5);
-        assertThat(store.history().diagnostics("main", "system_state", 9)).isEmpty();
-        assertThat(store.history().diagnostics("other", DebugTrace.TYPE, 9)).isEmpty();
+        assertThat(TestStores.diagnostics(store, null, null, 9)).hasSize(5);
+        assertThat(TestStores.diagnostics(store, "main", "system_state", 9)).isEmpty();
+        assertThat(TestStores.diagnostics(store, "other", DebugTrace.TYPE, 9)).isEmpty();
         assertThat(store.purge(at(3).plus(Duration.ofDays(14)))).isEqualTo(3);
-        assertThat(store.history().diagnostics("main", DebugTrace.TYPE, 9)).hasSize(2);
+        assertThat(TestStores.diagnostics(store, "main", DebugTrace.TYPE, 9)).hasSize(2);
     }
 
     @Test
@@ -640,14 +641,15 @@ abstract class StoreContract {
         assertThat(store.history().count(firing)).isEqualTo(2);
         assertThat(store.history().count(new History.Query(null, null, "other", null, null, null, 1)))
                 .isZero();
-        assertThat(store.history().count(new History.Query(null, null, null, null, null, null, "memory", null, 1)))
+        assertThat(store.history()
+                        .count(new History.Query(null, null, null, null, null, null, "memory", null, null, 1)))
                 .as("a search reads too much to count")
                 .isNull();
     }
 
     private List<Alert> found(String text) {
         return store.history()
-                .alerts(new History.Query(null, null, null, null, null, null, text, null, 10))
+                .alerts(new History.Query(null, null, null, null, null, null, text, null, null, 10))
                 .alerts();
     }
 
@@ -664,7 +666,7 @@ abstract class StoreContract {
         String cursor = null;
         do {
             History.Page page = store.history()
-                    .alerts(new History.Query(null, null, null, null, null, null, "Ä wanted", cursor, 4));
+                    .alerts(new History.Query(null, null, null, null, null, null, "Ä wanted", null, cursor, 4));
             page.alerts().forEach(alert -> subjects.add(alert.subject()));
             cursor = page.next();
         } while (cursor != null);
@@ -717,7 +719,7 @@ abstract class StoreContract {
 
     private List<Alert> ofKey(String key) {
         return store.history()
-                .alerts(new History.Query(null, null, null, null, null, key, null, null, 10))
+                .alerts(new History.Query(null, null, null, null, null, key, null, null, null, 10))
                 .alerts();
     }
 

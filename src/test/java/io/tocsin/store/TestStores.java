@@ -1,6 +1,7 @@
 package io.tocsin.store;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.model.Telemetry;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -9,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 
 /** Stores for tests of other packages. */
 public final class TestStores {
@@ -47,5 +49,16 @@ public final class TestStores {
                 return row.next();
             }
         }
+    }
+
+    /** The newest diagnostics; null for any cluster or type. */
+    public static List<Telemetry> diagnostics(Store store, String cluster, String type, int limit) {
+        return store
+                .history()
+                .diagnostics(new Diagnostics.Query(cluster, type, null, null, null, limit))
+                .diagnostics()
+                .stream()
+                .map(Diagnostics.Entry::telemetry)
+                .toList();
     }
 }

@@ -101,14 +101,18 @@ class WriteThreadTest {
         long epoch = store.claim("main").epoch();
         Telemetry trace = new DebugTrace(Head.of("main", "n1", T0, Duration.ZERO), "db", "slow", Map.of());
         List<WriteRequest> group = List.of(new WriteRequest.Commit(
-                SampleTransactions.diagnostics("main", epoch, List.of(trace)), 7, () -> {}, new CompletableFuture<>()));
+                SampleTransactions.diagnostics("main", epoch, List.of(trace)),
+                null,
+                7,
+                () -> {},
+                new CompletableFuture<>()));
         GroupWriter writer = new GroupWriter();
         try (Connection other = lockedByAnother()) {
             // as if the answer to the first commit were lost
             writer.write(other, group, told -> told);
             writer.write(other, group, told -> told);
         }
-        assertThat(store.history().diagnostics("main", DebugTrace.TYPE, 9)).containsExactly(trace);
+        assertThat(TestStores.diagnostics(store, "main", DebugTrace.TYPE, 9)).containsExactly(trace);
     }
 
     @Test
@@ -243,7 +247,7 @@ class WriteThreadTest {
         long epoch = store.claim("main").epoch();
         long other = store.claim("other").epoch();
         Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
-        var broken = new Transaction.SourceSeen(null, "ping", T0, false, 1);
+        var broken = new Transaction.SourceSeen(null, "ping", T0, false, 1, 0);
         CompletionStage<Void> bad =
                 store.commit(SampleTransactions.sources("other", other, List.of(broken), List.of()));
         done(store.commit(SampleTransactions.of("main", epoch, change(firing))));

@@ -179,7 +179,7 @@ final class InputFiles {
                 now = messages.get(0).timestamp();
                 header = new RecordingHeader(
                         now, 1, "", TTL, STALE_AFTER, MAX_SERIES, TelemetrySettings.TIMING_WINDOW, receivers, Map.of());
-                ClusterSnapshot empty = new ClusterSnapshot(1, List.of(), Map.of(), List.of());
+                ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
                 for (String cluster : imported.clusters()) {
                     entries.add(new RecordingEntry.Opened(0, now, cluster, "", empty, false, Map.of()));
                 }

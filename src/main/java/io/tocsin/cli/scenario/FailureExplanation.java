@@ -192,7 +192,7 @@ final class FailureExplanation {
         if (rule.text().contains("Source(")) {
             simulator
                     .monitors()
-                    .forEach(monitor -> monitor.session().sources().stream()
+                    .forEach(monitor -> monitor.session().sources().all().stream()
                             .filter(source -> node == null || node.equals(source.node()))
                             .forEach(source -> facts.add(FactText.source(
                                     source.node() + (source.check() == null ? "" : "/" + source.check()),

@@ -30,12 +30,7 @@ public final class CsvReader {
     private int line = 1;
     private int peeked = -2;
 
-    /** Reads values with commas between them. */
-    public CsvReader(Reader in) {
-        this(in, COMMA, 1);
-    }
-
-    private CsvReader(Reader in, char separator, int line) {
+    CsvReader(Reader in, char separator, int line) {
         this.in = in;
         this.separator = separator;
         this.nextLine = line;
@@ -125,11 +120,6 @@ public final class CsvReader {
         TEXT_AFTER_QUOTES,
         /** The input ends before the closing quote. */
         NOT_CLOSED
-    }
-
-    /** The row that one line of text holds, with commas between the values. */
-    public static Row row(String text) {
-        return row(text, COMMA);
     }
 
     /** The row that one line of text holds. */

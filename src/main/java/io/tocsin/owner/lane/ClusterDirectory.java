@@ -25,11 +25,7 @@ public final class ClusterDirectory {
     private final Map<String, String> clusterByAlert = new ConcurrentHashMap<>();
     private final Set<String> monitored = ConcurrentHashMap.newKeySet();
 
-    public ClusterDirectory(int lanes) {
-        this(lanes, Set.of());
-    }
-
-    /** The same with configured clusters, which are always known. */
+    /** With the configured clusters, which are always known. */
     public ClusterDirectory(int lanes, Set<String> configured) {
         this.lanes = IntStream.range(0, lanes).mapToObj(LaneClient::new).toList();
         this.configured = Set.copyOf(configured);

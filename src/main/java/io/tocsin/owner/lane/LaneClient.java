@@ -71,8 +71,8 @@ public final class LaneClient {
         return call(verticle -> verticle.execute(cluster, command), false, TIMEOUT_MS);
     }
 
-    /** Answers a query; the answer is in {@code result}. */
-    public Future<JsonObject> query(JsonObject query) {
+    /** Answers a query; null if the lane does not monitor its cluster. */
+    public Future<Object> query(JsonObject query) {
         return call(verticle -> verticle.query(query), false, TIMEOUT_MS);
     }
 

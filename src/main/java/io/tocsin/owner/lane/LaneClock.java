@@ -79,15 +79,6 @@ final class LaneClock {
             return one;
         }
         boolean unstamped = head.receivedAt().equals(head.timestamp());
-        return reading.with(new Head(
-                head.cluster(),
-                head.node(),
-                unstamped ? received : head.timestamp(),
-                received,
-                head.labels(),
-                head.ttl(),
-                head.fresh(),
-                head.key(),
-                head.infoLabels()));
+        return reading.with(head.withTimes(unstamped ? received : head.timestamp(), received));
     }
 }

@@ -1,7 +1,6 @@
 package io.tocsin.owner.lane;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -14,6 +13,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterCounters;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.owner.query.LabelledGauge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,14 +23,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** Exports the counters of a lane's monitors as metrics. Used only on the lane's thread. */
 final class LaneMeters {
-    private static final String OPEN = "tocsin_alerts_open";
-    private static final List<String> GAUGES =
-            List.of(OPEN, "tocsin_series", "tocsin_clusters", "tocsin_findings", "tocsin_lane_uncommitted");
 
     /** Further rules are counted together as "others". */
     @Limit("rules with a counter of their own")
@@ -48,51 +44,33 @@ final class LaneMeters {
 
     private Set<ClusterMonitor> open = Set.of();
     private final Map<String, Counter> rules = new HashMap<>();
-    private final Map<AlertState, Map<Severity, AtomicLong>> alerts = new HashMap<>();
-    private final AtomicLong series;
-    private final AtomicLong clusters;
-    private final AtomicLong findings;
-    private final AtomicLong uncommitted;
+    private final String lane;
+    private final LabelledGauge alerts;
+    private final LabelledGauge series;
+    private final LabelledGauge clusters;
+    private final LabelledGauge findings;
+    private final LabelledGauge uncommitted;
     private final Timer delay;
     private final Timer duration;
 
     LaneMeters(MeterRegistry registry, int lane) {
         this.registry = registry;
-        String name = Integer.toString(lane);
-        // a new worker of the lane registers its own gauges
-        for (String gauge : GAUGES) {
-            registry.find(gauge).tag("lane", name).meters().forEach(registry::remove);
-        }
-        for (AlertState state : List.of(AlertState.PENDING, AlertState.FIRING, AlertState.ACKNOWLEDGED)) {
-            for (Severity severity : Severity.values()) {
-                Tags tags = Tags.of("lane", name, "state", state.wire(), "severity", severity.wire());
-                alerts.computeIfAbsent(state, any -> new HashMap<>())
-                        .put(severity, gauge(OPEN, "Open alerts by state and severity", tags));
-            }
-        }
-        Tags tags = Tags.of("lane", name);
-        series = gauge("tocsin_series", "Series with their latest reading", tags);
-        clusters = gauge("tocsin_clusters", "Clusters monitored by this lane", tags);
-        findings = gauge("tocsin_findings", "Distinct problems that rules report at present", tags);
-        uncommitted = gauge("tocsin_lane_uncommitted", "Steps that wait for their commit", tags);
+        this.lane = Integer.toString(lane);
+        alerts = new LabelledGauge(registry, "tocsin_alerts_open", "Open alerts by state and severity");
+        series = new LabelledGauge(registry, "tocsin_series", "Series with their latest reading");
+        clusters = new LabelledGauge(registry, "tocsin_clusters", "Clusters monitored by this lane");
+        findings = new LabelledGauge(registry, "tocsin_findings", "Distinct problems that rules report at present");
+        uncommitted = new LabelledGauge(registry, "tocsin_lane_uncommitted", "Steps that wait for their commit");
         delay = Timer.builder("tocsin_evaluation_delay")
                 .description("Time from receiving a batch of telemetry to the end of its evaluation")
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
         duration = Timer.builder("tocsin_evaluation")
                 .description("Time to evaluate a batch of telemetry")
-                .tags(tags)
+                .tag("lane", this.lane)
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
-    }
-
-    private AtomicLong gauge(String name, String description, Tags tags) {
-        AtomicLong value = new AtomicLong();
-        Gauge.builder(name, value, AtomicLong::get)
-                .description(description)
-                .tags(tags)
-                .register(registry);
-        return value;
+        report(List.of(), 0);
     }
 
     void evaluated(List<Telemetry> batch, Instant now, Duration evaluation) {
@@ -118,15 +96,21 @@ final class LaneMeters {
                 states[alert.state().ordinal()][alert.severity().ordinal()]++;
             }
             seriesCount += monitor.session().size();
-            findingCount += monitor.session().findings();
+            findingCount += monitor.session().conclusions().keyCount();
         }
         totals.forEach((name, total) -> increase(name, total, counter(name)));
-        alerts.forEach((state, severities) ->
-                severities.forEach((severity, value) -> value.set(states[state.ordinal()][severity.ordinal()])));
-        series.set(seriesCount);
-        clusters.set(monitors.size());
-        findings.set(findingCount);
-        uncommitted.set(uncommittedSteps);
+        Map<Tags, Long> counts = new HashMap<>();
+        for (AlertState state : List.of(AlertState.PENDING, AlertState.FIRING, AlertState.ACKNOWLEDGED)) {
+            for (Severity severity : Severity.values()) {
+                Tags tags = Tags.of("lane", lane, "state", state.wire(), "severity", severity.wire());
+                counts.put(tags, states[state.ordinal()][severity.ordinal()]);
+            }
+        }
+        alerts.set(counts);
+        series.set("lane", Map.of(lane, seriesCount));
+        clusters.set("lane", Map.of(lane, monitors.size()));
+        findings.set("lane", Map.of(lane, findingCount));
+        uncommitted.set("lane", Map.of(lane, uncommittedSteps));
     }
 
     private static void addCounters(ClusterMonitor monitor, Map<String, Double> totals) {
@@ -142,6 +126,7 @@ final class LaneMeters {
         totals.merge("timings|late", (double) counters.lateTimings(), Double::sum);
         totals.merge("faults|all", (double) counters.faults().size(), Double::sum);
         monitor.session()
+                .conclusions()
                 .firingCounts()
                 .forEach((rule, times) -> totals.merge("fired|" + rule, (double) times[0], Double::sum));
     }

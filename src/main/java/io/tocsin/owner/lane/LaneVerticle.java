@@ -26,6 +26,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -308,14 +309,15 @@ public final class LaneVerticle extends VerticleBase {
     }
 
     /** As {@link LaneClient#query}, on the lane's thread. */
-    Future<JsonObject> query(JsonObject query) {
+    Future<Object> query(JsonObject query) {
         try {
+            ClusterMonitor monitor = monitors.byCluster().get(query.getString("cluster"));
             return switch (query.getString("what")) {
                 case "why-not" ->
-                    whyNot.answer(query, monitors.byCluster().get(query.getString("cluster")), monitors.rules());
+                    monitor == null ? Future.succeededFuture() : whyNot.answer(query, monitor, monitors.rules());
                 case "route-test" -> routeTests.answer(query, monitors.rules(), monitors::routingSetup, now());
-                case "clusters" -> Future.succeededFuture(clusters(query));
-                case "series", "history" -> history.answer(query, monitors.byCluster(), now());
+                case "clusters" -> Future.succeededFuture(clusters());
+                case "series", "history" -> monitor == null ? Future.succeededFuture() : history.answer(query, now());
                 default -> Future.succeededFuture(LaneQueries.answer(query, monitors.byCluster(), monitors.rules()));
             };
         } catch (ClassCastException | IllegalArgumentException | NullPointerException invalid) {
@@ -324,11 +326,11 @@ public final class LaneVerticle extends VerticleBase {
     }
 
     /** The clusters of this lane, with those that it does not evaluate yet. */
-    private JsonObject clusters(JsonObject query) {
-        JsonObject answer = LaneQueries.answer(query, monitors.byCluster(), monitors.rules());
+    private JsonArray clusters() {
+        JsonArray answer = LaneQueries.clusters(monitors.byCluster().values());
         for (String cluster : services.directory().notMonitored(services.ownership())) {
             if (services.directory().laneOf(cluster) == lane) {
-                answer.getJsonArray("result").add(LaneQueries.unavailable(cluster, null, 0, true));
+                answer.add(LaneQueries.unavailable(cluster, null, 0, true));
             }
         }
         return answer;

@@ -113,7 +113,7 @@ final class ReadingReplicator {
     void write(Collection<ClusterMonitor> monitors, Instant now) {
         if (!handover.hasReaders()) {
             // the first write after a member joins is complete again
-            monitors.forEach(monitor -> monitor.session().stopTrackingChanges());
+            monitors.forEach(monitor -> monitor.session().series().stopTrackingChanges());
             removed.clear();
             return;
         }
@@ -168,7 +168,7 @@ final class ReadingReplicator {
 
     private Changes drainChanges(ClusterMonitor monitor) {
         List<String> series = removed.remove(monitor.cluster());
-        List<Reading> changed = monitor.session().drainChangedReadings();
+        List<Reading> changed = monitor.session().series().drainChanged();
         boolean complete = changed == null;
         return new Changes(
                 monitor.cluster(),

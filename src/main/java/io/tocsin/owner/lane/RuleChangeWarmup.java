@@ -45,7 +45,7 @@ final class RuleChangeWarmup {
         this.settings = monitor.settings();
         List<Life> open =
                 monitor.registry().openLives().stream().limit(MAX_SIZE).toList();
-        this.snapshot = new ClusterSnapshot(monitor.epoch(), open, Map.of(), List.of());
+        this.snapshot = ClusterSnapshot.of(monitor.epoch(), open);
         this.readings = new ArrayList<>(Math.min(MAX_SIZE, monitor.session().size()));
         monitor.session().lookup().each(this::add);
         this.now = monitor.now();
@@ -88,7 +88,7 @@ final class RuleChangeWarmup {
     }
 
     private static int size(ClusterMonitor monitor) {
-        return monitor.session().size() + monitor.session().findings();
+        return monitor.session().size() + monitor.session().conclusions().keyCount();
     }
 
     /** Changes the copy to these rules until that is fast, for a few seconds at most. Not on the lane's thread. */

@@ -1,6 +1,5 @@
 package io.tocsin.owner.query;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.tocsin.model.ClusterHealth;
@@ -11,8 +10,8 @@ import io.tocsin.model.ThroughputMetric;
 import io.tocsin.monitor.ClusterMonitor;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Gauges of the health of a lane's clusters and the performance of their components. The names of clusters, nodes and
@@ -30,10 +29,11 @@ final class ClusterHealthMeters {
     private final LabelledGauge healthyNodes;
     private final LabelledGauge totalNodes;
     private final LabelledGauge performance;
-    private final AtomicLong leftOut = new AtomicLong();
+    private final LabelledGauge leftOut;
+    private final String lane;
 
     ClusterHealthMeters(MeterRegistry registry, int lane) {
-        String name = Integer.toString(lane);
+        this.lane = Integer.toString(lane);
         healthyNodes = new LabelledGauge(
                 registry, "tocsin_healthy_nodes", "Healthy nodes of a monitored cluster; NaN if unknown");
         totalNodes = new LabelledGauge(
@@ -42,11 +42,11 @@ final class ClusterHealthMeters {
                 registry,
                 "tocsin_performance",
                 "The newest latency, rate or score of a component or operation of a node");
-        registry.find("tocsin_performance_left_out").tag("lane", name).meters().forEach(registry::remove);
-        Gauge.builder("tocsin_performance_left_out", leftOut, AtomicLong::get)
-                .description("Clusters and figures that are not exposed because there are too many")
-                .tag("lane", name)
-                .register(registry);
+        leftOut = new LabelledGauge(
+                registry,
+                "tocsin_performance_left_out",
+                "Clusters and figures that are not exposed because there are too many");
+        update(List.of());
     }
 
     void update(Collection<ClusterMonitor> monitors) {
@@ -74,7 +74,7 @@ final class ClusterHealthMeters {
         healthyNodes.set(healthy);
         totalNodes.set(total);
         performance.set(figures);
-        leftOut.set(omitted[0]);
+        leftOut.set("lane", Map.of(lane, omitted[0]));
     }
 
     /** Adds the figure of a reading if it has one; returns false if there is no room for it. */

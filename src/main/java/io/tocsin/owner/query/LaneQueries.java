@@ -32,13 +32,12 @@ public final class LaneQueries {
      *
      * @param query its {@code what} selects the answer; most need a {@code cluster}
      * @param monitors the monitors of the lane by cluster
-     * @return the answer in {@code result}, null if the lane does not have it
+     * @return null if the lane does not have the answer
      */
-    public static JsonObject answer(JsonObject query, Map<String, ClusterMonitor> monitors, RuleSet rules) {
+    public static Object answer(JsonObject query, Map<String, ClusterMonitor> monitors, RuleSet rules) {
         String cluster = query.getString("cluster");
         ClusterMonitor monitor = cluster == null ? null : monitors.get(cluster);
-        Object result = switch (query.getString("what")) {
-            case "clusters" -> clusters(monitors.values());
+        return switch (query.getString("what")) {
             case "clusters-of" -> clustersOf(monitors.values(), query.getString("node"));
             case "open" -> clusterOfAlert(monitors.values(), query.getString("alert_id"));
             case "incident" -> ofIncident(monitors.values(), query.getString("incident_id"));
@@ -55,7 +54,6 @@ public final class LaneQueries {
             case "nodes" -> monitor == null ? null : NodeMatrix.of(monitor);
             default -> rules(monitors.values(), rules);
         };
-        return new JsonObject().put("result", result);
     }
 
     /** The cluster of an open alert; null if the alert is not open here. */
@@ -82,14 +80,13 @@ public final class LaneQueries {
     /** The clusters in which a node ever reported. */
     private static JsonArray clustersOf(Collection<ClusterMonitor> monitors, String node) {
         return new JsonArray(monitors.stream()
-                .filter(monitor -> monitor.session().sources().stream()
-                        .anyMatch(source ->
-                                source.check() == null && source.node().equals(node)))
+                .filter(monitor -> monitor.session().nodes().contains(node))
                 .map(ClusterMonitor::cluster)
                 .toList());
     }
 
-    private static JsonArray clusters(Collection<ClusterMonitor> monitors) {
+    /** The state of each cluster. */
+    public static JsonArray clusters(Collection<ClusterMonitor> monitors) {
         JsonArray clusters = new JsonArray();
         for (ClusterMonitor monitor : monitors) {
             ClusterHealth health = monitor.session().health();
@@ -198,7 +195,7 @@ public final class LaneQueries {
         Map<String, String> faults = new HashMap<>();
         // a table may have many rows, few of which fire
         for (ClusterMonitor monitor : monitors) {
-            monitor.session().firingCounts().forEach((name, counts) -> {
+            monitor.session().conclusions().firingCounts().forEach((name, counts) -> {
                 long[] all = firings.computeIfAbsent(name, none -> new long[2]);
                 all[0] += counts[0];
                 all[1] = Math.max(all[1], counts[1]);

@@ -47,7 +47,7 @@ final class NodeMatrix {
         if (topology != null) {
             topology.nodes().forEach(matrix::node);
         }
-        for (SeenSource source : monitor.session().sources()) {
+        for (SeenSource source : monitor.session().sources().all()) {
             if (source.check() == null) {
                 matrix.node(source.node()).source = source;
             }

@@ -1,16 +1,14 @@
 package io.tocsin.owner.query;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Reading;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.port.Refusals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -19,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -42,7 +39,8 @@ public final class RecentHistory {
     }
 
     private final Map<String, ClusterHistory> clusters = new HashMap<>();
-    private final AtomicLong seriesWithoutChart = new AtomicLong();
+    private final String lane;
+    private final LabelledGauge seriesWithoutChart;
     private final WorkerExecutor encoder;
     private final ChartLimit limit;
     private final ClusterHealthMeters meters;
@@ -54,13 +52,10 @@ public final class RecentHistory {
         this.limit = limit;
         this.meters = new ClusterHealthMeters(registry, lane);
         this.registry = registry;
-        String name = Integer.toString(lane);
-        // a restarted lane replaces the gauge of its predecessor
-        registry.find("tocsin_series_without_chart").tag("lane", name).meters().forEach(registry::remove);
-        Gauge.builder("tocsin_series_without_chart", seriesWithoutChart, AtomicLong::get)
-                .description("Series without a chart because there are too many")
-                .tag("lane", name)
-                .register(registry);
+        this.lane = Integer.toString(lane);
+        seriesWithoutChart = new LabelledGauge(
+                registry, "tocsin_series_without_chart", "Series without a chart because there are too many");
+        seriesWithoutChart.set("lane", Map.of(this.lane, 0));
     }
 
     /** Records changes of health and drops clusters without a monitor. Has to be called once a second. */
@@ -84,7 +79,7 @@ public final class RecentHistory {
             charts.sample(monitor.getValue(), now);
             withoutChart += charts.seriesWithoutChart();
         }
-        seriesWithoutChart.set(withoutChart);
+        seriesWithoutChart.set("lane", Map.of(lane, withoutChart));
         meters.update(monitors.values());
     }
 
@@ -101,35 +96,27 @@ public final class RecentHistory {
     }
 
     /** Answers a query for charts, {@code series}, or for health, {@code history}. */
-    public Future<JsonObject> answer(JsonObject query, Map<String, ClusterMonitor> monitors, Instant now) {
+    public Future<Object> answer(JsonObject query, Instant now) {
         String cluster = query.getString("cluster");
-        if (!monitors.containsKey(cluster)) {
-            return Future.succeededFuture(new JsonObject().putNull("result"));
-        }
+
         if (query.getString("what").equals("series")) {
             return encode(history(cluster).charts.page(query, now));
         }
         Instant since = now.minusMillis(query.getLong("since_ms"));
-        return Future.succeededFuture(
-                new JsonObject().put("result", history(cluster).health.json(since)));
+        return Future.succeededFuture(history(cluster).health.json(since));
     }
 
     /** Encodes an answer on another thread, as text that the bus need not copy. */
-    private Future<JsonObject> encode(Supplier<JsonObject> answer) {
+    private Future<Object> encode(Supplier<JsonObject> answer) {
         if (waiting == MAX_WAITING) {
             registry.counter("tocsin_series_refused_total", "reason", "too many wait")
                     .increment();
-            return busy("too many chart requests are waiting; try again in a second");
+            return Refusals.failed(Failure.BUSY, "too many chart requests are waiting; try again in a second");
         }
         waiting++;
-        return encoder.executeBlocking(() -> answer.get().encode())
+        return encoder.<Object>executeBlocking(() -> answer.get().encode())
                 .onComplete(any -> waiting--)
-                .map(text -> new JsonObject().put("result", text))
-                .recover(fault -> busy("the charts could not be encoded; try again"));
-    }
-
-    private static Future<JsonObject> busy(String reason) {
-        return Future.failedFuture(new ReplyException(ReplyFailure.RECIPIENT_FAILURE, Failure.BUSY, reason));
+                .recover(fault -> Refusals.failed(Failure.BUSY, "the charts could not be encoded; try again"));
     }
 
     /** The latest changes of one cluster's health. */

@@ -33,7 +33,7 @@ public final class RouteTestService {
      *
      * @param setups what is in force for a cluster
      */
-    public Future<JsonObject> answer(
+    public Future<Object> answer(
             JsonObject query, RuleSet rules, Function<String, RoutePreview.Setup> setups, Instant now) {
         if (waiting == MAX_WAITING) {
             return Refusals.failed(Failure.BUSY, "too many tests of routes are waiting; try again in a second");
@@ -45,9 +45,8 @@ public final class RouteTestService {
             RoutePreview.Setup setup = setups.apply(alert.cluster());
             Instant at = AssumedAlert.time(query.getString("at"), now, setup.zone());
             waiting++;
-            return executor.submit(rules, "route test", LIMIT, () -> RoutePreview.of(rules, setup, alert, at))
+            return executor.<Object>submit(rules, "route test", LIMIT, () -> RoutePreview.of(rules, setup, alert, at))
                     .onComplete(any -> waiting--)
-                    .map(answer -> new JsonObject().put("result", answer))
                     .recover(fault -> Refusals.failed(
                             Failure.BUSY,
                             "the routes were not tested: " + Text.clean(String.valueOf(fault.getMessage()))));

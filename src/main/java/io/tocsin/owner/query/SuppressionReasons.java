@@ -35,16 +35,14 @@ final class SuppressionReasons {
                 .forEach(rule -> suppressed.add(WhyNotOutcome.suppressed(
                         "quarantine",
                         "rule \"" + rule + "\" is quarantined, so the alert does not resolve by itself: "
-                                + Text.clean(Text.cut(faults.getOrDefault(rule, "it failed"), 300)),
-                        null,
-                        null)));
+                                + Text.clean(Text.cut(faults.getOrDefault(rule, "it failed"), 300)))));
         monitor.registry().mutedKeys().stream()
                 .filter(key -> alertId.startsWith(idPrefix(key)))
-                .forEach(key -> suppressed.add(WhyNotOutcome.suppressed(
-                        "muted",
-                        "resolved by hand while its rule matches; stays closed until the finding ends or becomes more severe",
-                        null,
-                        null)));
+                .forEach(
+                        key -> suppressed.add(
+                                WhyNotOutcome.suppressed(
+                                        "muted",
+                                        "resolved by hand while its rule matches; stays closed until the finding ends or becomes more severe")));
         if (life != null
                 && life.alert().state() != AlertState.PENDING
                 && life.alert().suppression() == null) {
@@ -59,14 +57,14 @@ final class SuppressionReasons {
         Set<String> heard = tracking.heard();
         if (!tracking.passedOver().isEmpty() && heard.stream().allMatch(LOG::equals)) {
             suppressed.add(WhyNotOutcome.suppressed(
-                    "receiver", "no one was notified: " + missing(tracking.passedOver(), recipients), null, null));
+                    "receiver", "no one was notified: " + missing(tracking.passedOver(), recipients)));
         }
         Set<String> to = tracking.escalatedTo();
         if (!to.isEmpty()
                 && Collections.disjoint(to, heard)
                 && Collections.disjoint(recipients.possibleReceivers(life.alert(), to), heard)) {
-            suppressed.add(WhyNotOutcome.suppressed(
-                    "address", "its escalation reached no one: " + missing(to, recipients), null, null));
+            suppressed.add(
+                    WhyNotOutcome.suppressed("address", "its escalation reached no one: " + missing(to, recipients)));
         }
     }
 

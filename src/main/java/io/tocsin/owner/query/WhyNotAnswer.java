@@ -46,7 +46,7 @@ final class WhyNotAnswer {
         JsonArray attempts = new JsonArray();
         JsonArray suppressed = new JsonArray();
         if (request.fault() != null) {
-            suppressed.add(WhyNotOutcome.suppressed("quarantine", phrases.quarantined(), null, null));
+            suppressed.add(WhyNotOutcome.suppressed("quarantine", phrases.quarantined()));
         }
         String first = null;
         for (MatchTrace attempt : explanation.attempts()) {

@@ -31,10 +31,9 @@ import java.util.regex.Pattern;
  * @param key the key of the concluded finding; null if the conclusion is no finding or cannot be worked out
  * @param conclusion the conclusion as JSON; null if it cannot be worked out
  * @param life the open alert that the conclusion is about; null if there is none
- * @param alert a summary of that alert as JSON; null if there is none
  * @param suppressed what prevents a notification, as JSON
  */
-record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, JsonObject alert, List<JsonObject> suppressed) {
+record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonObject> suppressed) {
     private static final Pattern ALERT_TYPE =
             Pattern.compile("Finding\\s*\\.\\s*of(?:Cluster)?\\s*\\(\\s*\"([^\"]+)\"");
 
@@ -44,36 +43,39 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, JsonObject 
         }
         if (attempt.conclusion() instanceof Escalation escalation) {
             Life life = find(request, escalation.alertId());
-            return new WhyNotOutcome(null, json(escalation, life), life, summary(life), List.of());
+            return about(life, json(escalation, life));
         }
         if (attempt.conclusion() instanceof Route route) {
-            Life life = find(request, route.alertId());
+
             JsonObject conclusion = new JsonObject().put("kind", "route").put("receiver", route.receiver());
-            return new WhyNotOutcome(null, conclusion, life, summary(life), suppressed(request, route));
+            return new WhyNotOutcome(null, conclusion, find(request, route.alertId()), suppressed(request, route));
         }
         if (attempt.conclusion() instanceof Consequence link) {
-            Life life = find(request, link.alertId());
+
             Life cause = find(request, link.causeId());
             JsonObject conclusion = new JsonObject()
                     .put("kind", "consequence")
                     .put("cause", cause == null ? link.causeId() : Incident.name(cause.alert()));
-            return new WhyNotOutcome(null, conclusion, life, summary(life), List.of());
+            return about(find(request, link.alertId()), conclusion);
         }
         if (attempt.conclusion() instanceof Recovery recovery) {
-            Life life = find(request, recovery.alertId());
+
             JsonObject conclusion = new JsonObject().put("kind", "recovery").put("action", recovery.action());
-            return new WhyNotOutcome(null, conclusion, life, summary(life), List.of());
+            return about(find(request, recovery.alertId()), conclusion);
         }
         if (attempt.conclusion() instanceof FlapDetection flapping) {
-            Life life = find(request, flapping.alertId());
+
             JsonObject conclusion = new JsonObject()
                     .put("kind", "flap_detection")
                     .put("enter", flapping.enter())
                     .put("leave", flapping.leave());
-            return new WhyNotOutcome(null, conclusion, life, summary(life), List.of());
+            return about(find(request, flapping.alertId()), conclusion);
         }
-        Life life = attempt.holds() ? null : findByAlertType(request);
-        return new WhyNotOutcome(null, null, life, summary(life), List.of());
+        return about(attempt.holds() ? null : findByAlertType(request), null);
+    }
+
+    private static WhyNotOutcome about(Life life, JsonObject conclusion) {
+        return new WhyNotOutcome(null, conclusion, life, List.of());
     }
 
     private static WhyNotOutcome of(WhyNotRequest request, Finding finding, boolean holds) {
@@ -84,9 +86,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, JsonObject 
             suppressed.add(suppressed(
                     "muted",
                     finding.alertType() + " of " + finding.subject()
-                            + " was resolved by hand; it stays closed until the finding ends or becomes more severe",
-                    null,
-                    null));
+                            + " was resolved by hand; it stays closed until the finding ends or becomes more severe"));
         }
         if (holds && life != null && life.alert().state() == AlertState.PENDING) {
             Instant since = holdsSince(life, request, finding.severity());
@@ -118,7 +118,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, JsonObject 
                     since,
                     until));
         }
-        return new WhyNotOutcome(key, json(finding), life, summary(life), suppressed);
+        return new WhyNotOutcome(key, json(finding), life, suppressed);
     }
 
     /** Why an alert has not fired although its hold has ended. */
@@ -142,9 +142,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, JsonObject 
                 ? List.of()
                 : List.of(suppressed(
                         "receiver",
-                        "receiver " + route.receiver() + " is not defined under receivers: in the configuration",
-                        null,
-                        null));
+                        "receiver " + route.receiver() + " is not defined under receivers: in the configuration"));
     }
 
     /** An open alert that the rule supports, or of the type that it names: the rule may have opened it before. */
@@ -191,7 +189,8 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, JsonObject 
                 .put("due_at", due == null ? null : due.toString());
     }
 
-    private static JsonObject summary(Life life) {
+    /** A summary of the open alert; null if there is none. */
+    JsonObject alert() {
         if (life == null) {
             return null;
         }
@@ -204,8 +203,12 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, JsonObject 
         return summary;
     }
 
-    /** An entry of {@code suppressed_by}; the times are null if there is no end in sight. */
-    static JsonObject suppressed(String kind, String text, Instant since, Instant until) {
+    /** An entry of {@code suppressed_by} with no end in sight. */
+    static JsonObject suppressed(String kind, String text) {
+        return suppressed(kind, text, null, null);
+    }
+
+    private static JsonObject suppressed(String kind, String text, Instant since, Instant until) {
         return new JsonObject()
                 .put("kind", kind)
                 .put("text", text)

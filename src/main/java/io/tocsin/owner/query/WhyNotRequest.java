@@ -1,7 +1,6 @@
 package io.tocsin.owner.query;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.SeenSource;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.AlertKey;
@@ -59,10 +58,7 @@ record WhyNotRequest(
                 node,
                 monitor.now(),
                 monitor.session().lookup().facts(whyNot.factTypes(), MAX_FACTS),
-                monitor.session().sources().stream()
-                        .filter(source -> source.check() == null)
-                        .map(SeenSource::node)
-                        .toList(),
+                monitor.session().nodes(),
                 monitor.registry().byKey(),
                 monitor.registry().mutedKeys(),
                 quarantined ? monitor.counters().faults().getOrDefault(name, "it failed") : null,

@@ -8,10 +8,9 @@ import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.port.Refusals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
@@ -33,23 +32,16 @@ public final class WhyNotService {
         this.registry = registry;
     }
 
-    /**
-     * Answers a query.
-     *
-     * @param monitor the monitor of the requested cluster; null if this lane has none
-     */
-    public Future<JsonObject> answer(JsonObject query, ClusterMonitor monitor, RuleSet rules) {
-        if (monitor == null) {
-            return Future.succeededFuture(new JsonObject().putNull("result"));
-        }
+    /** Answers a query about the cluster of a monitor. */
+    public Future<Object> answer(JsonObject query, ClusterMonitor monitor, RuleSet rules) {
         RuleInfo rule;
         try {
             rule = new RuleFinder(rules).find(query.getString("rule"));
         } catch (IllegalArgumentException unknown) {
-            return failure(Failure.NOT_FOUND, unknown.getMessage());
+            return Refusals.failed(Failure.NOT_FOUND, unknown.getMessage());
         }
         if (rules.isRouteRow(rule)) {
-            return failure(
+            return Refusals.failed(
                     Failure.INVALID,
                     rule.ref().place() + " is a row of a table of routes and raises no alerts; ./tocsin route test"
                             + " says which rows apply to an alert, and which do not");
@@ -57,7 +49,7 @@ public final class WhyNotService {
         if (waiting == MAX_WAITING) {
             registry.counter("tocsin_why_not_refused_total", "reason", "too many wait")
                     .increment();
-            return failure(Failure.BUSY, "too many why-not requests are waiting; try again in a second");
+            return Refusals.failed(Failure.BUSY, "too many why-not requests are waiting; try again in a second");
         }
         String name = rule.ref().name();
         waiting++;
@@ -68,19 +60,15 @@ public final class WhyNotService {
                     return executor.submit(rules, name, EVALUATION_LIMIT, () -> answer(request, whyNot));
                 })
                 .onComplete(any -> waiting--)
-                .map(json -> new JsonObject().put("result", json))
                 .recover(WhyNotService::notAnswered);
     }
 
-    private static JsonObject answer(WhyNotRequest request, WhyNot whyNot) {
+    private static Object answer(WhyNotRequest request, WhyNot whyNot) {
         return new WhyNotAnswer(request, whyNot.explain(request.facts(), request.node())).json();
     }
 
-    private static Future<JsonObject> notAnswered(Throwable fault) {
-        return failure(Failure.BUSY, Text.clean(fault.getMessage() == null ? fault.toString() : fault.getMessage()));
-    }
-
-    private static Future<JsonObject> failure(int code, String reason) {
-        return Future.failedFuture(new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, reason));
+    private static Future<Object> notAnswered(Throwable fault) {
+        return Refusals.failed(
+                Failure.BUSY, Text.clean(fault.getMessage() == null ? fault.toString() : fault.getMessage()));
     }
 }

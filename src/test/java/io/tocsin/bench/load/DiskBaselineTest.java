@@ -42,7 +42,9 @@ class DiskBaselineTest {
                             List.of(),
                             List.of(),
                             List.of(),
-                            List.of()))
+                            List.of(),
+                            List.of(),
+                            0))
                     .toCompletableFuture()
                     .join();
             assertThat(DiskBaseline.perSec(folder.resolve("tocsin.db"))).isPositive();

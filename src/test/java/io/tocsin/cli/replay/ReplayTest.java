@@ -448,7 +448,7 @@ class ReplayTest {
         try (Recorder recorder =
                 Recorder.start(new RecordingSettings(true, recordings, 1, 10), header, new SimpleMeterRegistry())) {
             Recorder.LaneRecording lane = recorder.lane(0);
-            ClusterSnapshot empty = new ClusterSnapshot(1, List.of(), Map.of(), List.of());
+            ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
             lane.add(new RecordingEntry.Opened(0, BEGIN, "default", "", empty, false, Map.of()));
             for (String node : List.of("pod-1", "web")) {
                 Metric reading = new Metric(Head.of("default", node, BEGIN, null), "load", 1);
@@ -540,7 +540,7 @@ class ReplayTest {
         try (Recorder recorder =
                 Recorder.start(new RecordingSettings(true, recordings, 1, 10), header, new SimpleMeterRegistry())) {
             Recorder.LaneRecording lane = recorder.lane(0);
-            ClusterSnapshot empty = new ClusterSnapshot(1, List.of(), Map.of(), List.of());
+            ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
             lane.add(new RecordingEntry.Opened(0, BEGIN, "default", "", empty, false, Map.of()));
             lane.add(new RecordingEntry.Command(0, BEGIN, "default", "{\"what\":\"verdict\"}", null));
             lane.add(new RecordingEntry.Command(0, BEGIN, "default", "{\"what\":\"silence\",\"counts\":true}", null));

@@ -71,7 +71,7 @@ final class SyntheticRecording {
                 lanes[lane] = recorder.lane(lane);
             }
             for (int cluster = 0; cluster < clusters; cluster++) {
-                ClusterSnapshot empty = new ClusterSnapshot(1, List.of(), Map.of(), List.of());
+                ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
                 int lane = cluster % LANES;
                 lanes[lane].add(new RecordingEntry.Opened(lane, BEGIN, name(cluster), "", empty, false, Map.of()));
             }

@@ -1,6 +1,5 @@
 package io.tocsin.cli.scenario;
 
-import io.tocsin.port.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.demo.DemoStory;
@@ -11,6 +10,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Topology;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.Command;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -101,7 +101,7 @@ class AlphaFilterTest {
     private static RuleSession session(RuleSet rules) {
         SessionSettings settings = new SessionSettings(
                 "c", null, Duration.ofMinutes(10), Duration.ofHours(24), new SeriesLimit(Integer.MAX_VALUE));
-        return new RuleSession(rules, settings, T0);
+        return new RuleSession(rules, settings, Set.of(), T0);
     }
 
     private static Reading draw(Random random, Instant at) {
@@ -152,13 +152,13 @@ class AlphaFilterTest {
                 newest.put(reading.key(), reading);
                 assertThat(session.put(reading)).isEqualTo(PutResult.TAKEN);
                 session.fire();
-                keys.addAll(session.drainChangedKeys());
+                keys.addAll(session.conclusions().drainKeys());
                 if (step % 10 == 0) {
                     try (RuleSession other = session(rules)) {
                         other.advance(at);
                         newest.values().forEach(other::put);
                         other.fire();
-                        keys.addAll(other.drainChangedKeys());
+                        keys.addAll(other.conclusions().drainKeys());
                         Map<String, String> expected = findings(other, keys);
                         assertThat(findings(session, keys)).as("step " + step).isEqualTo(expected);
                         compared += expected.size();

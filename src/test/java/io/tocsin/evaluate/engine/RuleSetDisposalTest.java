@@ -56,20 +56,20 @@ class RuleSetDisposalTest {
         var settings = new SessionSettings(
                 "default", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(1000));
         List<WeakReference<ClassLoader>> replaced = new ArrayList<>();
-        try (RuleSession session = new RuleSession(current, settings, NOW)) {
+        try (RuleSession session = new RuleSession(current, settings, Set.of(), NOW)) {
             for (int i = 0; i < 500; i++) {
                 Head head = new Head("default", "n" + i, NOW, NOW, Map.of(), null, true, null);
                 session.put(new Metric(head, "m", 100));
             }
             session.fire();
-            assertThat(session.drainChangedKeys()).hasSize(500);
+            assertThat(session.conclusions().drainKeys()).hasSize(500);
             Set<Thread> before = Thread.getAllStackTraces().keySet();
             for (int i = 1; i <= RELOADS; i++) {
                 RuleSet next = rules(i);
                 replaced.add(classes(current));
                 session.reload(next);
                 session.fire();
-                assertThat(session.drainChangedKeys()).isEmpty();
+                assertThat(session.conclusions().drainKeys()).isEmpty();
                 current.close();
                 current = next;
             }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CsvReaderTest {
     @Test
     void quotedValueMayHoldCommasQuotesAndLineBreaks() throws IOException {
-        CsvReader reader = new CsvReader(new StringReader("a, \"b,\"\"c\"\"\nd\" ,\n\n , \"\"\nx"));
+        CsvReader reader = new CsvReader(new StringReader("a, \"b,\"\"c\"\"\nd\" ,\n\n , \"\"\nx"), ',', 1);
         assertThat(reader.next().values()).containsExactly("a", "b,\"c\"\nd", "");
         assertThat(reader.line()).isEqualTo(1);
         assertThat(reader.next().values()).containsExactly("", "");
@@ -23,7 +23,7 @@ class CsvReaderTest {
 
     @Test
     void valueBeginsAtItsFirstCharacterOrQuote() {
-        assertThat(CsvReader.row("a,  b, \"c\",,").starts()).isEqualTo(List.of(0, 4, 7, 11, 12));
+        assertThat(CsvReader.row("a,  b, \"c\",,", ',').starts()).isEqualTo(List.of(0, 4, 7, 11, 12));
     }
 
     @ParameterizedTest
@@ -36,7 +36,7 @@ class CsvReaderTest {
                 "a,\"b,c | NOT_CLOSED | 2 | b,c"
             })
     void quoteOutOfPlaceIsTakenAsTextAndReported(String row, CsvReader.FlawKind kind, int at, String value) {
-        CsvReader.Row read = CsvReader.row(row);
+        CsvReader.Row read = CsvReader.row(row, ',');
         assertThat(read.flaw()).isEqualTo(new CsvReader.Flaw(kind, at));
         assertThat(read.values()).containsExactly("a", value);
     }

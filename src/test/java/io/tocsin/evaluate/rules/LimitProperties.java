@@ -144,6 +144,7 @@ class LimitProperties {
                 book,
                 new SessionSettings(
                         "default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(1_000)),
+                Set.of(),
                 NOW);
     }
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Findings of limit tables, with the row and the reading that they stand on. */
@@ -43,7 +44,7 @@ class LimitTableTest {
                             .isInstanceOfSatisfying(
                                     Metric.class,
                                     metric -> assertThat(metric.value()).isEqualTo(30)));
-            assertThat(session.firingCounts())
+            assertThat(session.conclusions().firingCounts())
                     .containsOnlyKeys("depth of web-1 is too high, critical", "depth of any node is too high, warning");
             assertThat(book.rules()).hasSize(3);
             assertThat(book.rule("depth of any node is too high, warning").text())
@@ -122,6 +123,7 @@ class LimitTableTest {
                 book,
                 new SessionSettings(
                         "default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(1_000)),
+                Set.of(),
                 NOW);
     }
 }

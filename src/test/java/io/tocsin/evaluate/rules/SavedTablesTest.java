@@ -41,7 +41,7 @@ class SavedTablesTest {
 
     private static String separatedBy(char separator) {
         return TABLE.lines()
-                .map(line -> CsvReader.row(line).values().stream()
+                .map(line -> CsvReader.row(line, ',').values().stream()
                         .map(cell -> cell.indexOf(separator) < 0 ? cell : '"' + cell + '"')
                         .collect(Collectors.joining(String.valueOf(separator))))
                 .collect(Collectors.joining("\r\n"));

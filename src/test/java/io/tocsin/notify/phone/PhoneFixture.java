@@ -263,7 +263,16 @@ final class PhoneFixture implements AutoCloseable {
                         one.state(), null, one.detail(), one.createdAt().plus(due)))
                 .toList();
         return store.commit(new Transaction(
-                        "default", epoch, clock.instant(), changes, notifications, List.of(), List.of(), List.of()))
+                        "default",
+                        epoch,
+                        clock.instant(),
+                        changes,
+                        notifications,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        0))
                 .thenRun(() -> vertx.eventBus().publish(Address.OUTBOX + settings.name(), ""));
     }
 

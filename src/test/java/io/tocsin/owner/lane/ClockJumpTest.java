@@ -50,7 +50,7 @@ class ClockJumpTest {
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
         TelemetrySettings telemetry = new TelemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
-        ClusterDirectory directory = new ClusterDirectory(1);
+        ClusterDirectory directory = new ClusterDirectory(1, Set.of());
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         var services = new LaneVerticle.Services(
                 store,

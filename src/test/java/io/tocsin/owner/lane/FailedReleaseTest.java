@@ -42,7 +42,7 @@ class FailedReleaseTest {
             """;
 
     private final Vertx vertx = Vertx.vertx();
-    private final ClusterDirectory directory = new ClusterDirectory(1);
+    private final ClusterDirectory directory = new ClusterDirectory(1, Set.of());
     private volatile Instant now = MonitorFixture.START;
     private volatile String failing;
 

@@ -71,7 +71,7 @@ class LaneSupervisorTest {
     void checksMissedWhileTheProcessWasSuspendedDoNotFollowAtOnce(@TempDir Path data) throws Exception {
         Vertx vertx = Vertx.vertx();
         Store store = TestStores.sqlite(data);
-        ClusterDirectory directory = new ClusterDirectory(1);
+        ClusterDirectory directory = new ClusterDirectory(1, Set.of());
         TelemetrySettings telemetry = new TelemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 10, 10, TelemetrySettings.TIMING_WINDOW);
         LaneVerticle.Services services = TestLanes.services(

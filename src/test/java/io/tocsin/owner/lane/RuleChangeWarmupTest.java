@@ -28,7 +28,7 @@ class RuleChangeWarmupTest {
                 RuleSet after = MonitorFixture.rules(RuleTexts.LOG_RECEIVES_ALL)) {
             MonitorSettings settings = TestLanes.settings(before, telemetry, 2000)
                     .forCluster("default", Map.of("memory is high", "did not return"), SilenceIndex.NONE);
-            ClusterSnapshot empty = new ClusterSnapshot(1, List.of(), Map.of(), List.of());
+            ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
             try (ClusterMonitor monitor = new ClusterMonitor(before, settings, empty, MonitorFixture.START)) {
                 List<Telemetry> readings = IntStream.range(0, 1000)
                         .<Telemetry>mapToObj(node -> SampleTelemetry.memory("n" + node, 0, 50))

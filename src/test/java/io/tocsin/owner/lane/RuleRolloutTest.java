@@ -72,7 +72,7 @@ class RuleRolloutTest {
         milder = MonitorFixture.rules(RuleTexts.MEMORY_IS_HIGH.replace("> 85", "> 92"));
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
 
-        directory = new ClusterDirectory(LANES);
+        directory = new ClusterDirectory(LANES, Set.of());
         TelemetrySettings telemetry = new TelemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 1000, 1000, TelemetrySettings.TIMING_WINDOW);
         LaneSettings settings = TestLanes.settings(first, telemetry, 1000);

@@ -87,7 +87,7 @@ class SlowStoreTest {
     /** A permit for each claim of a cluster. */
     private final Semaphore claims = new Semaphore(100);
 
-    private final ClusterDirectory directory = new ClusterDirectory(1);
+    private final ClusterDirectory directory = new ClusterDirectory(1, Set.of());
     private volatile boolean holdCommits;
     private volatile boolean holdReleases;
     /** A cluster whose state in the store cannot be restored. */

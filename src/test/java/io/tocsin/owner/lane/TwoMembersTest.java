@@ -231,7 +231,7 @@ class TwoMembersTest {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         List<String> deployments = new ArrayList<>();
         Ownership view = ownership.of(name);
-        ClusterDirectory directory = new ClusterDirectory(LANES);
+        ClusterDirectory directory = new ClusterDirectory(LANES, Set.of());
         TelemetrySettings telemetry = new TelemetrySettings(
                 Duration.ofSeconds(60), RecordingSettings.OFF, 1000, 2000, TelemetrySettings.TIMING_WINDOW);
         LaneSettings lane = TestLanes.settings(rules, telemetry, 2000);
@@ -312,7 +312,7 @@ class TwoMembersTest {
 
     @Test
     void blockedLaneDoesNotDelayTheOthersOfItsMember() throws Exception {
-        ClusterDirectory lanes = new ClusterDirectory(LANES);
+        ClusterDirectory lanes = new ClusterDirectory(LANES, Set.of());
         String other = IntStream.range(1, 20)
                 .mapToObj(number -> "c" + number)
                 .filter(one -> lanes.laneOf(one) != lanes.laneOf("c0"))
@@ -823,7 +823,7 @@ class TwoMembersTest {
         get(west.vertx().eventBus().request(address, packet, options));
         get(west.vertx().eventBus().request(address, packet, options));
 
-        assertThat(store.history().diagnostics("c1", DebugTrace.TYPE, 10)).hasSize(1);
+        assertThat(TestStores.diagnostics(store, "c1", DebugTrace.TYPE, 10)).hasSize(1);
         assertThat(east.count("tocsin_forwarded_twice_total")).isEqualTo(1);
     }
 
