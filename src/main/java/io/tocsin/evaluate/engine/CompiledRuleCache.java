@@ -1,6 +1,8 @@
 package io.tocsin.evaluate.engine;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
@@ -17,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.drools.compiler.compiler.io.memory.MemoryFileSystem;
 import org.drools.compiler.kie.builder.impl.KieBuilderImpl;
 import org.drools.compiler.kie.builder.impl.MemoryKieModule;
@@ -117,8 +121,22 @@ public final class CompiledRuleCache {
         ReleaseId id = RuleCompiler.id(version);
         KieModuleModel model = KieServices.get().newKieModuleModel();
         KieBuilderImpl.setDefaultsforEmptyKieModule(model);
-        MemoryFileSystem files = MemoryFileSystem.readFromJar(module);
-        return RuleCompiler.Result.of(new CanonicalKieModule(new MemoryKieModule(id, model, files)));
+        return RuleCompiler.Result.of(new CanonicalKieModule(new MemoryKieModule(id, model, unpack(module))));
+    }
+
+    /** Drools' own {@code readFromJar} inflates byte by byte, a million native calls for the shipped rules. */
+    private static MemoryFileSystem unpack(byte[] module) {
+        MemoryFileSystem files = new MemoryFileSystem();
+        try (ZipInputStream jar = new ZipInputStream(new ByteArrayInputStream(module))) {
+            for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
+                if (!entry.isDirectory()) {
+                    files.write(entry.getName(), jar.readAllBytes(), true);
+                }
+            }
+        } catch (IOException damaged) {
+            throw new UncheckedIOException("compiled rules cannot be read", damaged);
+        }
+        return files;
     }
 
     /** Loads the module of a file; null if there is none, or not the whole. */

@@ -129,6 +129,15 @@ public final class RuleCompiler {
             super(parent);
         }
 
+        /** The compiler tries each name of a rule as a class in every imported package. */
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (getResource(name.replace('.', '/') + ".class") == null) {
+                throw new ClassNotFoundException(name);
+            }
+            return super.loadClass(name, resolve);
+        }
+
         @Override
         public URL getResource(String name) {
             if (!name.endsWith(".class")) {

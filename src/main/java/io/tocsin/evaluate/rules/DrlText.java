@@ -21,6 +21,7 @@ public final class DrlText {
     private final StringBuilder code;
     private final StringBuilder uncommented;
     private final int[] lineStarts;
+    private final List<Section> sections;
     private final TreeMap<Integer, RuleProblem> problems = new TreeMap<>();
 
     /** A part of the file, from the first character up to the one before {@code end}. */
@@ -37,6 +38,7 @@ public final class DrlText {
         while (at < text.length()) {
             at = next(at);
         }
+        this.sections = findSections();
     }
 
     private static int[] lineStarts(String text) {
@@ -145,6 +147,10 @@ public final class DrlText {
 
     /** The header of the file, then each rule with all that follows it up to the next one. */
     public List<Section> sections() {
+        return sections;
+    }
+
+    private List<Section> findSections() {
         List<Section> sections = new ArrayList<>();
         Matcher rule = RULE.matcher(code);
         int start = 0;
@@ -154,7 +160,7 @@ public final class DrlText {
             start = next;
         }
         sections.add(new Section(start, text.length()));
-        return sections;
+        return List.copyOf(sections);
     }
 
     /** The sections of the rules. */
