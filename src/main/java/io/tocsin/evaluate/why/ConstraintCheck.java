@@ -40,19 +40,20 @@ public record ConstraintCheck(
      * @param bindings the variables, with the fact
      */
     static List<ConstraintCheck> of(List<Term> terms, Object fact, VariableBindings bindings) {
+        Map<String, Object> written = bindings.asWritten();
         return terms.stream()
                 .sorted(Comparator.comparingInt(Term::order))
-                .map(term -> of(term, fact, bindings))
+                .map(term -> of(term, fact, bindings, written))
                 .toList();
     }
 
-    private static ConstraintCheck of(Term term, Object fact, VariableBindings bindings) {
+    private static ConstraintCheck of(Term term, Object fact, VariableBindings bindings, Map<String, Object> written) {
         ConstraintResult result = ConditionEvaluator.test(term.constraint(), bindings);
         if (result == ConstraintResult.UNKNOWN) {
             String note = "unknown: " + reason(term.constraint(), bindings);
             return new ConstraintCheck(term.text(), term.line(), result, null, null, null, null, Map.of(), note);
         }
-        ConstraintParser parsed = new ConstraintParser(term.tokens(), fact, bindings.asWritten());
+        ConstraintParser parsed = new ConstraintParser(term.tokens(), fact, written);
         boolean comparison = parsed.operator != null && agrees(parsed, result);
         return new ConstraintCheck(
                 term.text(),

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 final class ConstraintParser {
     private static final Pattern TOKEN = Pattern.compile("\\s*(?:(?<number>\\d+(?:\\.\\d+)?(?:[eE]-?\\d+)?)[lLdDfF]?"
             + "|\"(?<text>(?:[^\"\\\\]|\\\\.)*+)\"|(?<name>[A-Za-z_$][\\w$]*)|(?<sign>==|!=|<=|>=|&&|\\|\\||\\S))");
+    private static final Pattern INTEGER = Pattern.compile("\\d{1,18}");
     private static final List<String> COMPARISONS =
             List.of("==", "!=", "<", "<=", ">", ">=", "contains", "memberOf", "matches", "in");
     private static final int MAX_VALUES = 8;
@@ -29,6 +31,9 @@ final class ConstraintParser {
             return Stream.of(type.getMethods()).collect(Collectors.groupingBy(Method::getName));
         }
     };
+
+    /** The types of the model that constraints name, such as enumerations. */
+    private static final Map<String, Class<?>> MODEL_TYPES = new ConcurrentHashMap<>();
 
     enum TokenType {
         NUMBER,
@@ -198,7 +203,7 @@ final class ConstraintParser {
     }
 
     private static Object number(String text) {
-        if (text.matches("\\d{1,18}")) {
+        if (INTEGER.matcher(text).matches()) {
             return Long.valueOf(text);
         }
         return Double.valueOf(text);
@@ -225,6 +230,10 @@ final class ConstraintParser {
         if (isField(name)) {
             return field(fact, name);
         }
+        return MODEL_TYPES.computeIfAbsent(name, ConstraintParser::modelType);
+    }
+
+    private static Class<?> modelType(String name) {
         try {
             return Class.forName("io.tocsin.model." + name);
         } catch (ClassNotFoundException | NoClassDefFoundError other) {
@@ -264,9 +273,14 @@ final class ConstraintParser {
     }
 
     private boolean isField(String name) {
-        return fact != null
-                && methods(fact.getClass(), name).stream()
-                        .anyMatch(method -> method.getParameterCount() == 0 && method.getReturnType() != void.class);
+        if (fact != null) {
+            for (Method method : methods(fact.getClass(), name)) {
+                if (method.getParameterCount() == 0 && method.getReturnType() != void.class) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static List<Method> methods(Class<?> type, String name) {
@@ -352,6 +366,9 @@ final class ConstraintParser {
 
     /** The arguments as a method takes them; null if they do not fit. */
     private static Object[] convert(Method method, Object[] arguments) {
+        if (method.getParameterCount() == 0) {
+            return arguments.length == 0 ? arguments : null;
+        }
         Class<?>[] types = method.getParameterTypes();
         int fixed = method.isVarArgs() ? types.length - 1 : types.length;
         if (arguments.length < fixed || !method.isVarArgs() && arguments.length > fixed) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.drools.model.AccumulatePattern;
 import org.drools.model.Condition;
 import org.drools.model.Pattern;
@@ -80,14 +81,12 @@ final class RuleTracer {
             }
         }
         if (best != null) {
-            return new TracePath(
-                    step(Kind.MATCH, part, true, examined, matched, List.of(examine(part, chosen, bindings))), best);
+            return path(Kind.MATCH, part, examined, matched, examined(part, List.of(chosen), bindings), best);
         }
-        List<ExaminedFact> nearest = nearest(part, candidates, bindings, 1);
-        VariableBindings after = nearest.isEmpty()
-                ? bindings
-                : ConditionEvaluator.bind(pattern, nearest.get(0).fact(), bindings);
-        return new TracePath(step(Kind.MATCH, part, false, examined, 0, nearest), trace(index + 1, after));
+        List<Object> nearest = nearest(part, candidates, bindings, 1);
+        VariableBindings after =
+                nearest.isEmpty() ? bindings : ConditionEvaluator.bind(pattern, nearest.get(0), bindings);
+        return path(Kind.MATCH, part, examined, 0, examined(part, nearest, bindings), trace(index + 1, after));
     }
 
     private TracePath not(Part part, int index, VariableBindings bindings) {
@@ -99,7 +98,7 @@ final class RuleTracer {
             }
             return false;
         });
-        List<ExaminedFact> examples = matches.stream()
+        Supplier<List<ExaminedFact>> examples = () -> matches.stream()
                 .flatMap(match -> match.values().entrySet().stream()
                         .filter(entry -> !bindings.values().containsKey(entry.getKey()))
                         .map(Map.Entry::getValue))
@@ -112,19 +111,18 @@ final class RuleTracer {
                                 ? List.of()
                                 : examine(part, fact, bindings).checks()))
                 .toList();
-        TraceStep step = step(Kind.NOT, part, count[0] == 0, factCount(part), count[0], examples);
-        return new TracePath(step, trace(index + 1, bindings));
+        return path(Kind.NOT, part, factCount(part), count[0], examples, trace(index + 1, bindings));
     }
 
     private TracePath exists(Part part, int index, VariableBindings bindings) {
         boolean holds = evaluator.exists(List.of(inner(part)), bindings);
         Pattern<?> pattern = part.pattern();
-        List<ExaminedFact> nearest = pattern == null
+        List<Object> nearest = pattern == null
                 ? List.of()
                 : nearest(
                         part, evaluator.facts().of(pattern.getPatternVariable().getType()), bindings, 1);
-        TraceStep step = step(Kind.EXISTS, part, holds, factCount(part), holds ? 1 : 0, nearest);
-        return new TracePath(step, trace(index + 1, bindings));
+        TracePath rest = trace(index + 1, bindings);
+        return path(Kind.EXISTS, part, factCount(part), holds ? 1 : 0, examined(part, nearest, bindings), rest);
     }
 
     private static Condition inner(Part part) {
@@ -133,88 +131,97 @@ final class RuleTracer {
 
     private TracePath accumulate(Part part, int index, VariableBindings bindings) {
         Accumulation accumulation = new Accumulation((AccumulatePattern<?>) part.condition(), evaluator, bindings);
-        boolean holds = accumulation.bindings() != null;
-        VariableBindings after = holds ? accumulation.bindings() : bindings;
-        List<ConstraintCheck> checks = new ArrayList<>();
-        for (Pattern<?> result : part.results()) {
-            Object value = after.get(result.getPatternVariable());
-            holds &= evaluator.match(result, value, after) != null;
-            checks.addAll(ConstraintCheck.of(part.terms().get(result), value, after));
-        }
-        TraceStep step = new TraceStep(
+        VariableBindings after = accumulation.bindings() != null ? accumulation.bindings() : bindings;
+        boolean holds = accumulation.bindings() != null
+                && part.results().stream()
+                        .allMatch(result ->
+                                evaluator.match(result, after.get(result.getPatternVariable()), after) != null);
+        Supplier<List<ExaminedFact>> examples = accumulated(part, accumulation, bindings);
+        Supplier<TraceStep> step = () -> new TraceStep(
                 Kind.ACCUMULATE,
                 part.element(),
                 ConstraintResult.of(holds),
                 type(part),
                 factCount(part),
                 accumulation.count(),
-                accumulated(part, accumulation, bindings),
-                checks,
+                examples.get(),
+                resultChecks(part, after),
                 accumulation.results());
-        return new TracePath(step, trace(index + 1, after));
+        return new TracePath(holds, step, trace(index + 1, after));
+    }
+
+    private static List<ConstraintCheck> resultChecks(Part part, VariableBindings bindings) {
+        List<ConstraintCheck> checks = new ArrayList<>();
+        for (Pattern<?> result : part.results()) {
+            checks.addAll(
+                    ConstraintCheck.of(part.terms().get(result), bindings.get(result.getPatternVariable()), bindings));
+        }
+        return checks;
     }
 
     /** Some of the facts that were accumulated, then some of the same node that nearly were. */
-    private List<ExaminedFact> accumulated(Part part, Accumulation accumulation, VariableBindings bindings) {
+    private Supplier<List<ExaminedFact>> accumulated(Part part, Accumulation accumulation, VariableBindings bindings) {
         Pattern<?> pattern = part.pattern();
-        List<ExaminedFact> examples = new ArrayList<>();
-        accumulation.facts().stream()
-                .limit(MAX_EXAMPLES)
-                .map(fact -> pattern == null ? new ExaminedFact(fact, true, List.of()) : examine(part, fact, bindings))
-                .forEach(examples::add);
-        if (pattern != null) {
-            Set<Object> accumulated = Collections.newSetFromMap(new IdentityHashMap<>());
-            accumulated.addAll(accumulation.facts());
-            List<Object> others = evaluator
-                    .facts()
-                    .ofNode(pattern.getPatternVariable().getType())
-                    .stream()
-                    .filter(fact -> !accumulated.contains(fact))
+        List<Object> examples = new ArrayList<>(
+                accumulation.facts().stream().limit(MAX_EXAMPLES).toList());
+        if (pattern == null) {
+            return () -> examples.stream()
+                    .map(fact -> new ExaminedFact(fact, true, List.of()))
                     .toList();
-            examples.addAll(nearest(part, others, bindings, MAX_EXAMPLES));
         }
-        return examples;
+        Set<Object> accumulated = Collections.newSetFromMap(new IdentityHashMap<>());
+        accumulated.addAll(accumulation.facts());
+        List<Object> others = evaluator
+                .facts()
+                .ofNode(pattern.getPatternVariable().getType())
+                .stream()
+                .filter(fact -> !accumulated.contains(fact))
+                .toList();
+        examples.addAll(nearest(part, others, bindings, MAX_EXAMPLES));
+        return examined(part, examples, bindings);
     }
 
     private TracePath group(Part part, int index, VariableBindings bindings) {
         Kind kind = part.condition().getType() == Condition.Type.FORALL ? Kind.FORALL : Kind.GROUP;
         TracePath[] best = new TracePath[1];
         evaluator.each(part.condition(), bindings, after -> {
-            TracePath path = new TracePath(step(kind, part, true, 0, 1, List.of()), trace(index + 1, after));
+            TracePath path = path(kind, part, 0, 1, List::of, trace(index + 1, after));
             best[0] = path.isBetterThan(best[0]) ? path : best[0];
             return path.holds();
         });
-        return best[0] != null
-                ? best[0]
-                : new TracePath(step(kind, part, false, 0, 0, List.of()), trace(index + 1, bindings));
+        return best[0] != null ? best[0] : path(kind, part, 0, 0, List::of, trace(index + 1, bindings));
     }
 
     /** The facts that come nearest to matching the pattern of an element, nearest first. */
-    private List<ExaminedFact> nearest(Part part, List<Object> facts, VariableBindings bindings, int max) {
-        record Ranked(Object fact, MatchDistance distance) {}
-        Pattern<?> pattern = part.pattern();
-        List<Term> terms = part.terms().get(pattern);
+    private List<Object> nearest(Part part, List<Object> facts, VariableBindings bindings, int max) {
+        record Ranked(Object fact, VariableBindings after, List<Term> failing, MatchDistance distance) {}
+        List<Object> furthest = furthest(part, facts, bindings, max);
+        if (furthest.size() < 2) {
+            return furthest;
+        }
         List<Ranked> ranked = new ArrayList<>();
-        for (Object fact : furthest(part, facts, bindings, max)) {
-            VariableBindings after = ConditionEvaluator.bind(pattern, fact, bindings);
-            List<ConstraintResult> results = terms.stream()
-                    .map(term -> ConditionEvaluator.test(term.constraint(), after))
-                    .toList();
-            ranked.add(new Ranked(fact, MatchDistance.of(results, 0)));
+        for (Object fact : furthest) {
+            VariableBindings after = ConditionEvaluator.bind(part.pattern(), fact, bindings);
+            List<ConstraintResult> results = new ArrayList<>();
+            List<Term> failing = new ArrayList<>();
+            for (Term term : part.terms().get(part.pattern())) {
+                ConstraintResult result = ConditionEvaluator.test(term.constraint(), after);
+                results.add(result);
+                if (result == ConstraintResult.FAILS) {
+                    failing.add(term);
+                }
+            }
+            ranked.add(new Ranked(fact, after, failing, MatchDistance.of(results, 0)));
         }
         ranked.sort(Comparator.comparing(Ranked::distance));
-        List<Ranked> top = new ArrayList<>(ranked.subList(0, Math.min(ranked.size(), MAX_COMPARED)));
-        if (top.size() > 1) {
-            top.replaceAll(one -> new Ranked(
-                    one.fact(),
-                    one.distance()
-                            .withDifference(examine(part, one.fact(), bindings).checks())));
-            top.sort(Comparator.comparing(Ranked::distance));
-        }
-        return top.stream()
-                .limit(max)
-                .map(one -> examine(part, one.fact(), bindings))
-                .toList();
+        List<Ranked> top = ranked.subList(0, Math.min(ranked.size(), MAX_COMPARED));
+        top.replaceAll(one -> new Ranked(
+                one.fact(),
+                one.after(),
+                one.failing(),
+                one.distance().withDifference(ConstraintCheck.of(one.failing(), one.fact(), one.after()))));
+        top.sort(Comparator.comparing(Ranked::distance));
+        return top.stream().limit(max).map(Ranked::fact).toList();
     }
 
     /**
@@ -247,6 +254,10 @@ final class RuleTracer {
         return furthest;
     }
 
+    private static Supplier<List<ExaminedFact>> examined(Part part, List<Object> facts, VariableBindings bindings) {
+        return () -> facts.stream().map(fact -> examine(part, fact, bindings)).toList();
+    }
+
     private static ExaminedFact examine(Part part, Object fact, VariableBindings bindings) {
         VariableBindings after = ConditionEvaluator.bind(part.pattern(), fact, bindings);
         return new ExaminedFact(
@@ -268,6 +279,12 @@ final class RuleTracer {
         return part.pattern() == null
                 ? ""
                 : part.pattern().getPatternVariable().getType().getSimpleName();
+    }
+
+    private static TracePath path(
+            Kind kind, Part part, int examined, int matched, Supplier<List<ExaminedFact>> examples, TracePath rest) {
+        boolean holds = kind == Kind.NOT ? matched == 0 : matched > 0;
+        return new TracePath(holds, () -> step(kind, part, holds, examined, matched, examples.get()), rest);
     }
 
     private static TraceStep step(
