@@ -16,11 +16,14 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath;
 import com.tngtech.archunit.lang.ArchRule;
 import io.tocsin.port.Command;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,13 +43,7 @@ class ArchitectureTest {
     private static final JavaClasses MAIN = ArchConfiguration.withThreadLocalScope(configuration -> {
         configuration.setClassResolver(SelectedClassResolverFromClasspath.class);
         configuration.setClassResolverArguments("io.vertx.core");
-        return classesBeside(Appliance.class);
-    });
-
-    /** Without the classes of libraries, as they are checked for calls only. */
-    private static final JavaClasses TESTS = ArchConfiguration.withThreadLocalScope(configuration -> {
-        configuration.setResolveMissingDependenciesFromClassPath(false);
-        return classesBeside(ArchitectureTest.class);
+        return classesBeside(Appliance.class, any -> true);
     });
 
     /** Package | packages of Tocsin that it may use | libraries that it may use beside the JDK and slf4j | reason. */
@@ -128,8 +125,9 @@ class ArchitectureTest {
                 .because(reason));
     }
 
-    private static JavaClasses classesBeside(Class<?> one) {
+    private static JavaClasses classesBeside(Class<?> one, ImportOption which) {
         return new ClassFileImporter()
+                .withImportOption(which)
                 .importUrl(one.getProtectionDomain().getCodeSource().getLocation());
     }
 
@@ -312,7 +310,24 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(Thread.class, "sleep", long.class, int.class)
                 .because("a test waits for a condition: a latch, Awaitility, or a time that it sets itself")
-                .check(TESTS);
+                .check(testsThatName("sleep"));
+    }
+
+    /** A class that calls a method has its name in its file. Without the classes of libraries, as only calls are checked. */
+    private static JavaClasses testsThatName(String method) {
+        return ArchConfiguration.withThreadLocalScope(configuration -> {
+            configuration.setResolveMissingDependenciesFromClassPath(false);
+            return classesBeside(
+                    ArchitectureTest.class, file -> text(Path.of(file.asURI())).contains(method));
+        });
+    }
+
+    private static String text(Path classFile) {
+        try {
+            return Files.readString(classFile, StandardCharsets.ISO_8859_1);
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
+        }
     }
 
     @Test

@@ -1,11 +1,23 @@
 package io.tocsin;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.RandomGenerator;
+import net.jqwik.api.Shrinkable;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyAttributes;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+import net.jqwik.api.sessions.JqwikSession;
 
 /**
  * Gives each property test the same random values in every build, so that a build fails only because of what was changed.
@@ -29,5 +41,51 @@ public final class PropertyRuns implements AroundPropertyHook {
         }
         attributes.setTries(attributes.tries().orElse(1_000) * FACTOR);
         return property.execute();
+    }
+
+    /**
+     * Checks a property inside a Jupiter test, which runs beside other classes; jqwik's own engine runs alone after all of them.
+     * Seed and factor apply as above, and a value that fails is shrunk.
+     */
+    public static <T> void forAll(int tries, Supplier<Arbitrary<T>> values, Consumer<T> property) {
+        long seed = SEED.equals("random") ? new Random().nextLong() : Long.parseLong(SEED);
+        Random random = new Random(seed);
+        JqwikSession.start();
+        try {
+            RandomGenerator<T> generator = values.get().generator(tries * FACTOR, true);
+            for (int i = 0; i < tries * FACTOR; i++) {
+                Optional<Failure<T>> failure = Failure.of(generator.next(random), property);
+                if (failure.isPresent()) {
+                    Failure<T> least = failure.get().shrunk(property);
+                    throw new AssertionError(
+                            "fails with seed " + seed + " for " + least.sample().value(), least.cause());
+                }
+            }
+        } finally {
+            JqwikSession.finish();
+        }
+    }
+
+    private record Failure<T>(Shrinkable<T> sample, Throwable cause) {
+        private static final Duration SHRINKING = Duration.ofSeconds(10);
+
+        static <T> Optional<Failure<T>> of(Shrinkable<T> sample, Consumer<T> property) {
+            return Optional.ofNullable(catchThrowable(() -> property.accept(sample.value())))
+                    .map(cause -> new Failure<>(sample, cause));
+        }
+
+        Failure<T> shrunk(Consumer<T> property) {
+            long end = System.nanoTime() + SHRINKING.toNanos();
+            Failure<T> least = this;
+            Iterator<Shrinkable<T>> smaller = sample.shrink().iterator();
+            while (smaller.hasNext() && System.nanoTime() - end < 0) {
+                Optional<Failure<T>> failure = of(smaller.next(), property);
+                if (failure.isPresent()) {
+                    least = failure.get();
+                    smaller = least.sample.shrink().iterator();
+                }
+            }
+            return least;
+        }
     }
 }

@@ -5,9 +5,13 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.cert.Certificate;
+import java.security.spec.RSAKeyGenParameterSpec;
+import java.security.spec.RSAPrivateCrtKeySpec;
+import java.security.spec.RSAPublicKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -28,20 +32,25 @@ public record TestCertificate(Path cert, Path key, Certificate certificate) {
     /** By algorithm and name: what this process has generated. */
     private static final Map<String, Generated> GENERATED = new ConcurrentHashMap<>();
 
+    static {
+        // Vert.x puts each key into a key store in memory, which hashes its password 10,000 times by default
+        System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+    }
+
     private record Generated(KeyPair keys, Certificate certificate) {}
 
     /** Writes the certificate of this name and its key to a folder; another name has another key. */
     public static TestCertificate make(Path folder, String name) throws IOException {
-        return write(folder, name, "EC", 256);
+        return write(folder, name, "EC");
     }
 
-    /** The same with an RSA key. */
+    /** The same with an RSA key, which is the same for every name. */
     static TestCertificate makeRsa(Path folder, String name) throws IOException {
-        return write(folder, name, "RSA", 2048);
+        return write(folder, name, "RSA");
     }
 
-    private static TestCertificate write(Path folder, String name, String algorithm, int bits) throws IOException {
-        Generated made = GENERATED.computeIfAbsent(algorithm + " " + name, any -> generate(name, algorithm, bits));
+    private static TestCertificate write(Path folder, String name, String algorithm) throws IOException {
+        Generated made = GENERATED.computeIfAbsent(algorithm + " " + name, any -> generate(name, algorithm));
         Path cert = folder.resolve(name + ".crt");
         Path key = folder.resolve(name + ".key");
         try {
@@ -53,11 +62,31 @@ public record TestCertificate(Path cert, Path key, Certificate certificate) {
         return new TestCertificate(cert, key, made.certificate());
     }
 
-    private static Generated generate(String name, String algorithm, int bits) {
+    private static KeyPair ecKeys() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        return generator.generateKeyPair();
+    }
+
+    /** 2,048 bits from two known primes, as the search for random ones takes seconds. */
+    private static KeyPair rsaKeys() throws GeneralSecurityException {
+        BigInteger p = BigInteger.valueOf(3).shiftLeft(1022).add(BigInteger.valueOf(1037));
+        BigInteger q = BigInteger.valueOf(7).shiftLeft(1021).add(BigInteger.valueOf(309));
+        BigInteger modulus = p.multiply(q);
+        BigInteger e = RSAKeyGenParameterSpec.F4;
+        BigInteger belowP = p.subtract(BigInteger.ONE);
+        BigInteger belowQ = q.subtract(BigInteger.ONE);
+        BigInteger d = e.modInverse(belowP.multiply(belowQ));
+        KeyFactory factory = KeyFactory.getInstance("RSA");
+        return new KeyPair(
+                factory.generatePublic(new RSAPublicKeySpec(modulus, e)),
+                factory.generatePrivate(
+                        new RSAPrivateCrtKeySpec(modulus, e, d, p, q, d.mod(belowP), d.mod(belowQ), q.modInverse(p))));
+    }
+
+    private static Generated generate(String name, String algorithm) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-            generator.initialize(bits);
-            KeyPair keys = generator.generateKeyPair();
+            KeyPair keys = algorithm.equals("EC") ? ecKeys() : rsaKeys();
             X500Name owner = new X500Name("CN=" + name);
             Instant now = Instant.now();
             var certificate = new JcaX509v3CertificateBuilder(

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,6 +22,8 @@ class LinksTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
     private static final Pattern MENTION = Pattern.compile("docs/(?!runbooks/x\\.md)[\\w/-]+\\.md(#[\\w-]+)?");
+
+    private static final Map<Path, Set<String>> ANCHORS = new ConcurrentHashMap<>();
 
     static Set<Path> pages() throws IOException {
         try (Stream<Path> files = Stream.of("docs", "rules", "docker").flatMap(folder -> below(folder, ".md"))) {
@@ -69,7 +73,9 @@ class LinksTest {
         assertThat(to).as("%s in %s", target, from).exists();
         assertThat(hasMoved(to)).as("%s in %s has moved", target, from).isFalse();
         if (hash >= 0) {
-            assertThat(anchors(to)).as("%s in %s", target, from).contains(target.substring(hash + 1));
+            assertThat(ANCHORS.computeIfAbsent(to, LinksTest::anchors))
+                    .as("%s in %s", target, from)
+                    .contains(target.substring(hash + 1));
         }
     }
 

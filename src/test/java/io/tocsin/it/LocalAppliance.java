@@ -46,6 +46,7 @@ final class LocalAppliance implements AutoCloseable {
     private final Map<String, String> sets = new LinkedHashMap<>();
     private final HttpCaller http = new HttpCaller(url());
     private final LogText log = new LogText();
+    private boolean keepsLog = true;
     private Path data;
     private Appliance appliance;
 
@@ -89,6 +90,12 @@ final class LocalAppliance implements AutoCloseable {
         return set("hazelcast.enabled=true").set("hazelcast.port=" + busPort).set("hazelcast.members=" + members);
     }
 
+    /** Leaves the loggers of the process alone, as a test must that runs beside others; {@link #output} stays empty. */
+    LocalAppliance withoutOutput() {
+        keepsLog = false;
+        return this;
+    }
+
     /** Sets a value of the configuration, as {@code --set} does. */
     LocalAppliance set(String value) {
         int equals = value.indexOf('=');
@@ -126,7 +133,9 @@ final class LocalAppliance implements AutoCloseable {
         } catch (ConfigProblems e) {
             throw new AssertionError(e.problems().toString(), e);
         }
-        log.start();
+        if (keepsLog) {
+            log.start();
+        }
         appliance = Appliance.start(config.settings(), Clock.systemUTC());
         appliance.announce(config.warnings().stream().map(Object::toString).toList());
     }
@@ -252,6 +261,9 @@ final class LocalAppliance implements AutoCloseable {
 
         @Override
         public void stop() {
+            if (!isStarted()) {
+                return;
+            }
             root.detachAppender(this);
             loggers.forEach(logger -> {
                 logger.detachAppender(this);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.Appliance;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
+import io.tocsin.store.SqliteTemplate;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,7 @@ class StuckRuleTest {
                 "collect.host.enabled", "false",
                 "rules.watch", "false",
                 "rules.stuck_after", "6s"));
+        SqliteTemplate.copyTo(folder.resolve("data"));
         Overrides overrides = new Overrides(folder.resolve("rules"), folder.resolve("data"));
         tocsin = Appliance.start(
                 ConfigLoader.load(null, sets, Map.of(), overrides).settings(), Clock.systemUTC());

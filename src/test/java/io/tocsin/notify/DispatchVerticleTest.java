@@ -34,10 +34,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 
 @ExtendWith(VertxExtension.class)
-@Isolated
 class DispatchVerticleTest {
     private static final DeliveryResult SENT = new DeliveryResult.Delivered("ok");
 
@@ -364,18 +362,17 @@ class DispatchVerticleTest {
                 null,
                 SampleNotifications.T0,
                 List.of(new Notification.Attempt(yesterday, 5, "retry", "HTTP 500"))));
-        try (LogCapture log = LogCapture.open()) {
+        try (LogCapture log = LogCapture.of(vertx)) {
             deploy("r", 1, always(DeliveryResult.Retry.of("HTTP 502")));
             awaitState(0, NotificationState.FAILED);
             assertThat(outbox.get(0).stateDetail()).isEqualTo("given up after 1d: HTTP 502");
-            assertThat(health)
-                    .containsExactly(new ReceiverHealth("r", false, "given up after 1d: HTTP 502", old.alertId()));
-            assertThat(log.lines())
+            await().untilAsserted(() -> assertThat(health)
+                    .containsExactly(new ReceiverHealth("r", false, "given up after 1d: HTTP 502", old.alertId())));
+            await().untilAsserted(() -> assertThat(log.lines())
                     .filteredOn(line -> line.contains("❌ receiver r"))
                     .singleElement()
-                    .satisfies(line -> {
-                        assertThat(line).contains("receiver r", old.alertId(), "HTTP 502");
-                    });
+                    .asString()
+                    .contains("receiver r", old.alertId(), "HTTP 502"));
         }
     }
 
@@ -389,20 +386,21 @@ class DispatchVerticleTest {
         awaitState(0, NotificationState.FAILED);
         addAndWake(SampleNotifications.notification("r", "n2", 1, ChangeKind.FIRED));
         awaitState(1, NotificationState.SENT);
-        assertThat(health).extracting(ReceiverHealth::up).containsExactly(false, true);
+        await().untilAsserted(
+                        () -> assertThat(health).extracting(ReceiverHealth::up).containsExactly(false, true));
         assertThat(health.get(0).checkName()).isEqualTo("receiver:r");
     }
 
     @Test
     void firstSuccessReportsTheReceiverAsUpOnce() {
-        try (LogCapture log = LogCapture.open()) {
+        try (LogCapture log = LogCapture.of(vertx)) {
             outbox.add(
                     SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED),
                     SampleNotifications.notification("r", "n2", 1, ChangeKind.FIRED));
             deploy("r", 1, always(SENT));
             awaitState(0, NotificationState.SENT);
             awaitState(1, NotificationState.SENT);
-            assertThat(health).containsExactly(new ReceiverHealth("r", true, null, null));
+            await().untilAsserted(() -> assertThat(health).containsExactly(new ReceiverHealth("r", true, null, null)));
             assertThat(log.lines()).noneMatch(line -> line.contains("works again"));
         }
     }
@@ -438,7 +436,8 @@ class DispatchVerticleTest {
         awaitDelivered(6);
         probe.complete(SENT);
         advanceUntil(() -> outbox.backlog("r") == 0);
-        assertThat(health).extracting(ReceiverHealth::up).containsExactly(false, true);
+        await().untilAsserted(
+                        () -> assertThat(health).extracting(ReceiverHealth::up).containsExactly(false, true));
     }
 
     @Test
@@ -548,7 +547,7 @@ class DispatchVerticleTest {
     @Test
     void memberThatDoesNotOwnTheReceiverSendsAndLogsNothing() {
         ownsReceiver.set(false);
-        try (LogCapture log = LogCapture.open()) {
+        try (LogCapture log = LogCapture.of(vertx)) {
             var verticle = deployTurn(always(SENT));
             addAndWake(SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED));
             await().during(Duration.ofMillis(200))
@@ -560,10 +559,10 @@ class DispatchVerticleTest {
             verticle.recheck();
             awaitState(0, NotificationState.SENT);
             assertThat(sends()).isEqualTo(1);
-            assertThat(log.lines())
+            await().untilAsserted(() -> assertThat(log.lines())
                     .filteredOn(line -> line.contains("receiver r active"))
-                    .hasSize(1);
-            assertThat(health).containsExactly(new ReceiverHealth("r", true, null, null));
+                    .hasSize(1));
+            await().untilAsserted(() -> assertThat(health).containsExactly(new ReceiverHealth("r", true, null, null)));
         }
     }
 
@@ -584,7 +583,7 @@ class DispatchVerticleTest {
         Promise<DeliveryResult> open = Promise.promise();
         outbox.add(SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED));
         var verticle = deployTurn(n -> open.future());
-        try (LogCapture log = LogCapture.open()) {
+        try (LogCapture log = LogCapture.of(vertx)) {
             awaitDelivered(1);
             // an open query of the outbox would still deliver what is added now
             await().until(() -> clock.next().equals(Optional.of(clock.instant().plus(WakeTimer.SOON))));
@@ -599,7 +598,7 @@ class DispatchVerticleTest {
             await().until(() ->
                     log.lines().stream().anyMatch(line -> line.contains("receiver r: this member no longer")));
             await().until(() -> sends() == 0);
-            assertThat(health).containsExactly(new ReceiverHealth("r", true, null, null));
+            await().untilAsserted(() -> assertThat(health).containsExactly(new ReceiverHealth("r", true, null, null)));
         }
     }
 
@@ -628,7 +627,7 @@ class DispatchVerticleTest {
     void leaseOfAnotherMemberIsRequestedAgainWithoutLogging() {
         outbox.setHeldByOther(true);
         outbox.add(SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED));
-        try (LogCapture log = LogCapture.open()) {
+        try (LogCapture log = LogCapture.of(vertx)) {
             deployTurn(always(SENT));
             for (int i = 1; i <= 8; i++) {
                 Instant next = SampleNotifications.T0.plusMillis(250L * i);
@@ -654,7 +653,7 @@ class DispatchVerticleTest {
             open.add(promise);
             return delivered.size() <= 2 ? promise.future() : Future.succeededFuture(SENT);
         });
-        try (LogCapture log = LogCapture.open()) {
+        try (LogCapture log = LogCapture.of(vertx)) {
             addAndWake(
                     SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED),
                     SampleNotifications.notification("r", "n2", 1, ChangeKind.FIRED));
@@ -670,9 +669,9 @@ class DispatchVerticleTest {
             await().until(() -> outbox.leases().size() == 2);
             awaitState(0, NotificationState.SENT);
             awaitState(1, NotificationState.SENT);
-            assertThat(log.lines())
+            await().untilAsserted(() -> assertThat(log.lines())
                     .filteredOn(line -> line.contains("taken over"))
-                    .hasSize(1);
+                    .hasSize(1));
         }
     }
 
@@ -740,7 +739,7 @@ class DispatchVerticleTest {
         var verticle = deployTurn(always(SENT));
         await().until(() -> outbox.leases().size() == 1);
         ownsReceiver.set(false);
-        try (LogCapture log = LogCapture.open()) {
+        try (LogCapture log = LogCapture.of(vertx)) {
             verticle.recheck();
             advanceUntil(() -> outbox.released() == 1);
             assertThat(log.lines()).noneMatch(line -> line.contains("this member no longer"));
@@ -776,7 +775,7 @@ class DispatchVerticleTest {
     void stoppingMemberWithoutALeaseLogsNothing() {
         ownsReceiver.set(false);
         deployTurn(always(SENT));
-        try (LogCapture log = LogCapture.open()) {
+        try (LogCapture log = LogCapture.of(vertx)) {
             vertx.undeploy(id).toCompletionStage().toCompletableFuture().join();
             assertThat(outbox.released()).isZero();
             assertThat(log.lines()).noneMatch(line -> line.contains("receiver r"));
@@ -791,7 +790,8 @@ class DispatchVerticleTest {
         ownsReceiver.set(false);
         verticle.recheck();
         await().until(() -> sends() == 0);
-        assertThat(health).extracting(ReceiverHealth::up).containsExactly(false);
+        await().untilAsserted(
+                        () -> assertThat(health).extracting(ReceiverHealth::up).containsExactly(false));
     }
 
     /** Lets second after second pass until it holds. */

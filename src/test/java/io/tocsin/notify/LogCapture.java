@@ -4,23 +4,45 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Everything that is logged while it is open, also by tests that run at the same time. A test that checks more than lines of
- * its own is {@code @Isolated}.
+ * What is logged while it is open. {@link #open} has the lines of tests that run at the same time, too: a test that checks more than
+ * lines of its own uses {@link #of} or is {@code @Isolated}.
  */
 public final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private static int open;
 
-    private final List<ILoggingEvent> events = new CopyOnWriteArrayList<>();
+    private final Queue<ILoggingEvent> events = new ConcurrentLinkedQueue<>();
 
-    private LogCapture() {}
+    /** Asked on the thread that logs. */
+    private final BooleanSupplier wanted;
 
+    private LogCapture(BooleanSupplier wanted) {
+        this.wanted = wanted;
+    }
+
+    /** Captures all lines of the process. */
     public static LogCapture open() {
-        LogCapture capture = new LogCapture();
+        return open(() -> true);
+    }
+
+    /** Captures the lines that are logged in a context of one Vert.x instance. */
+    public static LogCapture of(Vertx vertx) {
+        return open(() -> {
+            Context context = Vertx.currentContext();
+            return context != null && context.owner() == vertx;
+        });
+    }
+
+    private static LogCapture open(BooleanSupplier wanted) {
+        LogCapture capture = new LogCapture(wanted);
         capture.start();
         count(1);
         root().addAppender(capture);
@@ -42,7 +64,7 @@ public final class LogCapture extends AppenderBase<ILoggingEvent> implements Aut
     @Override
     protected void append(ILoggingEvent event) {
         // its warnings depend on the load of the machine
-        if (!event.getLoggerName().endsWith("BlockedThreadChecker")) {
+        if (wanted.getAsBoolean() && !event.getLoggerName().endsWith("BlockedThreadChecker")) {
             events.add(event);
         }
     }

@@ -22,6 +22,7 @@ import io.tocsin.model.Tracking;
 import io.tocsin.notify.slack.SlackSettings;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.SqlStore;
+import io.tocsin.store.SqliteTemplate;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreSettings;
 import io.tocsin.store.Transaction;
@@ -79,9 +80,12 @@ class StormTest {
     void start(Vertx vertx) {
         this.vertx = vertx;
         slack = FakeSlack.start(vertx, clock::instant);
-        settings = postgres
-                ? StoreSettings.of(PostgresServer.database(data), data, StoreSettings.DEGRADED_AFTER)
-                : new StoreSettings(null, data);
+        if (postgres) {
+            settings = StoreSettings.of(PostgresServer.database(data), data, StoreSettings.DEGRADED_AFTER);
+        } else {
+            SqliteTemplate.copyTo(data);
+            settings = new StoreSettings(null, data);
+        }
         open();
     }
 

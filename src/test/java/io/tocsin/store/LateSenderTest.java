@@ -7,6 +7,7 @@ import static io.tocsin.store.SampleTransactions.life;
 import static io.tocsin.store.SampleTransactions.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.PropertyRuns;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
@@ -28,13 +29,10 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AfterContainer;
-import net.jqwik.api.lifecycle.BeforeContainer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /**
  * Senders freeze, lose their lease, thaw, send late and crash, in any order: at the end the last notification that a receiver
@@ -48,12 +46,12 @@ class LateSenderTest {
     private static final Map<TestDatabase, Peers> PEERS = new HashMap<>();
     private static int histories;
 
-    @BeforeContainer
+    @BeforeAll
     static void open() throws IOException {
         data = Files.createTempDirectory("late");
     }
 
-    @AfterContainer
+    @AfterAll
     static void close() throws IOException {
         PEERS.values().forEach(peers -> peers.peers.forEach(PeerProcess::close));
         try (Stream<Path> files = Files.walk(data)) {
@@ -91,8 +89,7 @@ class LateSenderTest {
     /** One process acts on one alert, or on its first notification in flight. */
     record Event(Action action, int process, int alert) {}
 
-    @Provide
-    Arbitrary<List<Event>> histories() {
+    private Arbitrary<List<Event>> histories() {
         return Combinators.combine(
                         Arbitraries.frequency(
                                 Tuple.of(3, Action.NOTIFY),
@@ -111,17 +108,17 @@ class LateSenderTest {
                 .ofMaxSize(30);
     }
 
-    @Property(tries = 250)
-    void currentStateIsSentLastOnSqlite(@ForAll("histories") List<Event> history) {
-        run(TestDatabase.SQLITE, history);
+    @Test
+    void currentStateIsSentLastOnSqlite() {
+        PropertyRuns.forAll(250, this::histories, history -> run(TestDatabase.SQLITE, history));
     }
 
-    @Property(tries = 60)
-    void currentStateIsSentLastOnPostgresql(@ForAll("histories") List<Event> history) {
-        run(TestDatabase.POSTGRESQL, history);
+    @Test
+    void currentStateIsSentLastOnPostgresql() {
+        PropertyRuns.forAll(60, this::histories, history -> run(TestDatabase.POSTGRESQL, history));
     }
 
-    @Example
+    @Test
     void currentStateIsSentAgainIfAnOldOneArrivesMeanwhile() {
         run(
                 TestDatabase.SQLITE,

@@ -7,6 +7,7 @@ import static io.tocsin.store.SampleTransactions.life;
 import static io.tocsin.store.SampleTransactions.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.PropertyRuns;
 import io.tocsin.delivery.DeliveryPriority;
 import io.tocsin.delivery.DeliveryQueue;
 import io.tocsin.delivery.OutboxRow;
@@ -37,11 +38,9 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AfterContainer;
-import net.jqwik.api.lifecycle.BeforeContainer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** After any history of notifications and outcomes all outboxes have delivered the same, in order and completely. */
 class OutboxOrderTest {
@@ -55,7 +54,7 @@ class OutboxOrderTest {
     private static Path data;
     private static int histories;
 
-    @BeforeContainer
+    @BeforeAll
     static void open() throws IOException {
         data = Files.createTempDirectory("outbox");
         for (TestDatabase backing : TestDatabase.values()) {
@@ -63,7 +62,7 @@ class OutboxOrderTest {
         }
     }
 
-    @AfterContainer
+    @AfterAll
     static void close() throws IOException {
         STORES.values().forEach(Store::close);
         STORES.clear();
@@ -77,8 +76,7 @@ class OutboxOrderTest {
     /** Either a new notification of an alert, or an attempt of what is due, with its outcome. */
     record Event(boolean isNew, int alert, int delay, NotificationState outcome, boolean attempted) {}
 
-    @Provide
-    Arbitrary<List<Event>> histories() {
+    private Arbitrary<List<Event>> histories() {
         return Combinators.combine(
                         Arbitraries.of(true, true, false),
                         Arbitraries.integers().between(0, ALERTS - 1),
@@ -90,41 +88,45 @@ class OutboxOrderTest {
                 .ofMaxSize(40);
     }
 
-    @Property(tries = 5_000)
-    void theQueueDeliversAllNotificationsByRevision(@ForAll("histories") List<Event> history) {
-        TestedOutbox memory = new QueuedOutbox("history");
-        int second = 0;
-        for (Event event : history) {
-            memory.apply(event, ++second);
-        }
-        memory.drain(second);
-        memory.checkGuarantees();
+    @Test
+    void theQueueDeliversAllNotificationsByRevision() {
+        PropertyRuns.forAll(5_000, this::histories, history -> {
+            TestedOutbox memory = new QueuedOutbox("history");
+            int second = 0;
+            for (Event event : history) {
+                memory.apply(event, ++second);
+            }
+            memory.drain(second);
+            memory.checkGuarantees();
+        });
     }
 
-    @Property(tries = 60)
-    void everyOutboxDeliversAllNotificationsByRevision(@ForAll("histories") List<Event> history) {
-        String name = "history" + ++histories;
-        TestedOutbox memory = new QueuedOutbox(name);
-        List<TestedOutbox> others = STORES.values().stream()
-                .<TestedOutbox>map(store -> new StoredOutbox(store, name))
-                .toList();
-        int second = 0;
-        for (Event event : history) {
-            second++;
-            memory.apply(event, second);
-            for (TestedOutbox sql : others) {
-                sql.apply(event, second);
-                assertThat(texts(sql.delivered)).isEqualTo(texts(memory.delivered));
-                assertThat(sql.nextDue()).isEqualTo(memory.nextDue());
-                assertThat(sql.backlog()).isEqualTo(memory.backlog());
+    @Test
+    void everyOutboxDeliversAllNotificationsByRevision() {
+        PropertyRuns.forAll(60, this::histories, history -> {
+            String name = "history" + ++histories;
+            TestedOutbox memory = new QueuedOutbox(name);
+            List<TestedOutbox> others = STORES.values().stream()
+                    .<TestedOutbox>map(store -> new StoredOutbox(store, name))
+                    .toList();
+            int second = 0;
+            for (Event event : history) {
+                second++;
+                memory.apply(event, second);
+                for (TestedOutbox sql : others) {
+                    sql.apply(event, second);
+                    assertThat(texts(sql.delivered)).isEqualTo(texts(memory.delivered));
+                    assertThat(sql.nextDue()).isEqualTo(memory.nextDue());
+                    assertThat(sql.backlog()).isEqualTo(memory.backlog());
+                }
             }
-        }
-        memory.drain(second);
-        for (TestedOutbox sql : others) {
-            sql.drain(second);
-            assertThat(texts(sql.all())).isEqualTo(texts(memory.all()));
-        }
-        memory.checkGuarantees();
+            memory.drain(second);
+            for (TestedOutbox sql : others) {
+                sql.drain(second);
+                assertThat(texts(sql.all())).isEqualTo(texts(memory.all()));
+            }
+            memory.checkGuarantees();
+        });
     }
 
     /** All but the alert, of which the database has only the present form once a notification is finished. */
