@@ -69,7 +69,9 @@ class CrashIT {
                         "routing/slack",
                         "routing/pagerduty")
                 .withShortTimes()
-                .withOnlyMemoryEscalated();
+                .withOnlyMemoryEscalated()
+                // a digest does not name levels, so those of two levels would look like one that was sent twice
+                .edit("escalation/ladder_critical.drl", "2, seconds(2)", "2, minutes(600)");
         tocsin = new ProcessAppliance(folder, editedRules.folder())
                 .receivers(slack.url(), pagerDuty.url())
                 .start();
