@@ -435,15 +435,6 @@ public final class NotificationPlanner {
     public static Transition withPeople(Transition transition, Recipients recipients, Instant now) {
         return transition.to().isEmpty() || transition.to().stream().noneMatch(recipients::isOnCall)
                 ? transition
-                : new Transition(
-                        transition.alertId(),
-                        transition.revision(),
-                        transition.kind(),
-                        transition.reason(),
-                        transition.at(),
-                        transition.cause(),
-                        transition.detail() + "; to " + recipients.text(transition.to(), now),
-                        transition.by(),
-                        transition.to());
+                : transition.saying(transition.detail() + "; to " + recipients.text(transition.to(), now));
     }
 }

@@ -1,6 +1,7 @@
 package io.tocsin.model;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -13,6 +14,11 @@ import java.util.Set;
  *     here
  */
 public record Life(Alert alert, Tracking tracking, List<Because> because) {
+    /** By when their alerts began, then by id. */
+    public static final Comparator<Life> OLDEST_FIRST = Comparator.comparing(
+                    (Life life) -> life.alert().since())
+            .thenComparing(life -> life.alert().id());
+
     public Life {
         because = List.copyOf(because);
     }

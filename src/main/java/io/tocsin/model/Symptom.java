@@ -31,4 +31,9 @@ public record Symptom(
         context = Values.copy(context);
         rules = List.copyOf(rules);
     }
+
+    /** The same with another {@link #context}. */
+    public Symptom withContext(Map<String, Object> other) {
+        return new Symptom(severity, message, value, limit, limitType, other, quietFor, runbook, rules);
+    }
 }

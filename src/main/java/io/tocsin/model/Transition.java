@@ -52,4 +52,9 @@ public record Transition(
     public boolean reminder() {
         return kind == ChangeKind.ROUTED && !to.isEmpty();
     }
+
+    /** The same with another {@link #detail}. */
+    public Transition saying(String text) {
+        return new Transition(alertId, revision, kind, reason, at, cause, text, by, to);
+    }
 }

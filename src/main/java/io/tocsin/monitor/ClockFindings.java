@@ -127,16 +127,7 @@ final class ClockFindings {
         }
         Map<String, Object> context = new HashMap<>(symptom.context());
         context.put(OFFSET, seconds.doubleValue() + by.toMillis() / 1000.0);
-        return alert.saying(new Symptom(
-                symptom.severity(),
-                symptom.message(),
-                symptom.value(),
-                symptom.limit(),
-                symptom.limitType(),
-                context,
-                symptom.quietFor(),
-                symptom.runbook(),
-                symptom.rules()));
+        return alert.saying(symptom.withContext(context));
     }
 
     /** Lets an open alert about clocks go on after a restart. */

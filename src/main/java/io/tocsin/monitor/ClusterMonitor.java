@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -217,10 +216,8 @@ public final class ClusterMonitor implements AutoCloseable {
         for (VaryingLabel label : session.varyingLabels().drainFound()) {
             Collection<Reading> newest = session.forget(label);
             String because = "label " + label.label() + " takes a new value in each reading";
-            alerts.end(this::isOnlyOnForgotten, new Signal.Gone(Cause.READING, because, null), now);
             evidence.labelVaries(label, true);
-            settleLoop.settle(Cause.READING, now);
-            session.endForgetting();
+            endForgotten(because);
             for (Reading reading : newest) {
                 if (reading.fresh()) {
                     take(reading);
@@ -240,6 +237,12 @@ public final class ClusterMonitor implements AutoCloseable {
         if (doubts != null) {
             evidence.replace(Set.of(InternalFindings.DOUBTFUL_NODE), doubts);
         }
+    }
+
+    /** Ends the alerts whose series have all been forgotten. */
+    private void endForgotten(String because) {
+        alerts.end(this::isOnlyOnForgotten, new Signal.Gone(Cause.READING, because, null), now);
+        settleReadings();
     }
 
     private boolean isOnlyOnForgotten(Life life) {
@@ -354,8 +357,7 @@ public final class ClusterMonitor implements AutoCloseable {
         late.forget(nodeResolver.nodeOf(name), series);
         session.forget(nodeResolver.nodeOf(name), series);
         updateClockFindings();
-        alerts.end(this::isOnlyOnForgotten, new Signal.Gone(Cause.READING, because, null), now);
-        settleReadings();
+        endForgotten(because);
     }
 
     /** Ends the alerts on the latency of an operation that is not called any more. Without alerts its trends continue. */
@@ -374,8 +376,7 @@ public final class ClusterMonitor implements AutoCloseable {
         if (!series.isEmpty()) {
             session.forget(series);
             String because = "no calls of " + operation + " for 5 minutes, so it has no latency";
-            alerts.end(this::isOnlyOnForgotten, new Signal.Gone(Cause.READING, because, null), now);
-            settleReadings();
+            endForgotten(because);
         }
     }
 
@@ -484,8 +485,7 @@ public final class ClusterMonitor implements AutoCloseable {
         updateNameFindings();
         List<Alert> ended =
                 alerts.end(life -> node.equals(life.alert().node()), new Signal.Gone(cause, because, by), now);
-        settleLoop.settle(Cause.READING, now);
-        session.endForgetting();
+        settleReadings();
         return ended;
     }
 
@@ -619,10 +619,9 @@ public final class ClusterMonitor implements AutoCloseable {
         alerts.useReceivers(changed);
         recoveries.useSettings(settings);
         List<String> fired = alerts.openLives().stream()
-                .map(Life::alert)
-                .filter(alert -> alert.state() != AlertState.PENDING)
-                .sorted(Comparator.comparing(Alert::since).thenComparing(Alert::id))
-                .map(Alert::id)
+                .filter(life -> life.alert().state() != AlertState.PENDING)
+                .sorted(Life.OLDEST_FIRST)
+                .map(life -> life.alert().id())
                 .toList();
         for (String id : fired) {
             Life life = alerts.life(id);

@@ -145,16 +145,9 @@ final class MovedInstants {
     }
 
     private Because replace(Because because) {
-        return new Because(
-                because.rule(),
-                because.severity(),
-                because.message(),
-                because.holdFor(),
-                because.quietFor(),
-                because.facts().stream().map(this::replace).toList(),
-                because.omitted(),
-                because.ruleHash(),
-                replace(because.lostAt()));
+        return because.lost(
+                replace(because.lostAt()),
+                because.facts().stream().map(this::replace).toList());
     }
 
     private Object replace(Object fact) {

@@ -9,7 +9,6 @@ import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -32,8 +31,7 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
     /** The alerts and sources of a monitor. */
     public static ClusterSnapshot snapshot(ClusterMonitor monitor) {
         List<Life> open = monitor.registry().openLives().stream()
-                .sorted(Comparator.comparing((Life life) -> life.alert().since())
-                        .thenComparing(life -> life.alert().id()))
+                .sorted(Life.OLDEST_FIRST)
                 .toList();
 
         List<ClusterSnapshot.Fired> fired = new ArrayList<>();

@@ -2,7 +2,6 @@ package io.tocsin.owner;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Limit;
-import io.tocsin.model.Text;
 import io.tocsin.oncall.ICalendar;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.Shift;
@@ -103,14 +102,8 @@ final class Calendars {
 
     /** Removes the feed whose id begins with a text, and returns it. */
     Future<JsonObject> revoke(String id) {
-        List<JsonObject> found = feeds.stream()
-                .filter(feed -> feed.getString("id").startsWith(id))
-                .toList();
-        if (found.size() != 1) {
-            String none = found.isEmpty() ? "there is no calendar feed " : found.size() + " calendar feeds begin with ";
-            return Refusals.failed(Failure.NOT_FOUND, none + Text.clean(id));
-        }
-        return change(all -> all.remove(found.get(0))).map(shown(found.get(0)));
+        return IdPrefix.find(feeds, feed -> feed.getString("id"), id, "calendar feed")
+                .compose(feed -> change(all -> all.remove(feed)).map(shown(feed)));
     }
 
     private Future<List<JsonObject>> change(Consumer<List<JsonObject>> change) {

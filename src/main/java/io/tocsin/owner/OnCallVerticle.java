@@ -82,7 +82,7 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
     public Future<?> start() {
         calendars = new Calendars(onCall, documents, context);
         ports.onCall.serve(context, this);
-        members = new MemberRefresh(vertx, ownership, Address.MEMBER_ONCALL, this::refresh, patience);
+        members = new MemberRefresh(vertx, ownership, Address.MEMBER_ONCALL, this::read, patience);
         members.start();
         PersonStore people = new PersonStore(onCall, documents, context, members);
         TestMessages messages = ports.testMessages.caller(SendResult.LONGEST);
@@ -93,15 +93,12 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
         return latest();
     }
 
-    /** Reads takeovers, rotas, ways and feeds, which puts them in force on this member. */
-    private Future<Void> refresh() {
-        return vertx.executeBlocking(() -> {
-            onCall.replace(store.all(), clock.get());
-            onCall.replace(new StoredRotas(documents.read(RotaLookup.ROTAS)).rotas());
-            PersonStore.load(onCall, documents);
-            calendars.refresh();
-            return null;
-        });
+    /** Reads takeovers, rotas, ways and feeds, which puts them in force on this member. Blocks. */
+    private void read() {
+        onCall.replace(store.all(), clock.get());
+        onCall.replace(new StoredRotas(documents.read(RotaLookup.ROTAS)).rotas());
+        PersonStore.load(onCall, documents);
+        calendars.refresh();
     }
 
     /** Has this member and the others read the rotas that a reload has stored. Any thread; returns at once. */
@@ -109,9 +106,9 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
         context.runOnContext(turn -> latest().onComplete(read -> members.others()));
     }
 
-    /** The same as {@link #refresh}, unless the store is unavailable: then those that are known here stay in force. */
+    /** Refreshes this member, unless the store is unavailable: then those that are known here stay in force. */
     private Future<Void> latest() {
-        return refresh().otherwiseEmpty();
+        return members.here().otherwiseEmpty();
     }
 
     @Override
@@ -125,32 +122,15 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
     @Override
     public Future<JsonObject> endTakeover(String id) {
         // another member may have created it a moment ago
-        return refresh().compose(fresh -> {
-            List<Takeover> found = onCall.takeovers().stream()
-                    .filter(one -> one.id().startsWith(id))
-                    .toList();
-            if (found.size() != 1) {
-                return failed(
-                        Failure.NOT_FOUND,
-                        (found.isEmpty() ? "there is no takeover " : found.size() + " takeovers begin with ") + id);
-            }
-            Takeover ended = found.get(0).endedAt(clock.get());
-            return save(ended).map(saved -> encode(ended));
-        });
+        return members.here()
+                .compose(fresh -> IdPrefix.find(onCall.takeovers(), Takeover::id, id, "takeover"))
+                .map(found -> found.endedAt(clock.get()))
+                .compose(ended -> save(ended).map(saved -> encode(ended)));
     }
 
     /** Stores a takeover and puts it in force here, also if it cannot be read again, and on all members that answer. */
     private Future<Void> save(Takeover takeover) {
-        return Future.fromCompletionStage(store.save(takeover), context)
-                .compose(stored -> refresh().recover(unreadable -> putInForce(takeover)))
-                .compose(inForce -> members.others());
-    }
-
-    private Future<Void> putInForce(Takeover takeover) {
-        return vertx.executeBlocking(() -> {
-            onCall.put(takeover, clock.get());
-            return null;
-        });
+        return members.everywhere(store.save(takeover), () -> onCall.put(takeover, clock.get()));
     }
 
     @Override
@@ -229,7 +209,7 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
 
     @Override
     public Future<JsonObject> revokeFeed(String id) {
-        return refresh()
+        return members.here()
                 .compose(fresh -> calendars.revoke(id))
                 .compose(revoked -> members.others().map(revoked));
     }
@@ -241,7 +221,7 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
         Future<String> none = failed(Failure.NOT_FOUND, "there is no rota " + name);
         // a wrong token does not reach the store; a right one may just have been revoked on another member
         return open.getAsBoolean()
-                ? refresh()
+                ? members.here()
                         .transform(read ->
                                 open.getAsBoolean() ? calendars.text(name, read.succeeded(), clock.get()) : none)
                 : none;

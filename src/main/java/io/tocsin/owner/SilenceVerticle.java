@@ -99,7 +99,12 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                 .<Object>consumer(
                         Address.COMMAND_EXPIRE_SILENCE,
                         message -> answerBus(message, "expire_silence", "expired_by", this::expireAsRequested));
-        members = new MemberRefresh(vertx, ownership, Address.MEMBER_SILENCES, this::refresh, MemberRefresh.PATIENCE);
+        members = new MemberRefresh(
+                vertx,
+                ownership,
+                Address.MEMBER_SILENCES,
+                () -> silences.replace(store.all(), clock.get()),
+                MemberRefresh.PATIENCE);
         members.start();
         return Future.succeededFuture();
     }
@@ -110,14 +115,6 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                 + all.windows().stream()
                         .filter(window -> !window.next(now).from().isAfter(now))
                         .count();
-    }
-
-    /** Reads the silences, which puts them in force on this member. */
-    private Future<Void> refresh() {
-        return vertx.executeBlocking(() -> {
-            silences.replace(store.all(), clock.get());
-            return null;
-        });
     }
 
     /** Answers an application. The audit log names the bus, since the sender's identity is not verified. */
@@ -184,36 +181,20 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                     id + " is a maintenance window of the configuration; change it there, under maintenance");
         }
         // another member may have created it a moment ago
-        return refresh().compose(fresh -> {
-            List<Silence> found = silences.stored().stream()
-                    .filter(one -> one.id().startsWith(id))
-                    .toList();
-            if (found.size() != 1) {
-                return failed(
-                        Failure.NOT_FOUND,
-                        (found.isEmpty() ? "there is no silence " : found.size() + " silences begin with ") + id);
-            }
-            Silence silence = found.get(0);
-            if (!silence.endsAt().isAfter(now)) {
-                return Future.succeededFuture(SilenceJson.encode(silence, now));
-            }
-            Silence ended = silence.endedAt(now);
-            return save(ended).map(done -> SilenceJson.encode(ended, clock.get()));
-        });
+        return members.here()
+                .compose(fresh -> IdPrefix.find(silences.stored(), Silence::id, id, "silence"))
+                .compose(silence -> {
+                    if (!silence.endsAt().isAfter(now)) {
+                        return Future.succeededFuture(SilenceJson.encode(silence, now));
+                    }
+                    Silence ended = silence.endedAt(now);
+                    return save(ended).map(done -> SilenceJson.encode(ended, clock.get()));
+                });
     }
 
     /** Stores a silence and puts it in force here, also if it cannot be read again, and on all members that answer. */
     private Future<Void> save(Silence silence) {
-        return Future.fromCompletionStage(store.save(silence), context)
-                .compose(stored -> refresh().recover(unreadable -> putInForce(silence)))
-                .compose(inForce -> members.others());
-    }
-
-    private Future<Void> putInForce(Silence silence) {
-        return vertx.executeBlocking(() -> {
-            silences.put(silence, clock.get());
-            return null;
-        });
+        return members.everywhere(store.save(silence), () -> silences.put(silence, clock.get()));
     }
 
     /** How many open alerts matchers match, as {@code {alerts, open}}. */
@@ -240,7 +221,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
      */
     @Override
     public Future<JsonObject> list() {
-        return refresh()
+        return members.here()
                 .otherwiseEmpty()
                 .compose(fresh -> query(Query.silenced()).map(Optional::of))
                 .otherwise(Optional.empty())

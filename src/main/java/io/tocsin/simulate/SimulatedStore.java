@@ -19,9 +19,6 @@ import java.util.stream.Stream;
 
 /** Keeps in memory what a monitor of one cluster needs to be restored, and nothing else of its transactions. */
 public final class SimulatedStore {
-    private static final Comparator<Life> OLDEST_FIRST = Comparator.comparing(
-                    (Life life) -> life.alert().since())
-            .thenComparing(life -> life.alert().id());
 
     private final Map<String, Life> open = new HashMap<>();
     private final Map<String, Life> muted = new HashMap<>();
@@ -118,7 +115,7 @@ public final class SimulatedStore {
                         alert.resolution().at()));
         return new ClusterSnapshot(
                 epoch,
-                open.values().stream().sorted(OLDEST_FIRST).toList(),
+                open.values().stream().sorted(Life.OLDEST_FIRST).toList(),
                 lives,
                 List.copyOf(sources.values()),
                 Stream.concat(firedBefore.stream(), firedSince)
@@ -131,6 +128,6 @@ public final class SimulatedStore {
                         .toList(),
                 List.copyOf(recovered.values()),
                 lifeFloor,
-                unreported.values().stream().sorted(OLDEST_FIRST).toList());
+                unreported.values().stream().sorted(Life.OLDEST_FIRST).toList());
     }
 }

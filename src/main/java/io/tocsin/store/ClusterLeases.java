@@ -43,10 +43,6 @@ final class ClusterLeases {
     private static final String FIRED = "SELECT alert_type, subject, node, fired_at, severity, resolved_at"
             + ENDED_LATELY + " AND fired_at IS NOT NULL AND muted <> 2 ORDER BY fired_at, id";
 
-    private static final Comparator<Life> OLDEST_FIRST = Comparator.comparing(
-                    (Life life) -> life.alert().since())
-            .thenComparing(life -> life.alert().id());
-
     private final LeaseClaims claims;
     private final Leases leases;
     private final WriteThread writer;
@@ -117,14 +113,14 @@ final class ClusterLeases {
         List<StoredLife> unreported = StatementBatch.query(c, UNREPORTED, StoredLife::new, cluster);
         return () -> new ClusterSnapshot(
                 epoch,
-                open.stream().map(rows::life).sorted(OLDEST_FIRST).toList(),
+                open.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList(),
                 lives,
                 sources,
                 fired,
                 muted.stream().map(rows::life).toList(),
                 recovered.stream().map(rows::life).toList(),
                 lifeFloor,
-                unreported.stream().map(rows::life).sorted(OLDEST_FIRST).toList());
+                unreported.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList());
     }
 
     private static AlertKey key(String cluster, ResultSet row) throws SQLException {
