@@ -76,6 +76,7 @@ public final class DispatchVerticle extends VerticleBase {
 
     private boolean querying;
     private boolean queryAgain;
+    private boolean querySoon;
     private Promise<Void> stopping;
 
     /**
@@ -352,8 +353,7 @@ public final class DispatchVerticle extends VerticleBase {
             return;
         }
         if (queryAgain || full || begun + skipped.size() < due.size()) {
-            // after other receivers of this event loop
-            context.runOnContext(next -> sendDue());
+            sendDueSoon();
             return;
         }
         if (due.isEmpty()) {
@@ -416,7 +416,18 @@ public final class DispatchVerticle extends VerticleBase {
         if (stopping != null && busy.isEmpty()) {
             stopping.tryComplete();
         }
-        sendDue();
+        sendDueSoon();
+    }
+
+    /** Queries after what waits on the event loop: other receivers, and further ends of deliveries, which share one query. */
+    private void sendDueSoon() {
+        if (!querySoon) {
+            querySoon = true;
+            context.runOnContext(next -> {
+                querySoon = false;
+                sendDue();
+            });
+        }
     }
 
     private void outboxFailed(String what, Throwable error) {
