@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +29,11 @@ final class ApiSchema {
     private final JsonObject document;
     private final JsonObject open = new JsonObject();
     private final JsonObject strict = new JsonObject();
+
+    /** By the text of the schema, for the values from the server and for it. */
+    private final Map<String, Validator> strictValidators = new ConcurrentHashMap<>();
+
+    private final Map<String, Validator> openValidators = new ConcurrentHashMap<>();
 
     ApiSchema(JsonObject document) {
         this.document = document;
@@ -93,18 +99,23 @@ final class ApiSchema {
 
     /** The problem of a value from the server, which may have no additional fields. */
     String problem(JsonObject schema, Object value) {
-        return problem(strict(schema, false), strict, value);
+        return problem(
+                strictValidators.computeIfAbsent(schema.encode(), any -> validator(strict(schema, false), strict)),
+                value);
     }
 
     /** The problem of a value for the server, which may have additional fields. */
     String givenProblem(JsonObject schema, Object value) {
-        return problem(schema, open, value);
+        return problem(openValidators.computeIfAbsent(schema.encode(), any -> validator(schema, open)), value);
     }
 
-    private static String problem(JsonObject schema, JsonObject schemas, Object value) {
+    private static Validator validator(JsonObject schema, JsonObject schemas) {
         String root = schema.copy().put("$defs", schemas).encode().replace("#/components/schemas/", "#/$defs/");
-        OutputUnit result =
-                Validator.create(JsonSchema.of(new JsonObject(root)), OPTIONS).validate(value);
+        return Validator.create(JsonSchema.of(new JsonObject(root)), OPTIONS);
+    }
+
+    private static String problem(Validator validator, Object value) {
+        OutputUnit result = validator.validate(value);
         return Boolean.TRUE.equals(result.getValid())
                 ? ""
                 : result.getErrors().stream()

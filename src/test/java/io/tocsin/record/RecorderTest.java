@@ -62,6 +62,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecorderTest {
     private static final Instant T0 = Instant.parse("2026-01-05T03:00:00.123456789Z");
 
+    private static byte[] manyBatches;
+
     @TempDir
     Path folder;
 
@@ -372,10 +374,18 @@ class RecorderTest {
         return RecordingFolder.files(folder).get(0);
     }
 
+    /** The same file for tests that damage it; recorded only once. */
+    private Path copyOfManyBatches() throws IOException {
+        if (manyBatches == null) {
+            manyBatches = Files.readAllBytes(recordManyBatches());
+        }
+        return Files.write(folder.resolve("copy.rec"), manyBatches);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 5000})
     void truncatedFileLosesOnlyItsLastFrame(int missing) throws IOException {
-        Path file = recordManyBatches();
+        Path file = copyOfManyBatches();
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, bytes.length - missing), StandardOpenOption.TRUNCATE_EXISTING);
         try (RecordingFileReader reader = new RecordingFileReader(file)) {
@@ -390,7 +400,7 @@ class RecorderTest {
 
     @Test
     void errorNamesTheDamagedFrame() throws IOException {
-        Path file = recordManyBatches();
+        Path file = copyOfManyBatches();
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
@@ -402,7 +412,7 @@ class RecorderTest {
 
     @Test
     void newerFormatVersionIsRejected() throws IOException {
-        Path file = recordManyBatches();
+        Path file = copyOfManyBatches();
         byte[] bytes = Files.readAllBytes(file);
         bytes[9] = 9;
         Files.write(file, bytes);
@@ -414,7 +424,7 @@ class RecorderTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 9, 12, 60})
     void fileThatEndsInItsHeaderIsReportedAsEmpty(int length) throws IOException {
-        Path file = recordManyBatches();
+        Path file = copyOfManyBatches();
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), length), StandardOpenOption.TRUNCATE_EXISTING);
         assertThatThrownBy(() -> read(file))
                 .isInstanceOfSatisfying(

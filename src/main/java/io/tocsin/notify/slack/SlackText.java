@@ -17,12 +17,11 @@ final class SlackText {
         for (int i = 0; i < clean.length(); ) {
             int point = clean.codePointAt(i);
             i += Character.charCount(point);
-            String piece = entity(point);
-            if (out.length() + piece.length() > max) {
+            append(out, point);
+            if (out.length() > max) {
                 out.setLength(keep);
                 return out.append('…').toString();
             }
-            out.append(piece);
             if (out.length() < max) {
                 keep = out.length();
             }
@@ -54,12 +53,12 @@ final class SlackText {
         return "```\n" + escapeLines(text.replace('`', '\''), max - 8) + "\n```";
     }
 
-    private static String entity(int point) {
-        return switch (point) {
-            case '&' -> "&amp;";
-            case '<' -> "&lt;";
-            case '>' -> "&gt;";
-            default -> Character.toString(point);
-        };
+    private static void append(StringBuilder out, int point) {
+        switch (point) {
+            case '&' -> out.append("&amp;");
+            case '<' -> out.append("&lt;");
+            case '>' -> out.append("&gt;");
+            default -> out.appendCodePoint(point);
+        }
     }
 }
