@@ -24,7 +24,6 @@ public final class Main {
                 (folder, alone) -> RuleCheck.check(folder, alone),
                 (options, terminal, output) -> TestRun.run(options, terminal, output),
                 (options, terminal, output) -> Replay.run(options, terminal, output),
-                folder -> RuleCheck.list(folder),
                 (receivers, alert, now) -> MessagePreview.of(receivers, alert, now),
                 (settings, recipients, now) -> RotaComparison.of(settings, recipients, now));
     }

@@ -166,11 +166,6 @@ final class Notifiers implements AutoCloseable {
         health.forgetUnused(present::isUnusedWay);
     }
 
-    /** The names of the receivers in force. Any thread. */
-    List<String> names() {
-        return names;
-    }
-
     private List<ReceiverSettings> inForce() {
         List<String> current = names;
         return dispatchers.values().stream()

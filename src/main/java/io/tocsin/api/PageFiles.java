@@ -6,15 +6,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The files of the page from the jar. {@code index.html} names each of them, and only those are served. Their URLs
+ * The files of the page from the jar. Only what {@code index.html} names and its modules import is served. The URLs
  * contain a version that changes with any content, so that browsers may cache them forever, and are relative, so that a
  * proxy may serve the page below any path.
  */
@@ -31,6 +33,12 @@ final class PageFiles {
 
     private static final Pattern IMPORT = Pattern.compile("@import \"([a-z-]+\\.css)\";\n");
     private static final Pattern ASSET = Pattern.compile("\"assets/\\{version}/([A-Za-z0-9./-]+)");
+
+    /** The import of a module; with a bracket, it is loaded on demand. */
+    private static final Pattern MODULE = Pattern.compile("(?:from |import |import(\\())'\\./([^']+)'");
+
+    /** The line of the index that is replaced by links, so that a browser asks for all modules at once. */
+    private static final String PRELOADS = "<!-- the modules that app.js imports -->\n";
 
     /** What installs the page and shows its notifications. Devices keep these addresses, so they have no version. */
     private static final List<String> APP =
@@ -62,22 +70,40 @@ final class PageFiles {
     private static PageFiles compressed() {
         String html = new String(resource("/io/tocsin/page/index.html"), StandardCharsets.UTF_8)
                 .replace("{product}", ProductVersion.running().text());
-        Map<String, PageFile> files = new LinkedHashMap<>();
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        Matcher asset = ASSET.matcher(html);
-        while (asset.find()) {
-            String name = asset.group(1);
-            files.computeIfAbsent(name, any -> {
-                byte[] content = LIBRARIES.containsKey(name)
-                        ? resource(path(name))
-                        : source(name).getBytes(StandardCharsets.UTF_8);
-                all.writeBytes(content);
-                return PageFile.of(name, content);
-            });
+        Map<String, byte[]> contents = new LinkedHashMap<>();
+        Queue<String> onDemand = new ArrayDeque<>();
+        ASSET.matcher(html).results().forEach(asset -> add(asset.group(1), contents, onDemand));
+        String preloads = contents.keySet().stream()
+                .filter(name -> !html.contains("/" + name + '"'))
+                .map(name -> "<link rel=\"modulepreload\" href=\"assets/{version}/" + name + "\">\n")
+                .collect(Collectors.joining());
+        while (!onDemand.isEmpty()) {
+            add(onDemand.remove(), contents, onDemand);
         }
+        Map<String, PageFile> files = new LinkedHashMap<>();
+        contents.forEach((name, content) -> files.put(name, PageFile.of(name, content)));
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        contents.values().forEach(all::writeBytes);
         String version = PageFile.digest(all.toByteArray());
-        byte[] page = html.replace("{version}", version).getBytes(StandardCharsets.UTF_8);
-        return new PageFiles(files, PageFile.of("index.html", page), version);
+        String page = html.replace(PRELOADS, preloads).replace("{version}", version);
+        return new PageFiles(files, PageFile.of("index.html", page.getBytes(StandardCharsets.UTF_8)), version);
+    }
+
+    /** Adds a file and the modules that it needs at once; notes those that it loads on demand. */
+    private static void add(String name, Map<String, byte[]> contents, Queue<String> onDemand) {
+        if (LIBRARIES.containsKey(name)) {
+            contents.computeIfAbsent(name, any -> resource(path(name)));
+        } else if (!contents.containsKey(name)) {
+            String text = source(name);
+            contents.put(name, text.getBytes(StandardCharsets.UTF_8));
+            for (Matcher module = MODULE.matcher(text); module.find(); ) {
+                if (module.group(1) == null) {
+                    add(module.group(2), contents, onDemand);
+                } else {
+                    onDemand.add(module.group(2));
+                }
+            }
+        }
     }
 
     /** The page itself, served at {@code /}. */
@@ -117,10 +143,11 @@ final class PageFiles {
         return library == null ? "/io/tocsin/page/" + name : "/META-INF/resources/webjars/" + library;
     }
 
-    private static byte[] resource(String path) {
+    /** A file in the jar. */
+    static byte[] resource(String path) {
         try (InputStream in = PageFiles.class.getResourceAsStream(path)) {
             if (in == null) {
-                throw new IllegalStateException("the page names " + path + ", which is not in the jar");
+                throw new IllegalStateException(path + " is not in the jar");
             }
             return in.readAllBytes();
         } catch (IOException e) {

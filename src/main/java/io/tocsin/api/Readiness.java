@@ -10,10 +10,6 @@ package io.tocsin.api;
  * @param restoring how many monitored clusters of this member are not evaluated yet, as it claims or restores them
  */
 public record Readiness(boolean joined, boolean store, boolean rules, String restartReason, int restoring) {
-    /** Without a reason to restart. */
-    public Readiness(boolean joined, boolean store, boolean rules) {
-        this(joined, store, rules, null, 0);
-    }
 
     /** Whether the member can do its work now, for the clusters that it evaluates already. */
     public boolean ready() {

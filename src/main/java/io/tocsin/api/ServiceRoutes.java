@@ -6,9 +6,6 @@ import io.tocsin.serve.Responses;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -29,7 +26,7 @@ final class ServiceRoutes {
     }
 
     List<HttpRoute> routes() {
-        Buffer description = resource("openapi.json");
+        Buffer description = Buffer.buffer(PageFiles.resource("openapi.json"));
         return List.of(
                 HttpRoute.get("/api/openapi.json", Access.VIEWER, ctx -> Responses.json(ctx, 200, description)),
                 HttpRoute.get("/-/healthy", Access.OPEN, this::healthy),
@@ -86,14 +83,6 @@ final class ServiceRoutes {
                     throw replaced;
                 }
             }
-        }
-    }
-
-    private static Buffer resource(String name) {
-        try (InputStream in = ServiceRoutes.class.getResourceAsStream(name)) {
-            return Buffer.buffer(in.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(name + " cannot be read from the jar", e);
         }
     }
 }

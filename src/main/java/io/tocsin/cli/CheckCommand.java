@@ -7,6 +7,7 @@ import io.tocsin.config.ConfigPlace;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
+import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Text;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +124,7 @@ final class CheckCommand extends Subcommand {
         ObjectNode document = Json.object();
         document.put("errors", run.errors()).put("warnings", run.found().size() - run.errors());
         var problems = document.putArray("problems");
-        for (ProductServices.Problem found : run.found()) {
+        for (RuleProblem found : run.found()) {
             problems.addObject()
                     .put("file", found.file())
                     .put("line", found.line())
@@ -184,21 +184,21 @@ final class CheckCommand extends Subcommand {
             this.marks = marks;
         }
 
-        List<String> lines(ProductServices.Problem found) {
+        List<String> lines(RuleProblem found) {
             String hint = found.hint().isEmpty() ? "" : "; " + found.hint();
-            String text = Text.clean(found.what());
+            String text = found.what();
             String place =
                     Text.clean(found.file()) + (found.line() > 0 ? ":" + found.line() + ":" + found.column() : "");
             List<String> lines = new ArrayList<>();
             lines.add(ansi.bold(place) + ": " + (found.warning() ? ansi.amber("warning: " + text) : ansi.red(text))
-                    + Text.clean(hint));
+                    + hint);
             if (marks && found.line() > 0) {
                 source(found, lines);
             }
             return lines;
         }
 
-        private void source(ProductServices.Problem found, List<String> lines) {
+        private void source(RuleProblem found, List<String> lines) {
             List<String> file = files.computeIfAbsent(found.file(), ProblemText::read);
             if (found.line() > file.size() || file.get(found.line() - 1).isBlank()) {
                 return;
@@ -240,7 +240,7 @@ final class CheckCommand extends Subcommand {
         private final Path configFile;
         private final ProductServices.Rules rules;
         private final Instant now;
-        private final List<ProductServices.Problem> found = new ArrayList<>();
+        private final List<RuleProblem> found = new ArrayList<>();
         private LoadedConfig loaded;
         private ProductServices.CheckResult checked = new ProductServices.CheckResult(List.of(), 0, 0, List.of());
 
@@ -283,7 +283,7 @@ final class CheckCommand extends Subcommand {
                     : loaded.settings().http().accounts();
             if (named.required()) {
                 for (AccountChanges.Problem one : AccountChanges.problems(named.users(), named.tokens())) {
-                    found.add(ProductServices.Problem.of(one.file().toString(), one.line(), 1, one.what(), false));
+                    found.add(split(one.file().toString(), one.line(), 1, one.what(), false));
                 }
             }
         }
@@ -295,7 +295,7 @@ final class CheckCommand extends Subcommand {
          */
         void rules(Path folder, boolean alone) throws Exception {
             if (!Files.isDirectory(folder)) {
-                found.add(new ProductServices.Problem(
+                found.add(new RuleProblem(
                         folder.toString(),
                         0,
                         0,
@@ -305,19 +305,17 @@ final class CheckCommand extends Subcommand {
                 return;
             }
             checked = rules.check(folder, alone);
-            List<ProductServices.Problem> all = new ArrayList<>(checked.problems());
+            List<RuleProblem> all = new ArrayList<>(checked.problems());
             all.addAll(new ReferenceCheck(checked.references(), loaded, configFile).found(folder));
             all.stream()
-                    .map(each -> new ProductServices.Problem(
+                    .map(each -> new RuleProblem(
                             folder.resolve(each.file()).normalize().toString(),
                             each.line(),
                             each.column(),
                             each.what(),
                             each.hint(),
                             each.warning()))
-                    .sorted(Comparator.comparing(ProductServices.Problem::file)
-                            .thenComparing(ProductServices.Problem::line)
-                            .thenComparing(ProductServices.Problem::column))
+                    .sorted()
                     .forEach(found::add);
             found.addAll(ReferenceCheck.unroutedReceivers(checked.references(), loaded));
         }
@@ -328,7 +326,7 @@ final class CheckCommand extends Subcommand {
         }
 
         /** The problems, in the order found. */
-        List<ProductServices.Problem> found() {
+        List<RuleProblem> found() {
             return found;
         }
 
@@ -352,13 +350,19 @@ final class CheckCommand extends Subcommand {
                     + Text.counted(checked.files(), "file");
         }
 
-        private static ProductServices.Problem found(ConfigProblem problem, boolean warning) {
+        private static RuleProblem found(ConfigProblem problem, boolean warning) {
             ConfigPlace place = problem.place();
             String file = place.text();
             if (place.line() > 0) {
                 file = file.substring(0, file.length() - (":" + place.line() + ":" + place.column()).length());
             }
-            return ProductServices.Problem.of(file, place.line(), place.column(), problem.message(), warning);
+            return split(file, place.line(), place.column(), problem.message(), warning);
+        }
+
+        /** A problem whose message has the form {@code what; hint}, or no hint. */
+        private static RuleProblem split(String file, int line, int column, String message, boolean warning) {
+            String[] parts = message.split("; ", 2);
+            return new RuleProblem(file, line, column, parts[0], parts.length > 1 ? parts[1] : "", warning);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.tocsin.cli;
 
 import io.tocsin.config.Settings;
+import io.tocsin.evaluate.rules.ExternalReference;
+import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;
@@ -17,19 +19,11 @@ import java.util.Map;
  * @param rules checks rules, for {@code check}
  * @param scenarios runs scenarios, for {@code test}
  * @param replays replays recorded telemetry, for {@code replay}
- * @param catalogue lists rules, for {@code rules}
  * @param previews shows messages without sending them, for {@code notify preview}
  * @param rotas compares rotas with those in force, for {@code check}
  */
 public record ProductServices(
-        Appliance appliance,
-        Rules rules,
-        Scenarios scenarios,
-        Replays replays,
-        Catalogue catalogue,
-
-        Previews previews,
-        Rotas rotas) {
+        Appliance appliance, Rules rules, Scenarios scenarios, Replays replays, Previews previews, Rotas rotas) {
 
     /** Compares the rotas of a configuration with those in force. */
     @FunctionalInterface
@@ -84,32 +78,7 @@ public record ProductServices(
      * @param rules the number of rules
      * @param references references to receivers and runbooks
      */
-    public record CheckResult(List<Problem> problems, int files, int rules, List<Reference> references) {}
-
-    /** Kinds of references in rules to things outside them. */
-    public enum ReferenceKind {
-        /** The receiver of a route. */
-        ROUTE,
-        /** A receiver in a row of a table of routes. */
-        ROW,
-        /** The receiver of an escalation level. */
-        ESCALATION,
-        /** The runbook of a finding. */
-        RUNBOOK,
-        /** A recovery action. */
-        RECOVERY
-    }
-
-    /**
-     * A reference in a rule.
-     *
-     * @param kind its kind
-     * @param name the name; empty if the rule takes it from a fact
-     * @param file the file name to print
-     * @param line the line, from 1
-     * @param column the column, from 1
-     */
-    public record Reference(ReferenceKind kind, String name, String file, int line, int column) {}
+    public record CheckResult(List<RuleProblem> problems, int files, int rules, List<ExternalReference> references) {}
 
     /** Shows messages to receivers without sending them. */
     @FunctionalInterface
@@ -120,56 +89,6 @@ public record ProductServices(
          * @param alert as the API describes it; null for a sample alert
          */
         Map<String, String> of(List<ReceiverSettings> receivers, JsonObject alert, Instant now);
-    }
-
-    /** Lists rules without checking them. */
-    @FunctionalInterface
-    public interface Catalogue {
-        /** Lists the rules of a folder. */
-        RuleList list(Path folder) throws Exception;
-    }
-
-    /**
-     * The rules of a folder.
-     *
-     * @param rules the readable rules, by file and line
-     * @param unreadable the problems of the others
-     */
-    public record RuleList(List<Rule> rules, List<Problem> unreadable) {}
-
-    /**
-     * A rule.
-     *
-     * @param name its name
-     * @param file its file, relative to the folder
-     * @param line its first line, from 1
-     * @param doc the comment above it; empty if there is none
-     * @param text its text in the file
-     * @param drl its DRL; differs from the text for a row of a limit table
-     */
-    public record Rule(String name, String file, int line, String doc, String text, String drl) {
-        /** {@code file:line}. */
-        public String place() {
-            return file + ":" + line;
-        }
-    }
-
-    /**
-     * A problem in a file.
-     *
-     * @param file the file name to print
-     * @param line the line, from 1; 0 for the whole file
-     * @param column the column, from 1
-     * @param what what is wrong
-     * @param hint what is allowed or how to correct it; may be empty
-     * @param warning whether it is only a warning
-     */
-    public record Problem(String file, int line, int column, String what, String hint, boolean warning) {
-        /** A problem whose message has the form {@code what; hint}, or no hint. */
-        static Problem of(String file, int line, int column, String message, boolean warning) {
-            String[] parts = message.split("; ", 2);
-            return new Problem(file, line, column, parts[0], parts.length > 1 ? parts[1] : "", warning);
-        }
     }
 
     /** Runs scenario files. */

@@ -1,6 +1,9 @@
 package io.tocsin.cli;
 
 import io.tocsin.config.LoadedConfig;
+import io.tocsin.evaluate.rules.ExternalReference;
+import io.tocsin.evaluate.rules.ExternalReference.Kind;
+import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.TargetName;
 import io.tocsin.model.Text;
@@ -28,32 +31,30 @@ import java.util.stream.Stream;
 final class ReferenceCheck {
     private static final Pattern PLACE = Pattern.compile("(.*):(\\d+):(\\d+)");
 
-    private final List<ProductServices.Reference> references;
+    private final List<ExternalReference> references;
     private final LoadedConfig loaded;
     private final Path configFile;
 
-    ReferenceCheck(List<ProductServices.Reference> references, LoadedConfig loaded, Path configFile) {
+    ReferenceCheck(List<ExternalReference> references, LoadedConfig loaded, Path configFile) {
         this.references = references;
         this.loaded = loaded;
         this.configFile = configFile;
     }
 
     /** The broken references, each at the first place that has it; a receiver at each row that names it. */
-    List<ProductServices.Problem> found(Path folder) {
-        Map<String, List<ProductServices.Reference>> missing = new LinkedHashMap<>();
+    List<RuleProblem> found(Path folder) {
+        Map<String, List<ExternalReference>> missing = new LinkedHashMap<>();
         Set<String> receivers = loaded == null ? Set.of() : receivers(loaded);
-        for (ProductServices.Reference reference : references) {
-            boolean there = reference.kind() == ProductServices.ReferenceKind.RUNBOOK
+        for (ExternalReference reference : references) {
+            boolean there = reference.kind() == Kind.RUNBOOK
                     ? exists(folder, reference.name())
                     : loaded == null
                             || reference.name().isEmpty()
-                            || (reference.kind() == ProductServices.ReferenceKind.RECOVERY
+                            || (reference.kind() == Kind.RECOVERY
                                     ? actions().contains(reference.name())
                                     : recipients(loaded).knows(reference.name()));
             if (!there) {
-                String row = reference.kind() == ProductServices.ReferenceKind.ROW
-                        ? " " + reference.file() + ":" + reference.line()
-                        : "";
+                String row = reference.kind() == Kind.ROW ? " " + reference.file() + ":" + reference.line() : "";
                 missing.computeIfAbsent(reference.kind() + reference.name() + row, any -> new ArrayList<>())
                         .add(reference);
             }
@@ -61,8 +62,8 @@ final class ReferenceCheck {
         return missing.values().stream().map(places -> found(places, receivers)).toList();
     }
 
-    private ProductServices.Problem found(List<ProductServices.Reference> places, Set<String> receivers) {
-        ProductServices.Reference reference = places.get(0);
+    private RuleProblem found(List<ExternalReference> places, Set<String> receivers) {
+        ExternalReference reference = places.get(0);
         String more = places.size() == 1 ? "" : " (and in " + (places.size() - 1) + " more)";
         String config = configFile == null ? "config" : configFile.toString();
         String addReceiver =
@@ -104,8 +105,8 @@ final class ReferenceCheck {
         };
     }
 
-    private static ProductServices.Problem warning(ProductServices.Reference at, String what, String hint) {
-        return new ProductServices.Problem(at.file(), at.line(), at.column(), what, hint, true);
+    private static RuleProblem warning(ExternalReference at, String what, String hint) {
+        return new RuleProblem(at.file(), at.line(), at.column(), what, hint, true);
     }
 
     private static boolean exists(Path folder, String runbook) {
@@ -117,26 +118,23 @@ final class ReferenceCheck {
     }
 
     /** Receivers without a route; empty if a rule takes its receiver from a fact. */
-    static List<ProductServices.Problem> unroutedReceivers(
-            List<ProductServices.Reference> references, LoadedConfig loaded) {
+    static List<RuleProblem> unroutedReceivers(List<ExternalReference> references, LoadedConfig loaded) {
         boolean dynamic = references.stream()
-                .anyMatch(reference -> reference.kind() == ProductServices.ReferenceKind.ROUTE
-                        && reference.name().isEmpty());
+                .anyMatch(reference ->
+                        reference.kind() == Kind.ROUTE && reference.name().isEmpty());
         boolean anyRoute = references.stream()
-                .anyMatch(reference -> reference.kind() == ProductServices.ReferenceKind.ROUTE
-                        || reference.kind() == ProductServices.ReferenceKind.ROW);
+                .anyMatch(reference -> reference.kind() == Kind.ROUTE || reference.kind() == Kind.ROW);
         if (loaded == null || dynamic || !anyRoute) {
             return List.of();
         }
         Set<String> names = new TreeSet<>(receivers(loaded));
-        List<String> named =
-                references.stream().map(ProductServices.Reference::name).toList();
+        List<String> named = references.stream().map(ExternalReference::name).toList();
         names.removeIf(name -> WayKind.isWay(name) || TargetName.of(name).isPresent());
         names.removeAll(recipients(loaded).possibleReceivers(null, named));
         Set<String> routed = new TreeSet<>(named);
         routed.addAll(receivers(loaded));
         routed.removeIf(WayKind::isWay);
-        List<ProductServices.Problem> typos = loaded.settings().onCall().routedLike().entrySet().stream()
+        List<RuleProblem> typos = loaded.settings().onCall().routedLike().entrySet().stream()
                 .filter(like -> names.remove(like.getKey()) && !routed.contains(like.getValue()))
                 .map(like -> typo(loaded, like.getKey(), like.getValue(), routed))
                 .toList();
@@ -154,10 +152,10 @@ final class ReferenceCheck {
     }
 
     /** A receiver is routed like a name that no rule uses, so it is never notified. */
-    private static ProductServices.Problem typo(LoadedConfig loaded, String receiver, String name, Set<String> routed) {
-        ProductServices.Problem at = warning(loaded, "receivers." + receiver + ".routed_like", "", "");
+    private static RuleProblem typo(LoadedConfig loaded, String receiver, String name, Set<String> routed) {
+        RuleProblem at = warning(loaded, "receivers." + receiver + ".routed_like", "", "");
         String meant = DidYouMean.question(Text.nearest(name, routed, 2));
-        return new ProductServices.Problem(
+        return new RuleProblem(
                 at.file(),
                 at.line(),
                 at.column(),
@@ -167,7 +165,7 @@ final class ReferenceCheck {
     }
 
     /** A warning at the first key with this beginning. */
-    static ProductServices.Problem warning(LoadedConfig loaded, String keys, String what, String hint) {
+    static RuleProblem warning(LoadedConfig loaded, String keys, String what, String hint) {
         return place(
                 loaded.values().stream()
                         .filter(value -> value.key().startsWith(keys))
@@ -179,17 +177,17 @@ final class ReferenceCheck {
                 hint);
     }
 
-    private static ProductServices.Problem place(String from, String what, String hint) {
+    private static RuleProblem place(String from, String what, String hint) {
         Matcher place = PLACE.matcher(from);
         return place.matches()
-                ? new ProductServices.Problem(
+                ? new RuleProblem(
                         place.group(1),
                         Integer.parseInt(place.group(2)),
                         Integer.parseInt(place.group(3)),
                         what,
                         hint,
                         true)
-                : new ProductServices.Problem(from, 0, 0, what, hint, true);
+                : new RuleProblem(from, 0, 0, what, hint, true);
     }
 
     private Set<String> actions() {

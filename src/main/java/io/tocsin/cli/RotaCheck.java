@@ -1,6 +1,7 @@
 package io.tocsin.cli;
 
 import io.tocsin.config.LoadedConfig;
+import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Schedule;
@@ -22,7 +23,7 @@ final class RotaCheck {
     private RotaCheck() {}
 
     /** A warning for each rota with gaps. */
-    static List<ProductServices.Problem> gaps(LoadedConfig loaded, Instant now) {
+    static List<RuleProblem> gaps(LoadedConfig loaded, Instant now) {
         return loaded.settings().onCall().rotas().values().stream()
                 .map(rota -> gaps(loaded, rota, now))
                 .filter(Objects::nonNull)
@@ -30,7 +31,7 @@ final class RotaCheck {
     }
 
     /** A warning for each rota in which other people get shifts than in the one in force. */
-    static List<ProductServices.Problem> changes(LoadedConfig loaded, ProductServices.Rotas inForce, Instant now) {
+    static List<RuleProblem> changes(LoadedConfig loaded, ProductServices.Rotas inForce, Instant now) {
         if (loaded.settings().onCall().rotas().isEmpty()) {
             return List.of();
         }
@@ -51,7 +52,7 @@ final class RotaCheck {
         }
     }
 
-    private static ProductServices.Problem gaps(LoadedConfig loaded, Rota rota, Instant now) {
+    private static RuleProblem gaps(LoadedConfig loaded, Rota rota, Instant now) {
         List<Shift> gaps = new Schedule(rota, List.of())
                 .between(now, now.plus(AHEAD)).stream()
                         .filter(shift -> shift.person() == null)

@@ -1,6 +1,9 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.evaluate.RuleReview;
+import io.tocsin.model.RuleInfo;
+import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,15 +26,15 @@ final class RulesCommand extends CommandGroup {
         @Option(names = "--rules", paramLabel = "DIR", description = "Rules folder. Default: rules.")
         private Path folder = Path.of("rules");
 
-        List<ProductServices.Rule> rules() throws Exception {
+        RuleReview review() {
             if (!Files.isDirectory(folder)) {
                 throw Exit.failure(folder + ": no such rules folder");
             }
-            ProductServices.RuleList listed = services.catalogue().list(folder);
-            if (!listed.unreadable().isEmpty()) {
-                reply.warn(Text.counted(listed.unreadable().size(), "error") + " in the rules; run ./tocsin check");
+            RuleReview review = RuleReview.read(folder);
+            if (!review.problems().isEmpty()) {
+                reply.warn(Text.counted(review.problems().size(), "error") + " in the rules; run ./tocsin check");
             }
-            return listed.rules();
+            return review;
         }
 
         /** The folder's name to print. */
@@ -39,7 +42,7 @@ final class RulesCommand extends CommandGroup {
             return Text.clean(folder.toString());
         }
 
-        static ObjectNode document(ProductServices.Rule rule) {
+        static ObjectNode document(RuleRef rule) {
             return Json.object()
                     .put("name", rule.name())
                     .put("file", rule.file())
@@ -51,22 +54,22 @@ final class RulesCommand extends CommandGroup {
     @Command(name = "list", description = "List rules and rows of tables by file and line.")
     static final class ListRules extends RulesSubcommand {
         @Override
-        int run() throws Exception {
-            List<ProductServices.Rule> rules = rules();
+        int run() {
+            List<RuleRef> rules = review().rules().stream().map(RuleInfo::ref).toList();
             reply.print(
                     () -> Json.array(
                             rules.stream().map(RulesSubcommand::document).toList()),
-                    rules.stream().map(ProductServices.Rule::name).toList(),
+                    rules.stream().map(RuleRef::name).toList(),
                     () -> print(rules));
             return rules.isEmpty() ? Exit.NEGATIVE : 0;
         }
 
-        private void print(List<ProductServices.Rule> rules) {
+        private void print(List<RuleRef> rules) {
             int width = rules.stream()
                     .mapToInt(rule -> Columns.of(rule.place()))
                     .max()
                     .orElse(0);
-            for (ProductServices.Rule rule : rules) {
+            for (RuleRef rule : rules) {
                 String place = Columns.pad(Text.clean(rule.place()), width);
                 reply.styled(reply.ansi().faint(place) + "  " + Text.clean(rule.name()));
             }
@@ -90,41 +93,45 @@ final class RulesCommand extends CommandGroup {
         private boolean drl;
 
         @Override
-        int run() throws Exception {
-            ProductServices.Rule found = find(rules());
+        int run() {
+            RuleReview review = review();
+            RuleInfo found = find(review.rules());
             reply.print(
-                    () -> document(found)
+                    () -> document(found.ref())
                             .put("doc", found.doc())
                             .put("text", found.text())
-                            .put("drl", found.drl()),
-                    () -> print(found));
+                            .put("drl", review.drl(found)),
+                    () -> print(found, drl ? review.drl(found).stripTrailing() : found.text()));
             return 0;
         }
 
-        private void print(ProductServices.Rule found) {
+        private void print(RuleInfo found, String text) {
             if (!output.quiet()) {
-                reply.styled(reply.ansi().bold(Text.clean(found.name())));
-                reply.styled(reply.ansi().faint(folder() + "/" + Text.clean(found.place())));
+                reply.styled(reply.ansi().bold(Text.clean(found.ref().name())));
+                reply.styled(reply.ansi()
+                        .faint(folder() + "/" + Text.clean(found.ref().place())));
                 found.doc().lines().forEach(line -> reply.line("  " + line));
                 reply.line("");
             }
-            String text = drl ? found.drl().stripTrailing() : found.text();
             text.lines().forEach(line -> reply.line(line.replace("\t", "    ")));
         }
 
-        private ProductServices.Rule find(List<ProductServices.Rule> rules) {
+        private RuleInfo find(List<RuleInfo> rules) {
             String wanted = rule.toLowerCase(Locale.ROOT);
-            for (ProductServices.Rule one : rules) {
-                boolean place = one.place().equals(rule) || (folder() + "/" + one.place()).equals(rule);
-                if (place || one.name().equals(rule)) {
+            for (RuleInfo one : rules) {
+                boolean place = one.ref().place().equals(rule)
+                        || (folder() + "/" + one.ref().place()).equals(rule);
+                if (place || one.ref().name().equals(rule)) {
                     return one;
                 }
             }
-            List<ProductServices.Rule> candidates = new ArrayList<>(rules);
-            candidates.removeIf(one -> !one.name().toLowerCase(Locale.ROOT).startsWith(wanted));
+            List<RuleInfo> candidates = new ArrayList<>(rules);
+            candidates.removeIf(
+                    one -> !one.ref().name().toLowerCase(Locale.ROOT).startsWith(wanted));
             if (candidates.isEmpty()) {
                 candidates.addAll(rules);
-                candidates.removeIf(one -> !one.name().toLowerCase(Locale.ROOT).contains(wanted));
+                candidates.removeIf(
+                        one -> !one.ref().name().toLowerCase(Locale.ROOT).contains(wanted));
             }
             if (candidates.size() == 1) {
                 return candidates.get(0);
@@ -136,7 +143,7 @@ final class RulesCommand extends CommandGroup {
                                     "; ",
                                     candidates.stream()
                                             .limit(8)
-                                            .map(ProductServices.Rule::name)
+                                            .map(one -> one.ref().name())
                                             .toList());
             throw Exit.negative("no rule matches \"" + rule + "\"; " + hint);
         }

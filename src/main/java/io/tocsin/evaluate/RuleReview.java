@@ -62,6 +62,11 @@ public record RuleReview(
         return of(files, problems);
     }
 
+    /** The DRL of one of the rules; differs from its text for a row of a limit table. */
+    public String drl(RuleInfo rule) {
+        return drl.getOrDefault(rule.ref().name(), rule.text());
+    }
+
     private static RuleReview of(RuleFiles files, List<RuleProblem> problems) {
         List<RuleInfo> rules = files.rules().values().stream()
                 .sorted(Comparator.comparing((RuleInfo rule) -> rule.ref().file())

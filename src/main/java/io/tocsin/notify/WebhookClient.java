@@ -139,6 +139,15 @@ public final class WebhookClient {
                 return Optional.empty(); // the caller quotes the body instead
             }
         }
+
+        /** The pause that the header asks for, or else the body, as with Slack, Discord and Telegram. */
+        public Optional<Duration> pause() {
+            return retryAfter.or(() -> json().map(
+                            json -> json.getValue("parameters") instanceof JsonObject inner ? inner : json)
+                    .map(json -> json.getValue("retry_after"))
+                    .filter(Number.class::isInstance)
+                    .flatMap(seconds -> RetryAfter.seconds(((Number) seconds).doubleValue())));
+        }
     }
 
     private record CheckedRequest(HttpClientRequest request, boolean leaseHeld) {}

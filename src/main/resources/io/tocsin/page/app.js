@@ -38,7 +38,7 @@ let previous = null;
 /** Where the user has left the alert list. */
 let listPosition = { link: '', top: 0, places: [] };
 
-/** A view whose module is loaded when it is first shown; index.html names its files in the template `on-demand`. */
+/** A view whose module is loaded when it is first shown. */
 function onDemand(load) {
   let text = null;
   const lazy = {

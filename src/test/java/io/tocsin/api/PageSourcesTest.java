@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,13 +32,12 @@ class PageSourcesTest {
     }
 
     @Test
-    void pageStaysSmall() throws IOException {
+    void pageStaysSmall() {
         PageFiles page = PageFiles.read();
-        String index = Files.readString(FOLDER.resolve("index.html"));
-        String onDemand = index.substring(index.indexOf("<template id=\"on-demand\">"), index.indexOf("</template>"));
+        String index = page.index().plain().toString();
         Map<Boolean, Integer> bytes = page.files().entrySet().stream()
                 .collect(Collectors.partitioningBy(
-                        file -> onDemand.contains("/" + file.getKey() + '"'),
+                        file -> !index.contains("/" + file.getKey() + '"'),
                         Collectors.summingInt(file -> file.getValue().gzip().length())));
         assertThat(page.index().gzip().length() + bytes.get(false))
                 .as("all that a browser loads to open the page, compressed")
@@ -50,7 +48,7 @@ class PageSourcesTest {
     }
 
     @Test
-    void indexNamesEveryFile() throws IOException {
+    void everyFileIsServed() throws IOException {
         Set<String> named = PageFiles.read().files().keySet();
         String imports = Files.readString(FOLDER.resolve("page.css"));
         Set<String> there = files().map(file -> file.getFileName().toString())
@@ -60,15 +58,13 @@ class PageSourcesTest {
     }
 
     @Test
-    void indexPreloadsEveryImportedModule() throws IOException {
-        Set<String> named = PageFiles.read().files().keySet();
-        Pattern imported = Pattern.compile("(?:from|import) '\\./([^']+)'");
-        for (Path file : files().toList()) {
-            Matcher one = imported.matcher(Files.readString(file));
-            while (one.find()) {
-                assertThat(named).as(file.toString()).contains(one.group(1));
-            }
-        }
+    void indexPreloadsWhatThePageNeedsAtOnce() {
+        PageFiles page = PageFiles.read();
+        String preload = "<link rel=\"modulepreload\" href=\"assets/" + page.version() + "/";
+        assertThat(page.index().plain().toString())
+                .contains(
+                        preload + "alert-list-view.js\">", preload + "sparkline.js\">", preload + "lib/lit-html.js\">")
+                .doesNotContain("ways-view.js", "push-devices.js", preload + "app.js");
     }
 
     @ParameterizedTest

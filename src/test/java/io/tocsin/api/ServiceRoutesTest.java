@@ -37,7 +37,7 @@ class ServiceRoutesTest {
 
     @Test
     void healthDoesNotDependOnReadiness() throws Exception {
-        api.readiness = new Readiness(false, false, false);
+        api.readiness = new Readiness(false, false, false, null, 0);
 
         assertThat(api.get("/-/healthy").statusCode()).isEqualTo(200);
     }
@@ -53,7 +53,7 @@ class ServiceRoutesTest {
                 .as("while two clusters are restored")
                 .isEqualTo(readiness(true, true, true, true).put("restoring", 2));
 
-        api.readiness = new Readiness(true, true, false);
+        api.readiness = new Readiness(true, true, false, null, 0);
         var not = api.get("/-/ready");
         assertThat(not.statusCode()).isEqualTo(503);
         assertThat(not.bodyAsJsonObject()).isEqualTo(readiness(false, true, true, false));

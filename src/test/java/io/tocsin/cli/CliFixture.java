@@ -26,7 +26,6 @@ final class CliFixture {
     ProductServices.Replays replays = (past, terminal, output) -> 0;
     ProductServices.Previews previews = (receivers, alert, now) -> Map.of();
     ProductServices.Rotas rotas = (settings, recipients, now) -> Map.of();
-    ProductServices.Catalogue catalogue = folder -> new ProductServices.RuleList(List.of(), List.of());
 
     /** The result of a command line. */
     record Result(int code, String out, String err) {}
@@ -34,8 +33,7 @@ final class CliFixture {
     Result run(String... args) {
         paper.clear();
         Terminal terminal = paper.terminal(env, onTerminal, width, Clock.fixed(NOW, ZoneOffset.UTC), keyboard);
-        int code = Cli.run(
-                args, terminal, new ProductServices(appliance, rules, scenarios, replays, catalogue, previews, rotas));
+        int code = Cli.run(args, terminal, new ProductServices(appliance, rules, scenarios, replays, previews, rotas));
         return new Result(code, paper.out(), paper.err());
     }
 

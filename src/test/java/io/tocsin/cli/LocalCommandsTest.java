@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.config.Settings;
+import io.tocsin.evaluate.rules.ExternalReference;
+import io.tocsin.evaluate.rules.RuleProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +145,7 @@ class LocalCommandsTest {
         cli.rules = (folder, alone) -> {
             asked.add(folder);
             return new ProductServices.CheckResult(
-                    List.of(new ProductServices.Problem(
+                    List.of(new RuleProblem(
                             "threshold/memory.drl", 3, 9, "no such field usage", "did you mean x", false)),
                     2,
                     1,
@@ -161,8 +163,8 @@ class LocalCommandsTest {
         assertThat(document.path("problems").get(1).path("line").asInt()).isEqualTo(3);
     }
 
-    private static ProductServices.Reference named(ProductServices.ReferenceKind kind, String name, int line) {
-        return new ProductServices.Reference(kind, name, "threshold/memory.drl", line, 5);
+    private static ExternalReference named(ExternalReference.Kind kind, String name, int line) {
+        return new ExternalReference(kind, name, "threshold/memory.drl", line, 5);
     }
 
     @Test
@@ -172,12 +174,12 @@ class LocalCommandsTest {
                 1,
                 1,
                 List.of(
-                        named(ProductServices.ReferenceKind.ROUTE, "log", 2),
-                        named(ProductServices.ReferenceKind.ROUTE, "slack", 3),
-                        named(ProductServices.ReferenceKind.ESCALATION, "oncall", 4),
-                        named(ProductServices.ReferenceKind.ESCALATION, "oncall", 5),
-                        named(ProductServices.ReferenceKind.RUNBOOK, "docs/none.md", 6),
-                        named(ProductServices.ReferenceKind.RUNBOOK, "https://example.org/x", 7)));
+                        named(ExternalReference.Kind.ROUTE, "log", 2),
+                        named(ExternalReference.Kind.ROUTE, "slack", 3),
+                        named(ExternalReference.Kind.ESCALATION, "oncall", 4),
+                        named(ExternalReference.Kind.ESCALATION, "oncall", 5),
+                        named(ExternalReference.Kind.RUNBOOK, "docs/none.md", 6),
+                        named(ExternalReference.Kind.RUNBOOK, "https://example.org/x", 7)));
         Result result = cli.run("check", project.toString());
         String file = rules.resolve("threshold/memory.drl") + ":";
         assertThat(result.code()).isZero();
@@ -199,9 +201,9 @@ class LocalCommandsTest {
                 1,
                 3,
                 List.of(
-                        named(ProductServices.ReferenceKind.ROW, "log", 2),
-                        named(ProductServices.ReferenceKind.ROW, "lgo", 3),
-                        named(ProductServices.ReferenceKind.ROW, "lgo", 4)));
+                        named(ExternalReference.Kind.ROW, "log", 2),
+                        named(ExternalReference.Kind.ROW, "lgo", 3),
+                        named(ExternalReference.Kind.ROW, "lgo", 4)));
         assertThat(cli.run("check", project.toString()).out().lines())
                 .hasSize(2)
                 .allMatch(line -> line.matches(".*:[34]:5: warning: \"lgo\" is not a receiver.*did you mean log\\?"));
@@ -211,7 +213,7 @@ class LocalCommandsTest {
     void receiverWithoutARouteIsAWarningInTheConfiguration() throws IOException {
         Files.writeString(config, "receivers:\n  pagerduty: {routing_key: " + KEY + "}\n");
         cli.rules = (folder, alone) -> new ProductServices.CheckResult(
-                List.of(), 1, 1, List.of(named(ProductServices.ReferenceKind.ROUTE, "log", 2)));
+                List.of(), 1, 1, List.of(named(ExternalReference.Kind.ROUTE, "log", 2)));
         Result result = cli.run("check", project.toString());
         assertThat(result.code()).isZero();
         assertThat(result.out())
@@ -222,9 +224,7 @@ class LocalCommandsTest {
                 List.of(),
                 1,
                 1,
-                List.of(
-                        named(ProductServices.ReferenceKind.ROUTE, "log", 2),
-                        named(ProductServices.ReferenceKind.ROUTE, "", 3)));
+                List.of(named(ExternalReference.Kind.ROUTE, "log", 2), named(ExternalReference.Kind.ROUTE, "", 3)));
         assertThat(cli.run("check", project.toString()).out()).isEmpty();
     }
 
@@ -232,7 +232,7 @@ class LocalCommandsTest {
     void receiverRoutedLikeAMisspeltNameIsAnError() throws IOException {
         Files.writeString(config, "receivers:\n  team: {type: log, routed_like: slakc}\n");
         cli.rules = (folder, alone) -> new ProductServices.CheckResult(
-                List.of(), 1, 1, List.of(named(ProductServices.ReferenceKind.ROUTE, "slack", 2)));
+                List.of(), 1, 1, List.of(named(ExternalReference.Kind.ROUTE, "slack", 2)));
         Result result = cli.run("check", project.toString());
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out())
@@ -250,7 +250,7 @@ class LocalCommandsTest {
                     nights: {people: [ann], restrict: "22:00-06:00"}
                 """);
         cli.rules = (folder, alone) -> new ProductServices.CheckResult(
-                List.of(), 1, 1, List.of(named(ProductServices.ReferenceKind.ESCALATION, "nights", 2)));
+                List.of(), 1, 1, List.of(named(ExternalReference.Kind.ESCALATION, "nights", 2)));
         assertThat(cli.run("check", project.toString()).out().lines())
                 .singleElement()
                 .asString()
@@ -264,7 +264,7 @@ class LocalCommandsTest {
     void changeOfARotaIsAWarningAtItsPlace() throws IOException {
         Files.writeString(config, "receivers: {ann: {type: log}}\noncall: {rotas: {nights: {people: [ann]}}}\n");
         cli.rules = (folder, alone) -> new ProductServices.CheckResult(
-                List.of(), 1, 1, List.of(named(ProductServices.ReferenceKind.ESCALATION, "nights", 2)));
+                List.of(), 1, 1, List.of(named(ExternalReference.Kind.ESCALATION, "nights", 2)));
         cli.rotas = (settings, recipients, now) -> Map.of("nights", "ann instead of bob at once");
         assertThat(cli.run("check", project.toString()).out())
                 .startsWith(config + ":2:")
@@ -276,8 +276,8 @@ class LocalCommandsTest {
         Files.writeString(rules.resolve("threshold/cpu.drl"), "");
         cli.rules = (folder, alone) -> new ProductServices.CheckResult(
                 List.of(
-                        new ProductServices.Problem("threshold/cpu.drl", 1, 1, "one", "", false),
-                        new ProductServices.Problem("threshold/memory.drl", 1, 1, "other", "", false)),
+                        new RuleProblem("threshold/cpu.drl", 1, 1, "one", "", false),
+                        new RuleProblem("threshold/memory.drl", 1, 1, "other", "", false)),
                 2,
                 2,
                 List.of());
@@ -332,8 +332,7 @@ class LocalCommandsTest {
     void checkMarksTheProblemInTheSourceLineOnATerminal() throws IOException {
         Files.writeString(rules.resolve("threshold/memory.drl"), "\ufefffirst\r\n\t\"😀\" usge > 5\r\n");
         cli.rules = (folder, alone) -> new ProductServices.CheckResult(
-                List.of(new ProductServices.Problem(
-                        "threshold/memory.drl", 2, 6, "no field usge", "did you mean usage", false)),
+                List.of(new RuleProblem("threshold/memory.drl", 2, 6, "no field usge", "did you mean usage", false)),
                 1,
                 1,
                 List.of());
@@ -348,27 +347,29 @@ class LocalCommandsTest {
     }
 
     @Test
-    void rulesAreListedAndShown() {
-        cli.catalogue = folder -> new ProductServices.RuleList(
-                List.of(
-                        new ProductServices.Rule(
-                                "a is high", "threshold/a.drl", 7, "What a means.", "rule a", "rule a"),
-                        new ProductServices.Rule("b is high", "threshold/limits.csv", 2, "", "metric\nb", "rule b")),
-                List.of());
-        String[] folder = {"--rules", rules.toString()};
-        assertThat(cli.run("rules", "list", folder[0], folder[1]).out())
-                .isEqualTo("threshold/a.drl:7       a is high\nthreshold/limits.csv:2  b is high\n");
-        assertThat(cli.run("rules", "show", "a is high", folder[0], folder[1]).out())
-                .isEqualTo("a is high\n" + rules + "/threshold/a.drl:7\n  What a means.\n\nrule a\n");
-        assertThat(cli.run("rules", "show", "threshold/limits.csv:2", "-q", folder[0], folder[1])
+    void rulesAreListedAndShown() throws IOException {
+        Path listed = Files.createDirectories(rules.resolve("listed/threshold")).getParent();
+        String a = "rule \"a is high\"\nwhen $u : ResourceUsage()\n"
+                + "then insertLogical(Finding.of(\"a\", $u).warning(\"a\"));\nend\n";
+        String row = "b,*,max,5,4,1m,warning,b.md\n";
+        Files.writeString(listed.resolve("threshold/a.drl"), "package rules;\n\n/** What a means. */\n" + a);
+        Files.writeString(
+                listed.resolve("threshold/limits.csv"),
+                "metric,node,direction,limit,clear,hold,severity,runbook\n" + row);
+        String folder = "--rules=" + listed;
+        assertThat(cli.run("rules", "list", folder).out())
+                .isEqualTo(
+                        "threshold/a.drl:4       a is high\nthreshold/limits.csv:2  b of any node is too high, warning\n");
+        assertThat(cli.run("rules", "show", "a is high", folder).out())
+                .isEqualTo("a is high\n" + listed + "/threshold/a.drl:4\n  What a means.\n\n" + a);
+        assertThat(cli.run("rules", "show", "threshold/limits.csv:2", "-q", folder)
                         .out())
-                .isEqualTo("metric\nb\n");
-        assertThat(cli.run("rules", "show", "b", "--drl", "-q", folder[0], folder[1])
-                        .out())
-                .isEqualTo("rule b\n");
-        Result unknown = cli.run("rules", "show", "is high", folder[0], folder[1]);
+                .isEqualTo(row);
+        assertThat(cli.run("rules", "show", "b", "--drl", "-q", folder).out())
+                .contains("rule \"b of any node is too high, warning\"");
+        Result unknown = cli.run("rules", "show", "high", folder);
         assertThat(unknown.code()).isEqualTo(1);
-        assertThat(unknown.err()).contains("did you mean one of these? a is high; b is high");
+        assertThat(unknown.err()).contains("did you mean one of these? a is high; b of any node is too high");
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.Receiver;
-import io.tocsin.notify.RetryAfter;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
@@ -132,7 +131,8 @@ public final class SlackReceiver implements Receiver {
             return posted(answer, plain);
         }
         if (status == 429) {
-            return new DeliveryResult.Retry(answer.text(), Optional.of(limit(answer)));
+            return new DeliveryResult.Retry(
+                    answer.text(), Optional.of(answer.pause().orElse(DEFAULT_RETRY_AFTER)));
         }
         if (status == 400 || status == 413) {
             return malformed(answer, plain);
@@ -157,7 +157,8 @@ public final class SlackReceiver implements Receiver {
         }
         String error = String.valueOf(json.get().getValue("error"));
         if (TEMPORARY_ERRORS.contains(error)) {
-            return new DeliveryResult.Retry(answer.text(), Optional.of(limit(answer)));
+            return new DeliveryResult.Retry(
+                    answer.text(), Optional.of(answer.pause().orElse(DEFAULT_RETRY_AFTER)));
         }
         if (error.equals("update_failed")) {
             return DeliveryResult.Retry.of(answer.text(), DeliveryResult.Retry.Cause.MESSAGE);
@@ -179,16 +180,5 @@ public final class SlackReceiver implements Receiver {
         return plain
                 ? new DeliveryResult.GiveUp(answer.text() + ", as plain text too")
                 : DeliveryResult.Retry.asPlainText(answer.text());
-    }
-
-    private static Duration limit(Answer answer) {
-        return answer.retryAfter().or(() -> named(answer)).orElse(DEFAULT_RETRY_AFTER);
-    }
-
-    private static Optional<Duration> named(Answer answer) {
-        return answer.json()
-                .map(body -> body.getValue("retry_after"))
-                .filter(Number.class::isInstance)
-                .flatMap(value -> RetryAfter.seconds(((Number) value).doubleValue()));
     }
 }

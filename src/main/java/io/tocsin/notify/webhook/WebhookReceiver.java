@@ -9,7 +9,6 @@ import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverServices;
-import io.tocsin.notify.RetryAfter;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
@@ -207,7 +206,7 @@ public final class WebhookReceiver implements Receiver {
                     text + "; the messages of this day are used up: use an account or a server of your own");
         }
         if (status == 429) {
-            return new DeliveryResult.Retry(text, Optional.of(limit(answer)));
+            return new DeliveryResult.Retry(text, Optional.of(answer.pause().orElse(DEFAULT_RETRY_AFTER)));
         }
         if (status >= 500 || status == 408 || status == 425) {
             return new DeliveryResult.Retry(text, answer.retryAfter());
@@ -244,17 +243,6 @@ public final class WebhookReceiver implements Receiver {
                 .map(String.class::cast)
                 .findFirst()
                 .or(() -> Optional.of(json.encode()));
-    }
-
-    /** Discord and Telegram name the pause in the body. */
-    private static Duration limit(Answer answer) {
-        return answer.retryAfter()
-                .or(() -> answer.json()
-                        .map(json -> json.getValue("parameters") instanceof JsonObject inner ? inner : json)
-                        .map(json -> json.getValue("retry_after"))
-                        .filter(Number.class::isInstance)
-                        .flatMap(seconds -> RetryAfter.seconds(((Number) seconds).doubleValue())))
-                .orElse(DEFAULT_RETRY_AFTER);
     }
 
     @Override

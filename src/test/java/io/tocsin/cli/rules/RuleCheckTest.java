@@ -3,6 +3,8 @@ package io.tocsin.cli.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.ProductServices;
+import io.tocsin.evaluate.RuleReview;
+import io.tocsin.evaluate.rules.ExternalReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,11 +42,11 @@ class RuleCheckTest {
         assertThat(checked.problems()).isEmpty();
         assertThat(checked.files()).isGreaterThan(27);
         assertThat(checked.references())
-                .extracting(ProductServices.Reference::kind)
+                .extracting(ExternalReference::kind)
                 .contains(
-                        ProductServices.ReferenceKind.ROUTE,
-                        ProductServices.ReferenceKind.ESCALATION,
-                        ProductServices.ReferenceKind.RUNBOOK);
+                        ExternalReference.Kind.ROUTE,
+                        ExternalReference.Kind.ESCALATION,
+                        ExternalReference.Kind.RUNBOOK);
     }
 
     @Test
@@ -111,10 +113,10 @@ class RuleCheckTest {
     void rulesBesideBrokenOnesAreListed() throws IOException {
         Files.copy(SHIPPED.resolve("threshold/limits.csv"), folder.resolve("threshold/limits.csv"));
         Files.writeString(folder.resolve("threshold/x.drl"), "rule \"x\" when\n");
-        ProductServices.RuleList listed = RuleCheck.list(folder);
+        RuleReview listed = RuleReview.read(folder);
         assertThat(listed.rules()).hasSize(8);
-        assertThat(listed.rules().get(0).drl()).contains("rule \"queue_depth of batch-* is too high, warning\"");
+        assertThat(listed.drl(listed.rules().get(0))).contains("rule \"queue_depth of batch-* is too high, warning\"");
         assertThat(listed.rules().get(7).doc()).startsWith("A network link above 80 %");
-        assertThat(listed.unreadable()).isNotEmpty();
+        assertThat(listed.problems()).isNotEmpty();
     }
 }
