@@ -79,6 +79,16 @@ class NewRuleCommandTest {
     }
 
     @Test
+    void routeEscalationAndRecoveryShareTheNameOfTheirAlert() throws IOException {
+        for (String kind : List.of("hold", "routing", "escalation", "recovery")) {
+            assertThat(begin(kind, "queue_length").code()).as(kind).isZero();
+        }
+        assertThat(files()).hasSize(8);
+        Files.delete(rules.resolve("routing/queue_length.scenario.yaml"));
+        assertThat(begin("routing", "queue_length").err()).contains("routing/queue_length.drl already exists");
+    }
+
+    @Test
     void existingScenarioIsNotOverwritten() throws IOException {
         Files.writeString(Files.createDirectories(rules.resolve("trend")).resolve("x.scenario.yaml"), "mine");
         assertThat(begin("rate", "x").err()).contains("x.scenario.yaml already exists");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,14 +48,19 @@ public record NewRule(RuleKind kind, String name, Path rule, Path scenario) {
     }
 
     /**
-     * Why the name is taken: a file of that name exists in some family, or the rule would raise alerts of a type that another one
-     * raises, which would be the same alerts. Null if the name is free.
+     * Why the name is taken; null if it is free. Neither file may exist. A rule that raises alerts also needs a name that no file
+     * of another family has, and a type that no other rule raises, which would be the same alerts. A route, an escalation or a
+     * recovery has the name of the alerts that it concerns, so it may share it.
      */
     public String taken(Path rules) throws IOException {
-        if (Files.exists(scenario)) {
-            return scenario + " already exists";
+        for (Path own : List.of(scenario, rule)) {
+            if (Files.exists(own)) {
+                return own + " already exists";
+            }
         }
-        boolean raises = RightSide.of(kind.rule(name)).alertTypes().contains(name);
+        if (!RightSide.of(kind.rule(name)).alertTypes().contains(name)) {
+            return null;
+        }
         try (Stream<Path> files = Files.walk(rules)) {
             for (Path file : files.filter(path -> path.toString().endsWith(".drl"))
                     .sorted()
@@ -62,7 +68,7 @@ public record NewRule(RuleKind kind, String name, Path rule, Path scenario) {
                 if (file.getFileName().toString().equals(name + ".drl")) {
                     return file + " already exists";
                 }
-                if (raises && RightSide.of(text(file)).alertTypes().contains(name)) {
+                if (RightSide.of(text(file)).alertTypes().contains(name)) {
                     return "a rule in " + file + " concludes alerts of the type " + name + " already";
                 }
             }
