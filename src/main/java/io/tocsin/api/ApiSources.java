@@ -26,10 +26,4 @@ public record ApiSources(
         PrometheusMeterRegistry metrics,
         Clock clock,
         Supplier<Instant> serviceTime,
-        Supplier<List<String>> receivers) {
-    /** Without receivers. */
-    public ApiSources(
-            Ports ports, History history, Supplier<Readiness> readiness, PrometheusMeterRegistry metrics, Clock clock) {
-        this(ports, history, readiness, metrics, clock, clock::instant, List::of);
-    }
-}
+        Supplier<List<String>> receivers) {}

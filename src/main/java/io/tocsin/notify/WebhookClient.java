@@ -14,6 +14,8 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Sends requests to one endpoint with the limits that all receivers share: 8 s to look its host up and to connect, 10 s for
@@ -231,6 +234,14 @@ public final class WebhookClient {
         }
         String what = error.getMessage() == null ? error.getClass().getSimpleName() : error.getMessage();
         return "no response from " + endpoint.uri().getHost() + ": " + endpoint.quote(what);
+    }
+
+    /** Fields as {@code application/x-www-form-urlencoded}, without those that are null. */
+    public static String form(Map<String, String> fields) {
+        return fields.entrySet().stream()
+                .filter(field -> field.getValue() != null)
+                .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&"));
     }
 
     /** Closes the connections. */

@@ -10,6 +10,8 @@ import io.tocsin.serve.Routes;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -182,7 +184,14 @@ class ServiceRoutesTest {
         ApiVerticle early = new ApiVerticle(
                         new HttpSettings("127.0.0.1", 0, false),
                         new Routes(api.vertx),
-                        new ApiSources(api.ports, api.history, () -> api.readiness, api.metrics, Clock.systemUTC()))
+                        new ApiSources(
+                                api.ports,
+                                api.history,
+                                () -> api.readiness,
+                                api.metrics,
+                                Clock.systemUTC(),
+                                Instant::now,
+                                List::of))
                 .startClosed();
         ApiFixture.result(api.vertx.deployVerticle(early));
         var call = api.client.get(early.actualPort(), "127.0.0.1", "/-/ready");

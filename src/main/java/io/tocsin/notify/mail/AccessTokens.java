@@ -119,10 +119,7 @@ final class AccessTokens {
             form.put("grant_type", "urn:ietf:params:oauth:grant-type:jwt-bearer");
             form.put("assertion", assertion(account));
         }
-        return Buffer.buffer(form.entrySet().stream()
-                .filter(field -> field.getValue() != null)
-                .map(field -> field.getKey() + "=" + encoded(field.getValue()))
-                .collect(Collectors.joining("&")));
+        return Buffer.buffer(WebhookClient.form(form));
     }
 
     private static String encoded(String value) {

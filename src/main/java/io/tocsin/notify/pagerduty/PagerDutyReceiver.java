@@ -223,10 +223,8 @@ public final class PagerDutyReceiver implements Receiver {
             return new DeliveryResult.Retry(
                     answer.text(), Optional.of(answer.retryAfter().orElse(DEFAULT_RETRY_AFTER)));
         }
-        if (status >= 400 && status < 500 && status != 408 && status != 425) {
-            return new DeliveryResult.GiveUp(answer.text());
-        }
-        return new DeliveryResult.Retry(answer.text(), answer.retryAfter());
+        // a 2xx without the word of success may be a proxy's
+        return status < 300 ? new DeliveryResult.Retry(answer.text(), answer.retryAfter()) : answer.result();
     }
 
     private static boolean saysSuccess(Answer answer) {

@@ -26,7 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Calls and SMS by Twilio's REST API: https://www.twilio.com/docs/voice/api/call-resource, /docs/messaging/api/message-resource. */
 public final class TwilioProvider implements PhoneProvider {
@@ -98,7 +97,7 @@ public final class TwilioProvider implements PhoneProvider {
     /** Not filtered by time: a call that is still queued has no start time. */
     @Override
     public Future<List<Report>> latest(WayKind way, String number) {
-        String path = resource(way) + ".json?" + encode(addressed(number, null)) + "&PageSize=10";
+        String path = resource(way) + ".json?" + WebhookClient.form(addressed(number, null)) + "&PageSize=10";
         return request("GET", path, Map.of(), page -> {
             JsonArray found = page.getJsonArray(resource(way).toLowerCase(Locale.ROOT));
             return found.stream()
@@ -129,7 +128,7 @@ public final class TwilioProvider implements PhoneProvider {
                 new WebhookClient(services.connector(), endpoint(path), services.now(), services.fence());
         Map<String, String> headers = Map.of("Authorization", "Basic " + login.reveal(), "Content-Type", FORM);
         List<WebhookClient.Answer> answered = new ArrayList<>(1);
-        return client.send(method, headers, () -> Buffer.buffer(encode(form)), answer -> {
+        return client.send(method, headers, () -> Buffer.buffer(WebhookClient.form(form)), answer -> {
                     answered.add(answer);
                     return answer.result();
                 })
@@ -158,12 +157,6 @@ public final class TwilioProvider implements PhoneProvider {
     private Endpoint endpoint(String path) {
         String url = settings.api() + "/2010-04-01/Accounts/" + settings.accountSid() + "/" + path;
         return Endpoint.open("phone.api", url, settings.authToken(), login);
-    }
-
-    private static String encode(Map<String, String> form) {
-        return form.entrySet().stream()
-                .map(field -> field.getKey() + "=" + encode(field.getValue()))
-                .collect(Collectors.joining("&"));
     }
 
     private static String encode(String value) {
