@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Source;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.evaluate.Series.Evidence;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.HealthCheck;

@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.alert.Lifecycle;
 import io.tocsin.alert.Signal;
 import io.tocsin.delivery.Rerouting;
@@ -7,7 +8,6 @@ import io.tocsin.evaluate.PutResult;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.SeenSource;
 import io.tocsin.evaluate.VaryingLabel;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
@@ -120,15 +120,7 @@ public final class ClusterMonitor implements AutoCloseable {
             this.late = new LateReadings(
                     session, settings.session().defaultTtl(), settings.session().staleAfter());
             this.evidence = new AlertEvidence(rules, session, settings, now);
-            restored.sources().stream()
-                    .map(one -> new SeenSource(
-                            one.node(),
-                            one.check(),
-                            one.lastSeen(),
-                            one.silent(),
-                            one.ttlMillis(),
-                            one.transientNodesId()))
-                    .forEach(source -> session.sources().restore(source, now));
+            restored.sources().forEach(source -> session.sources().restore(source, now));
             restored.open().stream()
                     .flatMap(life -> AlertEvidence.facts(life).stream())
                     .filter(Source.class::isInstance)
@@ -672,7 +664,7 @@ public final class ClusterMonitor implements AutoCloseable {
                         cluster(),
                         epoch,
                         now,
-                        PresentState.stored(drainSources(storeWorks)),
+                        drainSources(storeWorks),
                         session.sources().drainRemoved(),
                         session.series().drainRemoved());
     }

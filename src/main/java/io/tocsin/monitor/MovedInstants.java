@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Because;
 import io.tocsin.model.Head;
 import io.tocsin.model.Life;
@@ -66,7 +67,7 @@ final class MovedInstants {
                 restored.open().stream().map(this::replace).toList(),
                 restored.lives(),
                 restored.sources().stream()
-                        .map(one -> new Transaction.SourceSeen(
+                        .map(one -> new SeenSource(
                                 one.node(),
                                 one.check(),
                                 replace(one.lastSeen()),

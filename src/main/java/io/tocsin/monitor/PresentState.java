@@ -1,6 +1,6 @@
 package io.tocsin.monitor;
 
-import io.tocsin.evaluate.SeenSource;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
@@ -41,20 +41,12 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                 monitor.epoch(),
                 open,
                 monitor.registry().lifeNumbers(),
-                stored(monitor.session().sources().all()),
+                monitor.session().sources().all(),
                 fired,
                 monitor.registry().mutedLives(),
                 List.of(),
                 monitor.registry().lifeFloor(),
                 monitor.registry().unreportedLives());
-    }
-
-    /** Sources as the store takes them. */
-    static List<Transaction.SourceSeen> stored(List<SeenSource> sources) {
-        return sources.stream()
-                .map(one -> new Transaction.SourceSeen(
-                        one.node(), one.check(), one.lastSeen(), one.silent(), one.ttlMillis(), one.transientNodesId()))
-                .toList();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.delivery.NotificationPlanner;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -217,7 +218,7 @@ final class StepBuilder {
             String cluster,
             long epoch,
             Instant now,
-            List<Transaction.SourceSeen> seen,
+            List<SeenSource> seen,
             List<String> removedSources,
             List<String> removedSeries) {
         List<Transaction.Change> changes = new ArrayList<>(lapsed);

@@ -1,5 +1,6 @@
 package io.tocsin.record;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
@@ -64,10 +65,10 @@ final class ClusterSnapshotJson {
             JsonArray life = (JsonArray) one;
             lives.put(new AlertKey(cluster, life.getString(0), life.getString(1)), life.getLong(2));
         }
-        List<Transaction.SourceSeen> sources = new ArrayList<>();
+        List<SeenSource> sources = new ArrayList<>();
         for (Object one : json.getJsonArray("sources")) {
             JsonObject source = (JsonObject) one;
-            sources.add(new Transaction.SourceSeen(
+            sources.add(new SeenSource(
                     source.getString("node"),
                     source.getString("check"),
                     Instant.parse(source.getString("last_seen")),

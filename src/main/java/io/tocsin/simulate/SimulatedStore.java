@@ -1,5 +1,6 @@
 package io.tocsin.simulate;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
@@ -25,7 +26,7 @@ public final class SimulatedStore {
     private final Map<String, Life> unreported = new HashMap<>();
     private final Map<String, Life> recovered = new LinkedHashMap<>();
     private final Map<AlertKey, Long> lives = new HashMap<>();
-    private final Map<String, Transaction.SourceSeen> sources = new TreeMap<>();
+    private final Map<String, SeenSource> sources = new TreeMap<>();
     private final Deque<Alert> resolved = new ArrayDeque<>();
     private List<ClusterSnapshot.Fired> firedBefore = List.of();
     private long lifeFloor;

@@ -2,6 +2,7 @@ package io.tocsin.store;
 
 import static io.tocsin.store.LeaseClaims.Kind.CLUSTER;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
@@ -106,7 +107,7 @@ final class ClusterLeases {
         // earlier versions stored long subjects whole, next to which there may be the shortened one
         StatementBatch.each(
                 c, LIVES, row -> lives.merge(key(cluster, row), row.getLong(3), Math::max), cluster, lifeFloor);
-        List<Transaction.SourceSeen> sources = StatementBatch.query(c, SOURCES, ClusterLeases::source, cluster);
+        List<SeenSource> sources = StatementBatch.query(c, SOURCES, ClusterLeases::source, cluster);
         long recent = recent(c);
         List<StoredLife> recovered = StatementBatch.query(c, RECOVERED, StoredLife::new, cluster, recent);
         List<ClusterSnapshot.Fired> fired = fired(c, cluster, recent);
@@ -127,9 +128,9 @@ final class ClusterLeases {
         return new AlertKey(cluster, row.getString(1), row.getString(2));
     }
 
-    private static Transaction.SourceSeen source(ResultSet row) throws SQLException {
+    private static SeenSource source(ResultSet row) throws SQLException {
         int flags = row.getInt(4);
-        return new Transaction.SourceSeen(
+        return new SeenSource(
                 row.getString(1), row.getString(2), Rows.instant(row, 3), flags % 2 == 1, row.getLong(5), flags / 2);
     }
 

@@ -1,5 +1,6 @@
 package io.tocsin.store;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
@@ -25,7 +26,7 @@ public record ClusterSnapshot(
         long epoch,
         List<Life> open,
         Map<AlertKey, Long> lives,
-        List<Transaction.SourceSeen> sources,
+        List<SeenSource> sources,
         List<Fired> fired,
         List<Life> muted,
         List<Life> recovered,

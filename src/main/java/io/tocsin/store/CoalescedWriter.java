@@ -1,5 +1,6 @@
 package io.tocsin.store;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.delivery.DeliveryPlan;
 import io.tocsin.delivery.DeliveryPriority;
@@ -288,9 +289,9 @@ final class CoalescedWriter {
         try (StatementBatch upsert = new StatementBatch(connection, SOURCE);
                 StatementBatch delete =
                         new StatementBatch(connection, "DELETE FROM source WHERE cluster = ? AND name = ?")) {
-            for (Map.Entry<CoalescedWrites.SourceName, Transaction.SourceSeen> entry : writes.sources.entrySet()) {
+            for (Map.Entry<CoalescedWrites.SourceName, SeenSource> entry : writes.sources.entrySet()) {
                 CoalescedWrites.SourceName name = entry.getKey();
-                Transaction.SourceSeen s = entry.getValue();
+                SeenSource s = entry.getValue();
                 if (s == null) {
                     delete.add(name.cluster(), name.name());
                 } else {

@@ -1,5 +1,6 @@
 package io.tocsin.store;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
@@ -29,7 +30,7 @@ final class CoalescedWrites {
 
     final List<Notification> notifications = new ArrayList<>();
     /** The value is null for a source that is deleted. */
-    final Map<SourceName, Transaction.SourceSeen> sources = new LinkedHashMap<>();
+    final Map<SourceName, SeenSource> sources = new LinkedHashMap<>();
 
     /** When each node was forgotten last. */
     final Map<SourceName, Instant> forgotten = new LinkedHashMap<>();
@@ -49,7 +50,7 @@ final class CoalescedWrites {
                     commit.packed() == null ? null : commit.packed().get(i));
         }
         notifications.addAll(transaction.notifications());
-        for (Transaction.SourceSeen source : transaction.sources()) {
+        for (SeenSource source : transaction.sources()) {
             sources.put(new SourceName(transaction.cluster(), source.name()), source);
         }
         for (String gone : transaction.gone()) {

@@ -1,5 +1,6 @@
 package io.tocsin.store;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Transition;
 import io.tocsin.store.WriteRequest.Commit;
@@ -51,7 +52,7 @@ final class JoinedCommits {
         }
         List<Notification> notifications = new ArrayList<>(before.notifications());
         notifications.addAll(after.notifications());
-        Map<String, Transaction.SourceSeen> sources = new LinkedHashMap<>();
+        Map<String, SeenSource> sources = new LinkedHashMap<>();
         before.sources().forEach(source -> sources.put(source.name(), source));
         Set<String> gone = new HashSet<>(before.gone());
         after.sources().forEach(source -> {

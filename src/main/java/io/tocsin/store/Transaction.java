@@ -1,5 +1,6 @@
 package io.tocsin.store;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Source;
@@ -28,7 +29,7 @@ public record Transaction(
         Instant at,
         List<Change> changes,
         List<Notification> notifications,
-        List<SourceSeen> sources,
+        List<SeenSource> sources,
         List<String> gone,
         List<Telemetry> diagnostics,
         List<String> forgotten,
@@ -63,25 +64,6 @@ public record Transaction(
     public record Change(Life life, List<Transition> transitions, boolean discarded) {
         public Change {
             transitions = List.copyOf(transitions);
-        }
-    }
-
-    /**
-     * A source as stored.
-     *
-     * @param node the node
-     * @param check the check; null for the node itself
-     * @param lastSeen when it last reported
-     * @param silent whether it is silent
-     * @param ttlMillis the longest time to live of its series, milliseconds
-     * @param transientNodesId which transient nodes of the configuration it belongs to, 1 to 16383; 0 for none
-     */
-    public record SourceSeen(
-            String node, String check, Instant lastSeen, boolean silent, long ttlMillis, int transientNodesId) {
-
-        /** {@code n1} or {@code n1/check}. */
-        public String name() {
-            return Source.name(node, check);
         }
     }
 }

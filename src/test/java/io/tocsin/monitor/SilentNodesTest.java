@@ -5,6 +5,7 @@ import static io.tocsin.monitor.SampleTelemetry.disk;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.evaluate.PutResult;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
@@ -219,7 +220,7 @@ class SilentNodesTest extends SharedRulesFixture {
         fixture.monitor().put(List.of(memory("n1", 61, 50)), MonitorFixture.at(61));
         assertThat(fixture.monitor().drain(false).transaction().isEmpty()).isTrue();
         assertThat(fixture.monitor().drain().transaction().sources())
-                .extracting(Transaction.SourceSeen::lastSeen)
+                .extracting(SeenSource::lastSeen)
                 .containsExactly(MonitorFixture.at(61));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.model.SeenSource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.CheckResult;
@@ -185,7 +186,7 @@ class RecorderTest {
                 7,
                 List.of(),
                 Map.of(new AlertKey("east", "memory_usage", "n1"), 3L),
-                List.of(new Transaction.SourceSeen("n1", "http", T0, true, 30_000, 0)),
+                List.of(new SeenSource("n1", "http", T0, true, 30_000, 0)),
                 List.of(),
                 List.of(),
                 List.of(),

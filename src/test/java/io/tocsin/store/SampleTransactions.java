@@ -1,5 +1,6 @@
 package io.tocsin.store;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
@@ -111,7 +112,7 @@ final class SampleTransactions {
                 cluster, epoch, T0, changes, notifications, List.of(), List.of(), List.of(), List.of(), 0);
     }
 
-    static Transaction sources(String cluster, long epoch, List<Transaction.SourceSeen> sources, List<String> gone) {
+    static Transaction sources(String cluster, long epoch, List<SeenSource> sources, List<String> gone) {
         return new Transaction(cluster, epoch, T0, List.of(), List.of(), sources, gone, List.of(), List.of(), 0);
     }
 

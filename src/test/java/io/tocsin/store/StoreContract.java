@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
@@ -81,7 +82,7 @@ abstract class StoreContract {
         long seen = store.claim("seen").epoch();
         done(store.commit(SampleTransactions.of("over", over, change(life("over", "n1", 1, 1, AlertState.RESOLVED)))));
         done(store.commit(SampleTransactions.of("open", open, change(life("open", "n1", 1, 1, AlertState.FIRING)))));
-        var source = new Transaction.SourceSeen("n1", null, SampleTransactions.T0, false, 60_000, 0);
+        var source = new SeenSource("n1", null, SampleTransactions.T0, false, 60_000, 0);
         done(store.commit(SampleTransactions.sources("seen", seen, List.of(source), List.of())));
         assertThat(store.clusters()).containsExactly("open", "over", "passed", "seen");
         done(store.retire("over", over));
@@ -381,9 +382,9 @@ abstract class StoreContract {
     @Test
     void sourcesAreStoredUntilTheyAreDeleted() {
         long epoch = store.claim("main").epoch();
-        var node = new Transaction.SourceSeen("n1", null, T0, false, 15_000, 0);
-        var check = new Transaction.SourceSeen("n1", "ping", T0, false, 30_000, 0);
-        var silent = new Transaction.SourceSeen("n1", null, at(60), true, 15_000, 0);
+        var node = new SeenSource("n1", null, T0, false, 15_000, 0);
+        var check = new SeenSource("n1", "ping", T0, false, 30_000, 0);
+        var silent = new SeenSource("n1", null, at(60), true, 15_000, 0);
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(node, check), List.of())));
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(silent), List.of("n1/ping"))));
         assertThat(store.claim("main").sources()).containsExactly(silent);
@@ -420,8 +421,8 @@ abstract class StoreContract {
     @Test
     void sourceStaysTransient() {
         long epoch = store.claim("main").epoch();
-        var silent = new Transaction.SourceSeen("n1", null, T0, true, 15_000, 16_383);
-        var reporting = new Transaction.SourceSeen("n2", null, T0, false, 15_000, 1);
+        var silent = new SeenSource("n1", null, T0, true, 15_000, 16_383);
+        var reporting = new SeenSource("n2", null, T0, false, 15_000, 1);
         done(store.commit(SampleTransactions.sources("main", epoch, List.of(silent, reporting), List.of())));
         assertThat(store.claim("main").sources()).containsExactly(silent, reporting);
     }
@@ -453,7 +454,7 @@ abstract class StoreContract {
     void sourcesAreStoredPerCluster() {
         long one = store.claim("one").epoch();
         long two = store.claim("two").epoch();
-        var node = new Transaction.SourceSeen("n1", null, T0, false, 15_000, 0);
+        var node = new SeenSource("n1", null, T0, false, 15_000, 0);
         store.commit(SampleTransactions.sources("one", one, List.of(node), List.of()));
         done(store.commit(SampleTransactions.sources("two", two, List.of(node), List.of())));
         done(store.commit(SampleTransactions.sources("one", one, List.of(), List.of("n1"))));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.model.SeenSource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -247,7 +248,7 @@ class WriteThreadTest {
         long epoch = store.claim("main").epoch();
         long other = store.claim("other").epoch();
         Life firing = life("main", "n1", 1, 1, AlertState.FIRING);
-        var broken = new Transaction.SourceSeen(null, "ping", T0, false, 1, 0);
+        var broken = new SeenSource(null, "ping", T0, false, 1, 0);
         CompletionStage<Void> bad =
                 store.commit(SampleTransactions.sources("other", other, List.of(broken), List.of()));
         done(store.commit(SampleTransactions.of("main", epoch, change(firing))));

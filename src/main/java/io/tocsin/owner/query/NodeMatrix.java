@@ -1,6 +1,6 @@
 package io.tocsin.owner.query;
 
-import io.tocsin.evaluate.SeenSource;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthStatus;
