@@ -1,6 +1,5 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
@@ -8,6 +7,7 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Standing;
 import java.time.Instant;
 import java.util.Collection;

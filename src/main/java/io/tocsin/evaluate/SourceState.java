@@ -1,7 +1,7 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.HealthCheck;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Source;
 import java.time.Instant;
 import java.util.HashMap;

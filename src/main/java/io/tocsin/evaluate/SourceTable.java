@@ -1,10 +1,10 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.evaluate.Series.Evidence;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Source;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.alert.Lifecycle;
 import io.tocsin.alert.Signal;
 import io.tocsin.delivery.Rerouting;
@@ -21,6 +20,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.SystemState;

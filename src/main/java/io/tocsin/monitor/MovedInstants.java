@@ -1,16 +1,15 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Because;
 import io.tocsin.model.Head;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RecoveryLog;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Tracking;
 import io.tocsin.store.ClusterSnapshot;
-import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,11 +1,9 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.store.ClusterSnapshot;
-import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

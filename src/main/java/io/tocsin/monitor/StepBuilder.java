@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.delivery.NotificationPlanner;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -9,6 +8,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Life;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Notification;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;

@@ -1,12 +1,11 @@
 package io.tocsin.record;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.store.ClusterSnapshot;
-import io.tocsin.store.Transaction;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

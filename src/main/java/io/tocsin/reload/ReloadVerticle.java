@@ -57,6 +57,9 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
 
     private WorkerExecutor watchWorker;
 
+    /** The workers close with the verticle, but a look that is under way ends later, and so may its timer. */
+    private boolean stopped;
+
     /**
      * The services of a reload.
      *
@@ -110,16 +113,33 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
         return Future.succeededFuture();
     }
 
-    /** Looks at the files on a thread of its own, so that a change is acknowledged while other rules are prepared. */
+    @Override
+    public Future<?> stop() {
+        stopped = true;
+        return Future.succeededFuture();
+    }
+
     private void scheduleLook(Reloader reloader) {
-        vertx.setTimer(
-                POLL_MS,
-                timer -> watchWorker
-                        // ordered tasks of a verticle wait for one another, also on different threads
-                        .executeBlocking(reloader.watcher()::look, false)
-                        .onSuccess(change -> onChange(reloader, change))
-                        .onFailure(failure -> LOG.error(LogFamily.FAILURE, "❌ files cannot be watched", failure))
-                        .onComplete(looked -> scheduleLook(reloader)));
+        vertx.setTimer(POLL_MS, timer -> look(reloader));
+    }
+
+    /** Looks at the files on a thread of its own, so that a change is acknowledged while other rules are prepared. */
+    private void look(Reloader reloader) {
+        if (stopped) {
+            return;
+        }
+        // ordered tasks of a verticle wait for one another, also on different threads
+        watchWorker.executeBlocking(reloader.watcher()::look, false).onComplete((change, failure) -> {
+            if (stopped) {
+                return;
+            }
+            scheduleLook(reloader);
+            if (failure == null) {
+                onChange(reloader, change);
+            } else {
+                LOG.error(LogFamily.FAILURE, "❌ files cannot be watched", failure);
+            }
+        });
     }
 
     private void onChange(Reloader reloader, FileWatcher.Change change) {

@@ -1,10 +1,10 @@
 package io.tocsin.simulate;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
+import io.tocsin.model.SeenSource;
 import io.tocsin.store.ClusterSnapshot;
 import io.tocsin.store.Transaction;
 import java.time.Instant;

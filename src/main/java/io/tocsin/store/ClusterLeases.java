@@ -2,9 +2,9 @@ package io.tocsin.store;
 
 import static io.tocsin.store.LeaseClaims.Kind.CLUSTER;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.store.Rows.StoredLife;

@@ -1,8 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.tocsin.store;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.delivery.DeliveryPlan;
 import io.tocsin.delivery.DeliveryPriority;
@@ -12,6 +11,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Transition;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,11 +1,11 @@
 package io.tocsin.store;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.tocsin.store;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Notification;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Transition;
 import io.tocsin.store.WriteRequest.Commit;
 import java.util.ArrayList;

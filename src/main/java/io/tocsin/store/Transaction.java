@@ -1,9 +1,8 @@
 package io.tocsin.store;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Source;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.tocsin.reload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -17,7 +18,9 @@ import io.tocsin.port.TestPorts;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
 import io.tocsin.store.TestStores;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -103,15 +106,18 @@ class ReloadVerticleTest {
     }
 
     private void deploy(RuleSetCheck check, UnaryOperator<ReloadVerticle> completed) throws Exception {
-        FileWatcher watcher = FileWatcher.ofRules(rules, now::get);
-        activeRules = new ActiveRuleSet(RuleSet.load(rules));
-        var services = new ReloadVerticle.Services(watcher, check, store(), this::clock, registry, ports, this::lanes);
-        vertx.deployVerticle(completed.apply(
-                        new ReloadVerticle(new ReloadSettings(rules, true, "default"), activeRules, services)))
+        vertx.deployVerticle(completed.apply(verticle(check)))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(60, TimeUnit.SECONDS);
         await().until(() -> !verdicts.isEmpty());
+    }
+
+    private ReloadVerticle verticle(RuleSetCheck check) throws Exception {
+        FileWatcher watcher = FileWatcher.ofRules(rules, now::get);
+        activeRules = new ActiveRuleSet(RuleSet.load(rules));
+        var services = new ReloadVerticle.Services(watcher, check, store(), this::clock, registry, ports, this::lanes);
+        return new ReloadVerticle(new ReloadSettings(rules, true, "default"), activeRules, services);
     }
 
     private Instant clock() {
@@ -162,6 +168,31 @@ class ReloadVerticleTest {
 
     private RuleReloads.Result ask(boolean force) throws Exception {
         return reloads.reload(force).await(120, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void timerThatOutlivesTheVerticleStartsNoLook() throws Exception {
+        List<Handler<?>> timers = new CopyOnWriteArrayList<>();
+        Vertx withManualTimers = (Vertx) Proxy.newProxyInstance(
+                Vertx.class.getClassLoader(), new Class<?>[] {Vertx.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("setTimer")) {
+                        timers.add((Handler<?>) arguments[1]);
+                        return 0L;
+                    }
+                    return method.invoke(vertx, arguments);
+                });
+        ReloadVerticle reload = verticle((checked, folder, files) -> scenarios.get());
+        Deployable deployable = context -> {
+            reload.init(withManualTimers, context);
+            return reload.start();
+        };
+        String deployment = vertx.deployVerticle(deployable).await(60, TimeUnit.SECONDS);
+
+        reload.stop().await(60, TimeUnit.SECONDS);
+        vertx.undeploy(deployment).await(60, TimeUnit.SECONDS);
+
+        assertThat(timers).hasSize(1);
+        assertThatCode(() -> timers.get(0).handle(null)).doesNotThrowAnyException();
     }
 
     @Test

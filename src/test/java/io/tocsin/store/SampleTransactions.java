@@ -1,6 +1,5 @@
 package io.tocsin.store;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
@@ -13,6 +12,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.RuleRef;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Tracking;

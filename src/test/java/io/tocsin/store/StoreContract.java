@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
@@ -28,6 +27,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Silence;
 import io.tocsin.model.StateHistory;

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.model.SeenSource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -18,6 +17,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,11 +1,11 @@
 package io.tocsin.owner.query;
 
-import io.tocsin.model.SeenSource;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Source;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
