@@ -85,13 +85,26 @@ public final class FakeAppliance implements AutoCloseable {
         routes.add(new PageRoutes(PageFiles.read()).routes());
         routes.add(List.of(
                 HttpRoute.get("/api/v1/stream", Access.VIEWER, ctx -> {
-                    if (streamServed) {
-                        stream.open(ctx);
-                    } else {
-                        found(ctx, null);
-                    }
-                }),
-                HttpRoute.get("/api/v1/alerts", Access.VIEWER, this::list),
+                            if (streamServed) {
+                                stream.open(ctx);
+                            } else {
+                                found(ctx, null);
+                            }
+                        })
+                        .parameters("topics", "cluster", "node", "type", "last_event_id"),
+                HttpRoute.get("/api/v1/alerts", Access.VIEWER, this::list)
+                        .parameters(
+                                "state",
+                                "severity",
+                                "cluster",
+                                "node",
+                                "alert_type",
+                                "key",
+                                "q",
+                                "id",
+                                "total",
+                                "limit",
+                                "cursor"),
                 HttpRoute.get("/api/v1/alerts/:id", Access.VIEWER, ctx -> found(ctx, alerts.get(ctx.pathParam("id")))),
                 HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, ctx -> change(ctx, acknowledgement(ctx))),
                 HttpRoute.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve),
@@ -101,7 +114,8 @@ public final class FakeAppliance implements AutoCloseable {
                         Access.RESPONDER,
                         ctx -> changeAll(ctx, resolution(ctx), resolveRefusal)),
                 HttpRoute.post("/api/v1/silences", Access.RESPONDER, this::silence),
-                HttpRoute.delete("/api/v1/silences/:id", Access.RESPONDER, this::expireSilence),
+                HttpRoute.delete("/api/v1/silences/:id", Access.RESPONDER, this::expireSilence)
+                        .parameters("expired_by"),
                 HttpRoute.get("/api/v1/session", Access.ACCOUNT, ctx -> Responses.json(ctx, 200, session)),
                 HttpRoute.post("/api/v1/session", Access.OPEN, this::logIn),
                 HttpRoute.delete("/api/v1/session", Access.ACCOUNT, ctx -> {
