@@ -136,7 +136,9 @@ public final class BackupWriter {
         List<String> saved = new ArrayList<>();
         files.entrySet().stream()
                 .filter(each -> !each.getKey().startsWith(FileLocations.RULES))
-                .forEach(each -> saved.add(each.getValue().toString()));
+                .map(each -> each.getValue().toString())
+                .distinct()
+                .forEach(saved::add);
         int rules = (int) files.keySet().stream()
                 .filter(name -> name.startsWith(FileLocations.RULES))
                 .count();

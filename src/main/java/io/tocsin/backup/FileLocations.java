@@ -147,7 +147,10 @@ public final class FileLocations {
 
     /** The files that other programs manage: certificates and secrets outside of Tocsin's folders. */
     List<Path> foreign() {
-        return named().filter(this::isForeign).map(key -> Path.of(value(key))).toList();
+        return named().filter(this::isForeign)
+                .map(key -> Path.of(value(key)))
+                .distinct()
+                .toList();
     }
 
     private Stream<String> named() {

@@ -186,7 +186,10 @@ final class StatusCommand extends RemoteCommand {
             } else if (state.equals("left") || state.equals("lost")) {
                 notes.add("since " + new AlertTable(ansi, now, 0).age(Json.text(one, "since")));
             }
-            one.path("differs").forEach(what -> notes.add("different " + Text.clean(what.asText())));
+            for (JsonNode what : one.path("differs")) {
+                String word = Text.clean(what.asText());
+                notes.add(word.equals("name") ? "same name as another member" : "different " + word);
+            }
             return notes.toString();
         }
 

@@ -110,6 +110,23 @@ class BackupCommandsTest {
     }
 
     @Test
+    void secretOfSeveralChannelsIsNamedOnceAndRestored() throws IOException {
+        store("saved");
+        Path token = write("secrets/token", "xoxb-1-2-abc");
+        write("tocsin.yaml", """
+                rules: {path: %s/rules}
+                receivers:
+                  slack: {token_file: %s, channel: "#{{label.team}}", allowed: [db, web], default: "#alerts"}
+                """.formatted(home, token));
+
+        assertThat(run("backup", backup).err()).containsOnlyOnce(token.toString());
+
+        Files.delete(token);
+        assertThat(run("restore", backup)).returns(0, Result::code);
+        assertThat(token).hasContent("xoxb-1-2-abc");
+    }
+
+    @Test
     void mappingsInForceAreSavedFromTheDefaultFolderAndRestoredBesideTheConfiguration() throws IOException {
         store("saved");
         Files.delete(home.resolve("exporters/shop.yaml"));

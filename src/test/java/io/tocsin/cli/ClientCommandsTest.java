@@ -548,7 +548,7 @@ class ClientCommandsTest {
                  {"member":"10.0.0.1:5701","state":"ready","version":"1.2","rule_hash":"4abfda386784","since":"2026-01-02T03:00:00Z",
                   "clock_skew_seconds":0.001,"differs":[],"clusters":2,"receivers":["log","slack"],"beat_age_seconds":0.1},
                  {"member":"10.0.0.2:5701","state":"ailing","version":"1.2","rule_hash":"4abfda386784","since":"2026-01-02T03:00:00Z",
-                  "clock_skew_seconds":3600.2,"differs":["clock"],"clusters":0,"receivers":[],"beat_age_seconds":7.3},
+                  "clock_skew_seconds":3600.2,"differs":["clock","name"],"clusters":0,"receivers":[],"beat_age_seconds":7.3},
                  {"member":"10.0.0.7:5701","state":"foreign","version":null,"rule_hash":null,"since":null,
                   "clock_skew_seconds":null,"differs":[]},
                  {"member":"10.0.0.3:5701","state":"lost","version":"1.2","rule_hash":"4abfda386784","since":"2026-01-02T03:00:00Z",
@@ -558,7 +558,8 @@ class ClientCommandsTest {
         assertThat(out.lines())
                 .anyMatch(line -> line.matches("  members +1 ailing, 1 foreign, 1 lost, 1 ready"))
                 .anyMatch(line -> line.matches("10.0.0.1:5701 ◂ +ready +1.2 +4abfda386784 +in sync +ok +2 +log, slack"))
-                .anyMatch(line -> line.matches("10.0.0.2:5701 +ailing .* \\+1h +7s ago +0 +different clock"))
+                .anyMatch(line -> line.matches(
+                        "10.0.0.2:5701 +ailing .* \\+1h +7s ago +0 +different clock, same name as another member"))
                 .anyMatch(line -> line.matches("10.0.0.7:5701 +foreign +application on the event bus"))
                 .anyMatch(line -> line.matches("10.0.0.3:5701 +lost .* since 4m5s"))
                 .anyMatch(line -> line.equals("❌ 10.0.0.9:5701 uses the same store, but is not one of the members"))
