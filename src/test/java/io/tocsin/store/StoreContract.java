@@ -981,13 +981,23 @@ abstract class StoreContract {
         done(store.checkIns().update("clean-up", true, before -> "a"));
         assertThat(store.checkIns().all()).isEqualTo(Map.of("backup", "1".repeat(20) + "2", "clean-up", "a"));
 
-        assertThat(store.checkIns().containing("12")).containsOnlyKeys("backup");
-        assertThat(store.checkIns().containing("%")).isEmpty();
         assertThat(done(store.checkIns().update("backup", true, before -> null)))
                 .isNull();
         assertThat(done(store.checkIns().update("nothing", true, before -> null)))
                 .isNull();
         assertThat(store.checkIns().all()).isEqualTo(Map.of("clean-up", "a"));
+    }
+
+    @Test
+    void documentsAreFoundByExactlyTheTextThatTheyContain() {
+        List<String> texts = List.of(
+                "ann", "Ann", "a_n", "a%", "o'neil", "\"ann\"", "a\\n", "a?", ":ann", "jörg", "jorg", "李雷", "🔔");
+        texts.forEach(text -> done(store.checkIns().update(text, true, before -> "{<" + text + ">}")));
+
+        for (String text : texts) {
+            assertThat(store.checkIns().containing("<" + text + ">")).isEqualTo(Map.of(text, "{<" + text + ">}"));
+        }
+        assertThat(store.checkIns().containing("<%>")).isEmpty();
     }
 
     @Test
