@@ -3,7 +3,10 @@ package io.tocsin.model;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Maps that forget their oldest entry when they are full. Each is for one thread. */
+/**
+ * Maps that forget their oldest entry when they are full. Each is for one thread. Internal: not for rules or other applications,
+ * as any version may change it.
+ */
 public final class BoundedMap {
     private BoundedMap() {}
 

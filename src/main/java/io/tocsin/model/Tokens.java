@@ -6,7 +6,10 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** Makes, writes and compares what stands in addresses, cookies and headers: secrets, signatures, cursors. */
+/**
+ * Makes, writes and compares secrets, signatures and cursors for addresses, cookies and headers. Internal: not for rules or other
+ * applications, as any version may change it.
+ */
 public final class Tokens {
     private static final SecureRandom RANDOM = new SecureRandom();
 
