@@ -54,7 +54,8 @@ abstract class AccountSubcommand extends Subcommand {
     }
 
     private AccountsSettings settings() {
-        return config.valid(terminal, "correct them, or set the file with --file")
+        return config.valid(terminal, null, "correct them, or set the file with --file")
+                .settings()
                 .http()
                 .accounts();
     }

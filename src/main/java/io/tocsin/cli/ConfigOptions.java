@@ -5,7 +5,6 @@ import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.ConfigSource;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
-import io.tocsin.config.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -57,10 +56,10 @@ final class ConfigOptions {
         return ConfigLoader.load(file(project), overrides, terminal.env(), new Overrides(rulesFolder, data));
     }
 
-    /** The settings of the working directory; mistakes in them are printed and end the command with this advice. */
-    Settings valid(Terminal terminal, String advice) {
+    /** The configuration of the working directory; mistakes in it are printed and end the command with this advice. */
+    LoadedConfig valid(Terminal terminal, Path rulesFolder, String advice) {
         try {
-            return load(terminal, null, null, null).settings();
+            return load(terminal, null, rulesFolder, null);
         } catch (ConfigProblems problems) {
             problems.problems().forEach(terminal.err()::println);
             throw Exit.failure("the configuration has errors; " + advice);

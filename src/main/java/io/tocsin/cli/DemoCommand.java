@@ -80,22 +80,13 @@ final class DemoCommand extends RemoteCommand {
             narrator.begin(cluster, api.url(), step.multipliedBy(DemoStory.STEPS));
             return run.play(cleanUp(api));
         } finally {
-            removeHook(last);
+            Exit.removeHook(last);
         }
     }
 
     private String cleanUp(ApiClient api) {
         return "./tocsin demo --end" + (cluster.equals(DEFAULT_CLUSTER) ? "" : " --cluster " + cluster)
                 + (api.url().equals(ApiOption.DEFAULT) ? "" : " --url " + Text.clean(api.url()));
-    }
-
-    private static void removeHook(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException ending) {
-            // the hook is already running because the process ends
-            return;
-        }
     }
 
     /** Sends the steps of the story to a member, follows the alerts, and acknowledges one. */

@@ -47,6 +47,16 @@ public final class Exit extends RuntimeException {
         return new Exit(FAILURE, lines);
     }
 
+    /** Takes back what a command does when it is interrupted, unless the process is ending already. */
+    public static void removeHook(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException ending) {
+            // the hook runs
+            return;
+        }
+    }
+
     int code() {
         return code;
     }

@@ -62,7 +62,7 @@ final class NotifyPreviewCommand extends RemoteCommand {
     }
 
     private List<ReceiverSettings> receivers() {
-        Settings settings = config.valid(terminal, "correct them first");
+        Settings settings = config.valid(terminal, null, "correct them first").settings();
         if (receiver == null) {
             return settings.receiversWithoutWays();
         }

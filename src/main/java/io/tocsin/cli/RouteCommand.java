@@ -1,7 +1,6 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
@@ -94,7 +93,7 @@ final class RouteCommand extends CommandGroup {
         }
 
         private JsonNode fromFiles() throws IOException {
-            LoadedConfig loaded = configuration();
+            LoadedConfig loaded = config.valid(terminal, config.rules(), "correct them first");
             Settings settings = loaded.settings();
             ZoneId zone = settings.rules().zone();
             AssumedAlert alert;
@@ -112,15 +111,6 @@ final class RouteCommand extends CommandGroup {
                     Map.of());
             try (RuleSet rules = rules(settings.rules().path())) {
                 return Json.parse(RoutePreview.of(rules, setup, alert, fires).encode());
-            }
-        }
-
-        private LoadedConfig configuration() {
-            try {
-                return config.load(terminal, null, config.rules(), null);
-            } catch (ConfigProblems problems) {
-                problems.problems().forEach(terminal.err()::println);
-                throw Exit.failure("the configuration has errors; correct them first");
             }
         }
 

@@ -212,12 +212,7 @@ final class WatchCommand extends RemoteCommand {
         @Override
         public void close() {
             restore();
-            try {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException ending) {
-                // the process ends: the hook runs
-                return;
-            }
+            Exit.removeHook(hook);
         }
 
         /** The output of stty; empty without a terminal or stty. */

@@ -1,8 +1,8 @@
 package io.tocsin.oncall;
 
 import io.tocsin.model.WayKind;
+import io.tocsin.model.WeekTime;
 import io.tocsin.oncall.OnCallSettings.Contact;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -56,7 +56,8 @@ public record PersonSettings(
      * @param zone they follow the wall clock there
      */
     public record QuietHours(LocalTime from, LocalTime to, ZoneId zone) {
-        private static final Pattern HOURS = Pattern.compile("(\\d{1,2}):(\\d\\d)\\s*-\\s*(\\d{1,2}):(\\d\\d)");
+        private static final String TIME = "(24:00|(?:[01]?\\d|2[0-3]):[0-5]\\d)";
+        private static final Pattern HOURS = Pattern.compile(TIME + "\\s*-\\s*" + TIME);
 
         public QuietHours {
             if (from.equals(to)) {
@@ -71,21 +72,10 @@ public record PersonSettings(
          */
         public static QuietHours parse(String text, ZoneId zone) {
             Matcher parts = HOURS.matcher(text.strip());
-            String allowed = "expected two times of day, such as \"22:00-07:00\"";
             if (!parts.matches()) {
-                throw new IllegalArgumentException(allowed);
+                throw new IllegalArgumentException("expected two times of day, such as \"22:00-07:00\"");
             }
-            try {
-                return new QuietHours(time(parts.group(1), parts.group(2)), time(parts.group(3), parts.group(4)), zone);
-            } catch (DateTimeException invalid) {
-                throw new IllegalArgumentException(allowed, invalid);
-            }
-        }
-
-        private static LocalTime time(String hour, String minute) {
-            return hour.equals("24") && minute.equals("00")
-                    ? LocalTime.MIDNIGHT
-                    : LocalTime.of(Integer.parseInt(hour), Integer.parseInt(minute));
+            return new QuietHours(WeekTime.time(parts.group(1)), WeekTime.time(parts.group(2)), zone);
         }
 
         /** The end of the quiet hours that an instant is in; null if it is in none. */

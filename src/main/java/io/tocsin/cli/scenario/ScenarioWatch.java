@@ -1,5 +1,6 @@
 package io.tocsin.cli.scenario;
 
+import io.tocsin.cli.Exit;
 import io.tocsin.cli.ProductServices;
 import io.tocsin.cli.Terminal;
 import io.tocsin.evaluate.RuleSet;
@@ -67,7 +68,7 @@ final class ScenarioWatch {
         } finally {
             close();
             ended.countDown();
-            remove(stop);
+            Exit.removeHook(stop);
         }
     }
 
@@ -80,15 +81,6 @@ final class ScenarioWatch {
         }
         // without this the exit code would be 130, but Ctrl-C is the regular end
         Runtime.getRuntime().halt(0);
-    }
-
-    private static void remove(Thread shutdownHook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(shutdownHook);
-        } catch (IllegalStateException stopping) {
-            // the hook runs already, as it was Ctrl-C that ended the watch
-            return;
-        }
     }
 
     /** Waits for changed files until one poll finds no further change, as editors write in several steps. */
