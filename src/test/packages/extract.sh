@@ -10,17 +10,24 @@ flock 9
 lists=(-o "Dir::State=$folder/state" -o "Dir::Cache=$folder/cache" -o Debug::NoLocking=1)
 mkdir -p "$folder/state/lists/partial" "$folder/cache/archives/partial" "$folder/root"
 
-download() { (cd "$folder/cache/archives" && apt-get "$@" -qq download "$name" >&2); }
-
+missing=()
 for name in "$@"; do
-  [ -e "$folder/$name.done" ] && continue
-  rm -f "$folder/cache/archives/${name}_"*.deb
+  [ -e "$folder/$name.done" ] || missing+=("$name")
+done
+
+# all in one call, as apt reads its lists for each
+download() { (cd "$folder/cache/archives" && apt-get "$@" -qq download "${missing[@]}" >&2); }
+
+if [ ${#missing[@]} -gt 0 ]; then
+  rm -f "$folder/cache/archives/"*.deb
   # the lists of the machine may be missing or too old for what the archive has now
   download 2>/dev/null || {
     [ -e "$folder/updated" ] || { apt-get "${lists[@]}" -qq update >&2 && touch "$folder/updated"; }
     download "${lists[@]}"
   }
-  dpkg-deb -x "$folder/cache/archives/${name}_"*.deb "$folder/root"
-  touch "$folder/$name.done"
-done
+  for name in "${missing[@]}"; do
+    dpkg-deb -x "$folder/cache/archives/${name}_"*.deb "$folder/root"
+    touch "$folder/$name.done"
+  done
+fi
 printf '%s\n' "$folder/root"

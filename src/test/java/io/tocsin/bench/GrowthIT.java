@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.xml.sax.InputSource;
 
 /** Runs with the integration tests: among the unit tests, each of its full collections would stop six classes for a second. */
+@Isolated("measures the heap")
 class GrowthIT {
     private static final Duration SHORT = Duration.ofMillis(70);
 

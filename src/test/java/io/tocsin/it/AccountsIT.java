@@ -127,6 +127,10 @@ class AccountsIT {
             Path mine = Files.writeString(home.resolve("me.token"), responderToken + "\n");
             assertThat(post(tocsin, null)).isEqualTo(401);
             assertThat(post(tocsin, ingestToken)).isEqualTo(202);
+            assertThat(tocsin.http()
+                            .as("ann", PASSWORD, "GET", "/api/v1/alerts", null)
+                            .status())
+                    .isEqualTo(200);
             assertThat(tocsin.run("alerts"))
                     .satisfies(result -> assertThat(result.code()).isNotZero())
                     .satisfies(result -> assertThat(result.err()).contains("--token-file"));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.FakeSmtp;
+import io.tocsin.fake.Fault;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The main path: a reading becomes an alert, which is delivered, escalated, acknowledged and resolved. */
+/** The main path: a reading becomes an alert, which is delivered, escalated, acknowledged and resolved; then Ctrl-C. */
 class AlertLifecycleIT {
     @TempDir
     Path folder;
@@ -117,6 +118,19 @@ class AlertLifecycleIT {
         assertThat(List.of(pagerDuty.violations(), slack.violations())).allMatch(List::isEmpty);
 
         assertExplained(id);
+        stopsInTimeAlthoughReceiversHang();
+    }
+
+    private void stopsInTimeAlthoughReceiversHang() {
+        slack.play(Fault.slowBody(), Fault.slowBody());
+        pagerDuty.play(Fault.slowBody(), Fault.slowBody());
+        int atSlack = slack.requests();
+        int atPagerDuty = pagerDuty.requests();
+        tocsin.http().telemetry(SampleMessages.component("n2", "c", "unhealthy"));
+        await().until(() -> slack.requests() > atSlack && pagerDuty.requests() > atPagerDuty);
+
+        // a process that exceeds its time to stop ends with 1
+        assertThat(tocsin.interrupt()).isZero();
     }
 
     private boolean firstMailWasReplaced(String id) {

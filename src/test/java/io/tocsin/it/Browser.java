@@ -14,19 +14,28 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The headless Chromium of all tests in a process. Dialogs, script errors and console warnings of a page are collected in
+ * The headless Chromium of all tests in a thread. Dialogs, script errors and console warnings of a page are collected in
  * {@link Tab#complaints}.
  */
 final class Browser {
     private static final double PATIENCE_MS = 60_000;
-    private static final com.microsoft.playwright.Browser CHROMIUM = launch();
-    private static final Map<String, Tab> IDLE = new HashMap<>();
+
+    /** Playwright is not thread-safe. */
+    private static final ThreadLocal<com.microsoft.playwright.Browser> CHROMIUM =
+            ThreadLocal.withInitial(Browser::launch);
+
+    private static final ThreadLocal<Map<String, Tab>> IDLE = ThreadLocal.withInitial(HashMap::new);
+
+    /** Saves processor time: a page lives for a second, so optimizing its code does not pay. */
+    private static final List<String> QUICK =
+            List.of("--js-flags=--no-opt --no-maglev --single-threaded", "--in-process-gpu");
 
     /**
      * A page in its own browser context. Closing empties it for the next test with the same look and user, as a new one
@@ -40,7 +49,7 @@ final class Browser {
     record Tab(Page page, Look look, String user, List<String> complaints) implements AutoCloseable {
         @Override
         public void close() {
-            if (!forgets() || IDLE.putIfAbsent(key(look, user), this) != null) {
+            if (!forgets() || IDLE.get().putIfAbsent(key(look, user), this) != null) {
                 page.context().close();
             }
         }
@@ -94,17 +103,21 @@ final class Browser {
         Playwright playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         Runtime.getRuntime().addShutdownHook(new Thread(playwright::close, "browser-stop"));
+        List<String> flags = new ArrayList<>(List.of(
+                "--no-sandbox",
+                "--disable-dev-shm-usage",
+                "--disable-gpu",
+                // a whole Chromium would call the services of its maker
+                "--no-proxy-server",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"));
+        if (!Boolean.getBoolean("tocsin.pictures") && !Boolean.getBoolean("tocsin.figures")) {
+            flags.addAll(QUICK);
+        }
         return playwright
                 .chromium()
                 .launch(new BrowserType.LaunchOptions()
                         .setExecutablePath(program())
-                        .setArgs(List.of(
-                                "--no-sandbox",
-                                "--disable-dev-shm-usage",
-                                "--disable-gpu",
-                                // a whole Chromium would call the services of its maker
-                                "--no-proxy-server",
-                                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost")));
+                        .setArgs(flags));
     }
 
     static Tab open(String address) {
@@ -113,10 +126,12 @@ final class Browser {
 
     /** Opens a URL with a stored user name; null stores none. */
     static Tab open(String address, Look look, String name) {
-        Tab idle = IDLE.remove(key(look, name));
+        Tab idle = IDLE.get().remove(key(look, name));
         Tab tab = idle == null ? create(look, name) : idle;
         tab.complaints().clear();
-        tab.page().navigate(address);
+        if (!address.equals(tab.page().url())) {
+            tab.page().navigate(address);
+        }
         return tab;
     }
 
@@ -125,12 +140,13 @@ final class Browser {
     }
 
     private static Tab create(Look look, String name) {
-        BrowserContext context = CHROMIUM.newContext(new com.microsoft.playwright.Browser.NewContextOptions()
-                .setViewportSize(look.width(), look.height())
-                .setDeviceScaleFactor(look.width() < 600 && Boolean.getBoolean("tocsin.pictures") ? 2 : 1)
-                .setColorScheme(look.scheme())
-                .setLocale("en-US")
-                .setTimezoneId("Europe/Berlin"));
+        BrowserContext context = CHROMIUM.get()
+                .newContext(new com.microsoft.playwright.Browser.NewContextOptions()
+                        .setViewportSize(look.width(), look.height())
+                        .setDeviceScaleFactor(look.width() < 600 && Boolean.getBoolean("tocsin.pictures") ? 2 : 1)
+                        .setColorScheme(look.scheme())
+                        .setLocale("en-US")
+                        .setTimezoneId("Europe/Berlin"));
         context.setDefaultTimeout(PATIENCE_MS);
         context.addInitScript(script("test-clock.js"));
         if (name != null) {
@@ -186,7 +202,7 @@ final class Browser {
         skip(button.page(), 5);
     }
 
-    private static Path program() {
+    private static synchronized Path program() {
         try {
             Path known = PackagedJar.PROJECT.resolve("target/browser.path");
             if (!Files.exists(known)) {

@@ -51,7 +51,8 @@ class ClientJarIT {
                 folder,
                 Map.of(),
                 List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        PackagedJar.JAVA,
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         libraries.and(folder).path(),
                         "Client",

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The application of {@code docs/api.md}, in its own process. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(3)
 class ConsumeIT {
     private static final Path DOC = Path.of("docs/api.md");
 
@@ -56,7 +58,7 @@ class ConsumeIT {
         try (ShopProcess shop = new ShopProcess(folder, tocsin.busPort(), kind)) {
             awaitOutput(shop, "joined by way of 127.0.0.1:" + tocsin.busPort());
             awaitSubscription(shop);
-            shop.send("unhealthy");
+            shop.type("unhealthy\n");
             awaitOutput(shop, "firing critical checkout is unhealthy");
             awaitOutput(shop, "acknowledged until 20");
             JsonObject alert = tocsin.http().alerts("&node=" + shop.node()).get(0);
@@ -67,7 +69,7 @@ class ConsumeIT {
             // the end of the alert would replace an acknowledgement that is not logged yet
             await().untilAsserted(() -> assertLogMatchesDocumentation(shop));
 
-            shop.send("healthy");
+            shop.type("healthy\n");
             awaitOutput(shop, "resolved critical checkout is unhealthy");
             assertOutputMatchesDocumentation(shop, kind);
             await().until(() ->
@@ -107,9 +109,9 @@ class ConsumeIT {
         try (ShopProcess shop = ShopProcess.released(folder, tocsin.busPort())) {
             awaitOutput(shop, "joined by way of 127.0.0.1:" + tocsin.busPort());
             awaitSubscription(shop);
-            shop.send("unhealthy");
+            shop.type("unhealthy\n");
             awaitOutput(shop, "acknowledged until 20");
-            shop.send("healthy");
+            shop.type("healthy\n");
             awaitOutput(shop, "resolved critical checkout is unhealthy");
             shop.terminate();
             await().until(() -> tocsin.output().contains("127.0.0.1:" + shop.port() + " left"));

@@ -4,25 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./tocsin demo} against a running appliance whose rules have a hold of one second. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(4)
 class DemoIT {
     @TempDir
     static Path folder;
@@ -80,14 +78,19 @@ class DemoIT {
     }
 
     @Test
-    void stoppedDemoPrintsTheCommandThatResolvesItsAlerts() throws Exception {
+    void stoppedDemoPrintsTheCommandThatResolvesItsAlerts() {
         // half a minute passes from the second alert until the nodes recover
-        Process demo = launch("--cluster", "show", "--minutes", "1");
-        await().until(() -> tocsin.http().alerts("&cluster=show&state=firing").size() > 1);
-        demo.destroy();
-        assertThat(demo.waitFor(60, TimeUnit.SECONDS)).isTrue();
         String hint = "./tocsin demo --end --cluster show --url " + tocsin.url();
-        assertThat(output()).contains("its alerts stay open").contains(hint);
+        try (ChildProcess demo = new ChildProcess(
+                folder.resolve("demo.log"),
+                PackagedJar.command("demo", "--url", tocsin.url(), "--cluster", "show", "--minutes", "1"))) {
+            await().until(() ->
+                    tocsin.http().alerts("&cluster=show&state=firing").size() > 1);
+
+            demo.terminate();
+
+            assertThat(demo.output()).contains("its alerts stay open").contains(hint);
+        }
         assertThat(tocsin.http().alerts("&cluster=show&state=firing")).isNotEmpty();
 
         List<String> words = new ArrayList<>(List.of(hint.split(" ")));
@@ -107,23 +110,6 @@ class DemoIT {
         assertThat(result.err()).contains("--cluster main: has nodes that do not belong to the demo, such as n1");
         assertThat(tocsin.run("demo", "--end", "--cluster", "main").code()).isEqualTo(2);
         assertThat(cluster("main").get(0).getInteger("total_nodes")).isEqualTo(1);
-    }
-
-    private Process launch(String... words) {
-        List<String> all = new ArrayList<>(List.of("demo", "--url", tocsin.url()));
-        all.addAll(List.of(words));
-        try {
-            return new ProcessBuilder(PackagedJar.command(all.toArray(String[]::new)))
-                    .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("demo.log").toFile())
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private String output() throws IOException {
-        return Files.readString(folder.resolve("demo.log"));
     }
 
     private List<JsonObject> cluster(String name) {

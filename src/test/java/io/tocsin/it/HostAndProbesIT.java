@@ -43,7 +43,7 @@ class HostAndProbesIT {
             tocsin.config("collect: {probes: {shop-http: {node: n7, component: shop, every: 1s, timeout: 1s, http: "
                             + "\"http://shop.test:" + port + "/\"}}}")
                     .set("collect.host.enabled=true")
-                    .flags("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djdk.net.hosts.file=" + names)
+                    .flag("-Djdk.net.hosts.file=" + names)
                     .start();
             await().untilAsserted(() -> assertThat(resources(tocsin)).contains("cpu", "memory", "disk"));
             await().untilAsserted(() -> assertThat(readings(tocsin))

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.DebianPackage;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +13,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An appliance that runs plugins of Nagios, and that jobs report to with curl and ExESDB by its forwarder. */
+@Order(4)
 class JobsIT {
     @TempDir
     static Path folder;
@@ -79,7 +80,7 @@ class JobsIT {
     }
 
     @Test
-    void jobThatIsMissedIsAnAlertUntilItComes() throws Exception {
+    void jobThatIsMissedIsAnAlertUntilItComes() {
         await().until(() -> alerts("db-1").containsKey("db-1{checkin=report}"));
         JsonObject missed = alerts("db-1").get("db-1{checkin=report}");
         assertThat(missed.getString("message")).startsWith("report on db-1 has never checked in");
@@ -91,7 +92,7 @@ class JobsIT {
     }
 
     @Test
-    void failureIsAnAlertWithItsOutputUntilTheNextSuccess() throws Exception {
+    void failureIsAnAlertWithItsOutputUntilTheNextSuccess() {
         assertThat(curl("backup/start?every=1d&grace=1h&node=db-2")).contains("backup is new and expected every 1d");
         assertThat(curl("backup/3", "--data-binary", "no space left")).isEmpty();
         await().until(() -> !alerts("db-2").isEmpty());
@@ -103,7 +104,7 @@ class JobsIT {
     }
 
     @Test
-    void structsOfExesdbBecomeTelemetryAndAlerts() throws Exception {
+    void structsOfExesdbBecomeTelemetryAndAlerts() {
         Path lib = DebianPackage.program(
                         "/usr/lib/elixir/bin/elixir",
                         "elixir",
@@ -115,15 +116,13 @@ class JobsIT {
                         "erlang-ssl")
                 .resolve("../../..")
                 .normalize();
-        // the start script expects Erlang where it would be installed
-        Process exesdb = new ProcessBuilder("sh", "-c", """
+        // the start script expects Erlang where it would be installed; its schedulers spin while they wait, unless
+        // +sbwt
+        String output = succeed(List.of("sh", "-c", """
                         export ROOTDIR="$0/erlang" BINDIR="$(echo "$0"/erlang/erts-*/bin)" EMU=beam PROGNAME=erl
-                        exec "$BINDIR/erlexec" -noshell +fnu -pa "$0"/elixir/lib/*/ebin -s elixir start_cli -extra "$@"
-                        """, lib.toString(), "src/test/elixir/exesdb.exs", tocsin.url())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(exesdb.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(exesdb.waitFor()).as(output).isZero();
+                        exec "$BINDIR/erlexec" -noshell +fnu +sbwt none +sbwtdcpu none +sbwtdio none \\
+                          -pa "$0"/elixir/lib/*/ebin -s elixir start_cli -extra "$@"
+                        """, lib.toString(), "src/test/elixir/exesdb.exs", tocsin.url()));
         assertThat(output).contains("forwarded").doesNotContain("rejected", "refused");
 
         await().untilAsserted(() -> assertThat(tocsin.http().alerts("&state=firing&cluster=events"))
@@ -137,13 +136,17 @@ class JobsIT {
                 .contains("function_calls", "bottleneck_detection", "largest_processes");
     }
 
-    private static String curl(String path, String... options) throws Exception {
+    private static String curl(String path, String... options) {
         List<String> command =
                 new ArrayList<>(List.of("curl", "-fsS", "--max-time", "30", tocsin.url() + "/api/v1/checkin/" + path));
         command.addAll(List.of(options));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(answer).isZero();
-        return answer;
+        return succeed(command);
+    }
+
+    /** Runs a command that must succeed; returns its output. */
+    private static String succeed(List<String> command) {
+        PackagedJar.Result result = PackagedJar.finish(PackagedJar.PROJECT, Map.of(), command);
+        assertThat(result.code()).as(result.all()).isZero();
+        return result.all();
     }
 }

@@ -1,9 +1,5 @@
 package io.tocsin.it;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
 import io.tocsin.ProductCommands;
@@ -14,8 +10,6 @@ import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.ConfigSource;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
-import io.tocsin.notify.log.ColourLayout;
-import io.tocsin.notify.log.ColourMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,10 +22,8 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /**
  * An appliance in the test's process, with its own folder and port. It starts in a tenth of the time of a
@@ -45,7 +37,7 @@ final class LocalAppliance implements AutoCloseable {
     private final int busPort = FreePorts.free();
     private final Map<String, String> sets = new LinkedHashMap<>();
     private final HttpCaller http = new HttpCaller(url());
-    private final LogText log = new LogText();
+    private final ApplianceLog log = new ApplianceLog();
     private boolean keepsLog = true;
     private Path data;
     private Appliance appliance;
@@ -90,7 +82,7 @@ final class LocalAppliance implements AutoCloseable {
         return set("hazelcast.enabled=true").set("hazelcast.port=" + busPort).set("hazelcast.members=" + members);
     }
 
-    /** Leaves the loggers of the process alone, as a test must that runs beside others; {@link #output} stays empty. */
+    /** Leaves the loggers of the process alone, as a test must that runs beside other unit tests; {@link #output} stays empty. */
     LocalAppliance withoutOutput() {
         keepsLog = false;
         return this;
@@ -109,6 +101,7 @@ final class LocalAppliance implements AutoCloseable {
             begin();
             return this;
         } catch (StartException e) {
+            log.stop();
             throw new AssertionError(e);
         }
     }
@@ -136,8 +129,12 @@ final class LocalAppliance implements AutoCloseable {
         if (keepsLog) {
             log.start();
         }
-        appliance = Appliance.start(config.settings(), Clock.systemUTC());
-        appliance.announce(config.warnings().stream().map(Object::toString).toList());
+        try {
+            appliance = Appliance.start(config.settings(), Clock.systemUTC());
+            appliance.announce(config.warnings().stream().map(Object::toString).toList());
+        } finally {
+            log.leaveThread();
+        }
     }
 
     /** Starts it again on a copy of its files that was made while it ran, which is what {@code kill -9} would leave. */
@@ -228,61 +225,6 @@ final class LocalAppliance implements AutoCloseable {
     public void close() {
         if (appliance != null) {
             stop();
-        }
-    }
-
-    /** The log as the console shows it. */
-    private static final class LogText extends AppenderBase<ILoggingEvent> {
-        /** Of the program and of the receiver {@code log}. */
-        private final List<Logger> loggers = Stream.of("io.tocsin", "tocsin")
-                .map(name -> (Logger) LoggerFactory.getLogger(name))
-                .toList();
-
-        /** Of the libraries. */
-        private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-
-        private final ColourLayout layout = new ColourLayout();
-        private final StringBuffer text = new StringBuffer();
-
-        @Override
-        public void start() {
-            setContext(loggers.get(0).getLoggerContext());
-            System.setProperty(ColourMode.PROPERTY, "never");
-            layout.setContext(getContext());
-            layout.start();
-            super.start();
-            loggers.forEach(logger -> {
-                logger.setLevel(Level.INFO);
-                logger.setAdditive(false);
-                logger.addAppender(this);
-            });
-            root.addAppender(this);
-        }
-
-        @Override
-        public void stop() {
-            if (!isStarted()) {
-                return;
-            }
-            root.detachAppender(this);
-            loggers.forEach(logger -> {
-                logger.detachAppender(this);
-                logger.setAdditive(true);
-                logger.setLevel(null);
-            });
-            super.stop();
-        }
-
-        @Override
-        protected void append(ILoggingEvent event) {
-            // its warnings depend on the load of the machine
-            if (!event.getLoggerName().endsWith("BlockedThreadChecker")) {
-                text.append(layout.doLayout(event));
-            }
-        }
-
-        String text() {
-            return text.toString();
         }
     }
 }

@@ -20,7 +20,7 @@ final class MonitoredMachines implements AutoCloseable {
     private final String network = "198.18." + ThreadLocalRandom.current().nextInt(256) + ".";
 
     private final Path ip = DebianPackage.program("/bin/ip", "iproute2");
-    private final List<Process> exporters = new ArrayList<>();
+    private final List<ChildProcess> exporters = new ArrayList<>();
 
     /** @param folder for the file with their names */
     MonitoredMachines(Path folder, String... names) throws IOException {
@@ -71,9 +71,11 @@ final class MonitoredMachines implements AutoCloseable {
     }
 
     /** Starts a node_exporter on port 9100 of a machine. It has no metrics of the processor, which the tests keep busy. */
-    Process startExporter(String machine) throws IOException {
+    ChildProcess startExporter(String machine) {
         Path program = DebianPackage.program("/usr/bin/prometheus-node-exporter", "prometheus-node-exporter");
-        Process exporter = new ProcessBuilder(
+        ChildProcess exporter = new ChildProcess(
+                folder.resolve(machine + ".log"),
+                List.of(
                         ip.toString(),
                         "netns",
                         "exec",
@@ -81,10 +83,7 @@ final class MonitoredMachines implements AutoCloseable {
                         program.toString(),
                         "--collector.disable-defaults",
                         "--collector.meminfo",
-                        "--web.listen-address=:9100")
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(machine + ".log").toFile())
-                .start();
+                        "--web.listen-address=:9100"));
         exporters.add(exporter);
         return exporter;
     }
@@ -109,7 +108,7 @@ final class MonitoredMachines implements AutoCloseable {
 
     @Override
     public void close() {
-        exporters.forEach(Process::destroyForcibly);
+        exporters.forEach(ChildProcess::close);
         names.forEach(name -> ip("netns del " + namespace(name)));
         ip("link del tocbr" + id);
         try {

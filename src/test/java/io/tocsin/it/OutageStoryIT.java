@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,8 +42,8 @@ class OutageStoryIT {
     private static FakeChat phone;
     private static MonitoredMachines machines;
     private static ProcessAppliance tocsin;
-    private static Process prometheus;
-    private static final Map<String, Process> exporters = new HashMap<>();
+    private static ChildProcess prometheus;
+    private static final Map<String, ChildProcess> exporters = new HashMap<>();
 
     @BeforeAll
     static void start() throws Exception {
@@ -97,10 +96,7 @@ class OutageStoryIT {
                 "--config.file=" + config,
                 "--storage.tsdb.path=" + folder.resolve("prometheus"),
                 "--web.listen-address=" + address));
-        prometheus = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("prometheus.log").toFile())
-                .start();
+        prometheus = new ChildProcess(folder.resolve("prometheus.log"), command);
         await().ignoreExceptions()
                 .until(() -> exporters.keySet().stream().allMatch(one -> "healthy".equals(status(one))));
         // a Prometheus that still starts would fire after Tocsin's warning, and a rise of severity is a second message
@@ -110,9 +106,9 @@ class OutageStoryIT {
     }
 
     @AfterAll
-    static void stop() throws InterruptedException {
+    static void stop() {
         if (prometheus != null) {
-            prometheus.destroyForcibly().waitFor(60, TimeUnit.SECONDS);
+            prometheus.close();
         }
         if (tocsin != null) {
             tocsin.close();
@@ -171,7 +167,7 @@ class OutageStoryIT {
     @Test
     void killedExporter() throws IOException {
         Map<String, Integer> before = told();
-        exporters.get("web-1").destroyForcibly();
+        exporters.get("web-1").kill();
         awaitOutage(before, "node_silent", "web-1");
         exporters.put("web-1", machines.startExporter("web-1"));
         awaitEnd(before, "web-1");
@@ -180,9 +176,9 @@ class OutageStoryIT {
     @Test
     void frozenExporter() {
         Map<String, Integer> before = told();
-        signal("-STOP", exporters.get("web-2"));
+        exporters.get("web-2").signal("STOP");
         awaitOutage(before, "node_silent", "web-2");
-        signal("-CONT", exporters.get("web-2"));
+        exporters.get("web-2").signal("CONT");
         awaitEnd(before, "web-2");
     }
 
@@ -233,9 +229,5 @@ class OutageStoryIT {
         await().untilAsserted(() -> assertThat(
                         exporters.keySet().stream().filter(node -> !status(node).equals("healthy")))
                 .containsExactlyInAnyOrder(nodes));
-    }
-
-    private static void signal(String name, Process process) {
-        PackagedJar.finish(folder, Map.of(), List.of("kill", name, Long.toString(process.pid())));
     }
 }

@@ -1,23 +1,41 @@
 package io.tocsin.it;
 
+import io.tocsin.evaluate.engine.RulesForJar;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 
 /** Runs the packaged program. */
 final class PackagedJar {
     /** The project's folder. */
     static final Path PROJECT = Path.of("").toAbsolutePath();
 
-    /** Long enough that only a command that hangs exceeds it, even on a busy machine. */
-    private static final int TIMEOUT_SECONDS = 240;
+    /** The program {@code java} of this process. */
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    /**
+     * Flags for a short run: code is compiled quickly rather than well, and large pages save a tenth of the processor time of a
+     * start on virtual machines, where page faults are slow.
+     */
+    static final List<String> QUICK = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-XX:MetaspaceSize=256m",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages");
+
+    private static final Path JAR = PROJECT.resolve("target/tocsin.jar");
+    private static final Path COMPILED = PROJECT.resolve("target/compiled");
+
+    /** The commands that load the rule engine, whose classes are in the larger archive. */
+    private static final Set<String> WITH_ENGINE = Set.of("run", "replay", "test", "check");
 
     private PackagedJar() {}
 
@@ -28,25 +46,30 @@ final class PackagedJar {
         }
     }
 
-    /** The command line of the program; compiled quickly rather than well, as most runs are short. */
+    /** The command line of the program, for a short run. */
     static List<String> command(String... words) {
-        return command(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), List.of(words));
+        return command(QUICK, List.of(words));
     }
 
     static List<String> command(List<String> flags, List<String> words) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(JAVA);
         // tests with the same rules compile them only once
-        command.add("-Dtocsin.compiled=" + PROJECT.resolve("target/compiled"));
+        command.add("-Dtocsin.compiled=" + COMPILED);
         command.addAll(flags);
-        String archive = words.get(0).equals("run") ? "run.jsa" : "commands.jsa";
+        String archive = WITH_ENGINE.contains(words.get(0)) ? "run.jsa" : "commands.jsa";
         command.addAll(List.of(
                 "-XX:SharedArchiveFile=" + PROJECT.resolve("target").resolve(archive),
                 "-Xlog:cds=off",
                 "-Xlog:cds+dynamic=off"));
-        command.addAll(List.of("-jar", PROJECT.resolve("target/tocsin.jar").toString()));
+        command.addAll(List.of("-jar", JAR.toString()));
         command.addAll(words);
         return command;
+    }
+
+    /** Spares the processes that will read these rules compiling them. */
+    static void compile(Path rules) {
+        RulesForJar.compile(rules, JAR, COMPILED);
     }
 
     /** Runs one of its commands in the project's folder and waits for the end. */
@@ -59,25 +82,15 @@ final class PackagedJar {
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().putAll(environment);
         try {
-            Process process = builder.start();
-            CompletableFuture<String> out = CompletableFuture.supplyAsync(() -> text(process.getInputStream()));
-            CompletableFuture<String> err = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new AssertionError(command + " did not end: " + out.join() + err.join());
+            Path out = Files.createTempFile("tocsin-out", ".log");
+            Path err = Files.createTempFile("tocsin-err", ".log");
+            try (ChildProcess process = new ChildProcess(out, builder.redirectError(err.toFile()))) {
+                int code = process.awaitExit();
+                return new Result(code, process.output(), new String(Files.readAllBytes(err), StandardCharsets.UTF_8));
+            } finally {
+                Files.delete(out);
+                Files.delete(err);
             }
-            return new Result(process.exitValue(), out.join(), err.join());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static String text(InputStream stream) {
-        try (stream) {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

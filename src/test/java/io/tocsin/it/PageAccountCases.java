@@ -3,6 +3,7 @@ package io.tocsin.it;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -15,7 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,16 +45,14 @@ class PageAccountCases {
     @BeforeAll
     static void start() throws IOException {
         Path users = home.resolve("users");
-        Path password = Files.writeString(home.resolve("password"), PASSWORD + "\n");
-        user("add", "ann", "--role", "admin", "--password-file", password.toString());
-        // with the same hash, as each takes a second to compute
-        String ann = Files.readAllLines(users).stream()
-                .filter(line -> line.startsWith("ann "))
-                .findAny()
-                .orElseThrow();
-        for (String name : List.of("cy", "dee")) {
-            Files.writeString(users, ann.replace("ann admin", name + " responder") + "\n", StandardOpenOption.APPEND);
-        }
+        // at the lowest cost, as each request with a password would take a third of a second
+        String hash = BCrypt.withDefaults().hashToString(4, PASSWORD.toCharArray());
+        Files.write(
+                users,
+                Stream.of("ann admin ", "cy responder ", "dee responder ")
+                        .map(user -> user + hash)
+                        .toList());
+        Files.setPosixFilePermissions(users, PosixFilePermissions.fromString("rw-------"));
         vertx = Vertx.vertx();
         pushService = FakePushService.start(vertx, Instant::now);
         chat = FakeChat.start(vertx, Instant::now, ChatContract.ANY);
@@ -90,18 +89,6 @@ class PageAccountCases {
         tocsin.close();
         provider.close();
         vertx.close().await();
-    }
-
-    private static void user(String... words) {
-        PackagedJar.Result result = LocalAppliance.command(
-                Map.of(),
-                Stream.of(
-                                List.of("user"),
-                                List.of(words),
-                                List.of("--file", home.resolve("users").toString()))
-                        .flatMap(List::stream)
-                        .toArray(String[]::new));
-        assertThat(result.code()).as(result.err()).isZero();
     }
 
     @Test
@@ -326,7 +313,9 @@ class PageAccountCases {
         assertThat(as("ann", "DELETE", first, null).status()).isEqualTo(200);
 
         assertThat(as("dee", "POST", devices, good).status()).isEqualTo(200);
-        user("remove", "dee");
+        PackagedJar.Result removed = tocsin.run(
+                "user", "remove", "dee", "--file", home.resolve("users").toString());
+        assertThat(removed.code()).as(removed.err()).isZero();
         assertTold("tablet gets no more push notifications from Tocsin: the account was removed.");
         assertThat(as("ann", "GET", "/api/v1/push?person=dee", null).json().getJsonArray("devices"))
                 .isEmpty();

@@ -207,7 +207,7 @@ class PageListCases {
 
     @Test
     void actionThatAProxyRejectsShowsAnErrorInTheRow() {
-        page.route(url -> url.endsWith("/resolve"), route -> route.fulfill(new Route.FulfillOptions().setStatus(401)));
+        page.route(Pattern.compile("/resolve$"), route -> route.fulfill(new Route.FulfillOptions().setStatus(401)));
         button(MEMORY, "resolve").click();
         assertThat(row(MEMORY).locator("[role=alert]")).containsText("The server returned HTTP 401");
     }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -138,7 +137,7 @@ class PageStreamCases {
     void streamThatAProxyForbidsIsTriedAgain() {
         try (FakeAppliance tocsin = FakeIncidents.tell(new FakeAppliance().start(0));
                 Browser.Tab tab = Browser.open("about:blank")) {
-            Predicate<String> stream = url -> url.contains("/stream");
+            Pattern stream = Pattern.compile("/api/v1/stream");
             tab.page().route(stream, route -> route.fulfill(new Route.FulfillOptions().setStatus(403)));
             tab.page().navigate(tocsin.url());
             assertThat(tab.page().locator(".connection")).hasText("Disconnected");
@@ -184,7 +183,7 @@ class PageStreamCases {
             Page page = tab.page();
             AtomicReference<Route> waiting = new AtomicReference<>();
             AtomicReference<APIResponse> response = new AtomicReference<>();
-            page.route(url -> url.contains("severity=critical&limit=1000"), route -> {
+            page.route(Pattern.compile("severity=critical&limit=1000"), route -> {
                 response.set(route.fetch());
                 waiting.set(route);
             });
@@ -286,7 +285,7 @@ class PageStreamCases {
             List<Route> waiting = new ArrayList<>();
             List<String> asked = new ArrayList<>();
             AtomicBoolean slow = new AtomicBoolean(true);
-            page.route(url -> url.contains("/api/v1/series"), route -> {
+            page.route(Pattern.compile("/api/v1/series"), route -> {
                 asked.add(route.request().url());
                 if (slow.get()) {
                     waiting.add(route);
@@ -420,7 +419,7 @@ class PageStreamCases {
             try (Browser.Tab tab = Browser.open(tocsin.url(), Browser.Look.WIDE, null)) {
                 Page page = tab.page();
                 // no other request may meet the end of the session first
-                page.route(url -> url.contains("/api/v1/series"), Route::abort);
+                page.route(Pattern.compile("/api/v1/series"), Route::abort);
                 logIn(page, "ann");
                 Locator memory = page.locator("virtual-list .item[data-key='a1f09c3b77d2-3']");
                 tocsin.accounts();
@@ -457,7 +456,7 @@ class PageStreamCases {
     }
 
     private static void failToLogOut(Page page) {
-        page.route(url -> url.endsWith("/api/v1/session"), Route::abort, new Page.RouteOptions().setTimes(1));
+        page.route(Pattern.compile("/api/v1/session$"), Route::abort, new Page.RouteOptions().setTimes(1));
         page.getByText("Log out").click();
         assertThat(page.locator(".banner")).containsText("You are still logged in");
     }
@@ -490,7 +489,7 @@ class PageStreamCases {
                 Browser.Tab tab = Browser.open("about:blank")) {
             tocsin.accounts();
             Page page = tab.page();
-            page.route(url -> url.endsWith("/api/v1/login"), Route::abort, new Page.RouteOptions().setTimes(1));
+            page.route(Pattern.compile("/api/v1/login$"), Route::abort, new Page.RouteOptions().setTimes(1));
             page.navigate(tocsin.url());
             assertThat(page.getByText("Log in with Example")).isVisible();
             assertThat(page.locator("[name=password]")).hasCount(0);

@@ -29,14 +29,7 @@ final class ProcessAppliance extends MemberProcess {
     private final Path rules;
     private final List<String> sets = new ArrayList<>();
     private final HttpCaller http = new HttpCaller(url());
-    /** Large pages save a tenth of the processor time of a start on virtual machines, where page faults are slow. */
-    private List<String> flags = List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-XX:MetaspaceSize=256m",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:+UseTransparentHugePages");
-
+    private List<String> flags = PackagedJar.QUICK;
     private List<String> before = List.of();
     private Path data;
     private volatile boolean avoided;
@@ -124,6 +117,12 @@ final class ProcessAppliance extends MemberProcess {
         return this;
     }
 
+    /** Adds a JVM flag. */
+    ProcessAppliance flag(String more) {
+        flags = Stream.concat(flags.stream(), Stream.of(more)).toList();
+        return this;
+    }
+
     /** The command line. */
     List<String> command() {
         List<String> words = new ArrayList<>(List.of(
@@ -155,6 +154,9 @@ final class ProcessAppliance extends MemberProcess {
 
     @Override
     protected Process spawn(ProcessBuilder builder) throws IOException {
+        if (!Files.exists(home.resolve(OUT))) {
+            PackagedJar.compile(home.resolve(rules));
+        }
         return builder.command(Stream.of(RESTORE_SIGHUP, before, command())
                         .flatMap(List::stream)
                         .toList())

@@ -13,10 +13,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real Prometheus sends its alerts and its own metrics to an appliance, amtool works with the alerts, and the appliance
  * scrapes a node_exporter.
  */
+@Order(4)
 class PrometheusIT {
     private static final String RULES = """
             package rules;
@@ -47,9 +49,9 @@ class PrometheusIT {
     static Path folder;
 
     private static LocalAppliance tocsin;
-    private static Process prometheus;
+    private static ChildProcess prometheus;
     private static HttpCaller sender;
-    private static Process exporter;
+    private static ChildProcess exporter;
     private static String exporterAddress;
     private static Path rules;
     private static Path amtool;
@@ -69,7 +71,7 @@ class PrometheusIT {
         startPrometheus();
     }
 
-    private static void startExporter() throws IOException {
+    private static void startExporter() {
         exporterAddress = "127.0.0.1:" + FreePorts.free();
         Path program = DebianPackage.program("/usr/bin/prometheus-node-exporter", "prometheus-node-exporter");
         exporter = launch("exporter.log", program.toString(), "--web.listen-address=" + exporterAddress);
@@ -103,20 +105,13 @@ class PrometheusIT {
                 "--rules.alert.resend-delay=10s");
     }
 
-    private static Process launch(String log, String... command) throws IOException {
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(log).toFile())
-                .start();
+    private static ChildProcess launch(String log, String... command) {
+        return new ChildProcess(folder.resolve(log), List.of(command));
     }
 
     @AfterAll
-    static void stop() throws InterruptedException {
-        for (Process process : new Process[] {prometheus, exporter}) {
-            if (process != null) {
-                process.destroyForcibly().waitFor(60, TimeUnit.SECONDS);
-            }
-        }
+    static void stop() {
+        Stream.of(prometheus, exporter).filter(Objects::nonNull).forEach(ChildProcess::close);
         if (tocsin != null) {
             tocsin.close();
         }
@@ -189,7 +184,7 @@ class PrometheusIT {
 
         assertThat(alert("QueueIsLong").getString("state")).isEqualTo("acknowledged");
         alerts("vector(7) > 8");
-        PackagedJar.finish(folder, Map.of(), List.of("kill", "-HUP", Long.toString(prometheus.pid())));
+        prometheus.signal("HUP");
         await().until(() -> "resolved".equals(alert("QueueIsLong").getString("state")));
         assertThat(alert("QueueIsLong").getString("id")).isEqualTo(alert.getString("id"));
         assertThat(amtool("alert", "query", "-s", "-a")).contains("Always").doesNotContain("QueueIsLong");
@@ -280,7 +275,7 @@ class PrometheusIT {
             assertThat(scraped.getString("problem")).isNull();
         });
 
-        exporter.destroy();
+        exporter.terminate();
         await().untilAsserted(() -> assertThat(alertsOfTheNode()).contains("health_check_failed"));
         await().untilAsserted(() -> assertThat(tocsin.run("status").out())
                 .contains("0 of 1 up", exporterAddress, "the connection was refused"));

@@ -11,7 +11,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +20,10 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -61,7 +58,7 @@ class PrometheusPairIT {
     @TempDir
     Path folder;
 
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ChildProcess> processes = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     /** Notifications, such as {@code Both firing}. */
@@ -117,10 +114,8 @@ class PrometheusPairIT {
     }
 
     @AfterEach
-    void stop() throws InterruptedException {
-        for (Process process : processes) {
-            process.destroyForcibly().waitFor(60, TimeUnit.SECONDS);
-        }
+    void stop() {
+        processes.forEach(ChildProcess::close);
         server.stop(0);
         threads.shutdownNow();
         if (tocsin != null) {
@@ -148,7 +143,7 @@ class PrometheusPairIT {
 
         // b stops, the appliance forgets what it has not stored, and a ends what both had
         await().until(() -> ofTocsin.contains("Disputed resolved") && pendingNotifications() == 0);
-        b.process.destroyForcibly().waitFor();
+        b.process.kill();
         tocsin.restartAsAfterACrash();
         a.reload();
         await().untilAsserted(() -> {
@@ -232,18 +227,10 @@ class PrometheusPairIT {
         });
     }
 
-    private Process launch(String... command) {
-        try {
-            Process process = new ProcessBuilder(command)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve(processes.size() + ".log").toFile())
-                    .start();
-            processes.add(process);
-            return process;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private ChildProcess launch(String... command) {
+        ChildProcess process = new ChildProcess(folder.resolve(processes.size() + ".log"), List.of(command));
+        processes.add(process);
+        return process;
     }
 
     /** A server with a rule for each of {@link #ALERTS}, a heartbeat, and its forwarder. */
@@ -251,7 +238,7 @@ class PrometheusPairIT {
         private final String name;
         private final Queue<String> delivered = new ConcurrentLinkedQueue<>();
         private volatile Duration clockBehind = Duration.ZERO;
-        private Process process;
+        private ChildProcess process;
 
         Prometheus(String name) {
             this.name = name;
@@ -301,7 +288,7 @@ class PrometheusPairIT {
 
         void reload(String... firing) throws IOException {
             writeRules(firing);
-            PackagedJar.finish(folder, Map.of(), List.of("kill", "-HUP", Long.toString(process.pid())));
+            process.signal("HUP");
         }
 
         private void writeRules(String... firing) throws IOException {

@@ -235,6 +235,7 @@ class ReloadIT {
             editedRules.edit(MEMORY, "usagePercent > 92)", "usagePercent > 91)");
             await().until(() -> !rules().getString("rule_hash").equals(first));
             assertThat(rules.get().getString("rule_hash")).isEqualTo(before);
+            PackagedJar.compile(editedRules.folder());
             process.hangUp();
             JsonObject taken = await().until(
                             () -> rules.get().getJsonObject("last_reload"),

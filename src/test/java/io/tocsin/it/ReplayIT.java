@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged program replays the recordings of a process. */
+/** {@code replay} with the recordings of an appliance. */
 class ReplayIT {
     /** Longer than the delay between changes that are due together, shorter than an escalation level. */
     private static final Duration SAME_MOMENT = Duration.ofMillis(400);
@@ -75,7 +75,7 @@ class ReplayIT {
         Map<String, List<String>> live = awaitStableAlerts();
         tocsin.stop();
 
-        PackagedJar.Result replay = PackagedJar.run(
+        PackagedJar.Result replay = tocsin.run(
                 "replay",
                 "--rules",
                 editedRules.folder().toString(),
@@ -96,14 +96,19 @@ class ReplayIT {
         start(EditedRules.only(folder.resolve("rules"), "threshold/memory", "routing/log"));
         reportUntilFiring("default", 97, "m1");
         Path left = folder.resolve("left");
+        String[] words = {"replay", "--rules", editedRules.folder().toString(), left.toString()};
         await().untilAsserted(() -> {
             copyRecordings(left);
-            PackagedJar.Result replay = LocalAppliance.command(
-                    Map.of(), "replay", "--rules", editedRules.folder().toString(), left.toString());
-            assertThat(replay.code()).as(replay.err()).isZero();
-            assertThat(replay.out()).contains("memory_usage", "m1");
-            assertThat(replay.err()).contains("note: ").containsPattern("was not closed|in the middle of a frame");
+            assertReplayedToItsEnd(tocsin.run(words));
         });
+        PackagedJar.compile(editedRules.folder());
+        assertReplayedToItsEnd(PackagedJar.run(words));
+    }
+
+    private static void assertReplayedToItsEnd(PackagedJar.Result replay) {
+        assertThat(replay.code()).as(replay.err()).isZero();
+        assertThat(replay.out()).contains("memory_usage", "m1");
+        assertThat(replay.err()).contains("note: ").containsPattern("was not closed|in the middle of a frame");
     }
 
     private void copyRecordings(Path to) throws IOException {

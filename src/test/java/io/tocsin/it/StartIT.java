@@ -2,10 +2,6 @@ package io.tocsin.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.fake.FakePagerDuty;
-import io.tocsin.fake.FakeSlack;
-import io.tocsin.fake.Fault;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,10 +16,12 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Start and end of a process. A failed start prints one clear error, exits with 2 and leaves nothing behind. */
+@Order(3)
 class StartIT {
     @TempDir
     Path folder;
@@ -48,7 +46,7 @@ class StartIT {
         Path compiled = tocsin.data().resolve("compiled");
         tocsin.clustered()
                 .config("clusters: {main: {nodes: [n1, n2, n3]}}")
-                .flags("-Dtocsin.compiled=", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+                .flag("-Dtocsin.compiled=")
                 .start();
         Awaitility.await()
                 .untilAsserted(() -> assertThat(tocsin.output())
@@ -138,23 +136,6 @@ class StartIT {
     }
 
     @Test
-    void stopsInTimeAlthoughReceiversHang() {
-        Vertx vertx = Vertx.vertx();
-        FakeSlack slack = FakeSlack.start(vertx).play(Fault.slowBody(), Fault.slowBody());
-        FakePagerDuty pagerDuty = FakePagerDuty.start(vertx).play(Fault.slowBody(), Fault.slowBody());
-        try {
-            editedRules = EditedRules.only(
-                    folder.resolve("rules"), "threshold/component", "routing/slack", "routing/pagerduty");
-            tocsin.receivers(slack.url(), pagerDuty.url()).start();
-            tocsin.http().telemetry(SampleMessages.component("n1", "c", "unhealthy"));
-            Awaitility.await().until(() -> slack.requests() > 0 && pagerDuty.requests() > 0);
-            assertThat(tocsin.interrupt()).isZero();
-        } finally {
-            vertx.close().await();
-        }
-    }
-
-    @Test
     void allConfigMistakesAreReportedTogether() {
         tocsin.config("""
                 telemetry:
@@ -175,9 +156,13 @@ class StartIT {
                 .edit("threshold/memory.drl", "usagePercent > 85)", "usagePercnt > 85)")
                 .edit("routing/log.drl", "then", "than");
         int unknown = editedRules.line("threshold/memory.drl", "usagePercnt > 85)");
-        PackagedJar.Result result = assertStartFails(
-                tocsin, "threshold/memory.drl:" + unknown, "usagePercnt", "routing/log.drl:", "usagePercent");
-        assertThat(result.err().lines()).hasSizeLessThan(8);
+        String reasons = assertStartFails(
+                new LocalAppliance(folder, editedRules.folder()),
+                "threshold/memory.drl:" + unknown,
+                "usagePercnt",
+                "routing/log.drl:",
+                "usagePercent");
+        assertThat(reasons.lines()).hasSizeLessThan(8);
 
         PackagedJar.Result check =
                 LocalAppliance.command(Map.of(), "check", editedRules.folder().toString());
@@ -227,9 +212,11 @@ class StartIT {
         assertStartFails(new LocalAppliance(folder, editedRules.folder()), file.toString());
     }
 
-    private static void assertStartFails(LocalAppliance tocsin, String... words) {
-        assertThat(tocsin.failToStart()).contains(words).doesNotContain("\tat ", "Exception:");
+    private static String assertStartFails(LocalAppliance tocsin, String... words) {
+        String reasons = tocsin.failToStart();
+        assertThat(reasons).contains(words).doesNotContain("\tat ", "Exception:");
         assertThat(tocsin.output()).doesNotContain("TOCSIN IS UP");
+        return reasons;
     }
 
     private static PackagedJar.Result assertStartFails(ProcessAppliance tocsin, String... words) {

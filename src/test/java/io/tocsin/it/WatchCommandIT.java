@@ -4,14 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +19,7 @@ class WatchCommandIT {
     Path folder;
 
     private LocalAppliance tocsin;
-    private Process watch;
+    private ChildProcess watch;
 
     @BeforeEach
     void start() {
@@ -36,14 +31,14 @@ class WatchCommandIT {
     @AfterEach
     void stop() {
         if (watch != null) {
-            watch.destroyForcibly();
+            watch.close();
         }
         tocsin.close();
     }
 
     @Test
-    void everyChangeIsALineAlsoAfterARestart() throws Exception {
-        watch = launch(PackagedJar.command("watch", "--url", tocsin.url()));
+    void everyChangeIsALineAlsoAfterARestart() {
+        watch = new ChildProcess(folder.resolve("watch.log"), PackagedJar.command("watch", "--url", tocsin.url()));
         health("n1", "unhealthy");
         await().untilAsserted(() ->
                 assertThat(lines("n1")).anyMatch(line -> line.contains("🚨 critical") && line.contains("firing")));
@@ -51,36 +46,34 @@ class WatchCommandIT {
         await().untilAsserted(() -> assertThat(lines("n1")).last().asString().contains("resolved"));
 
         tocsin.stop();
-        await().untilAsserted(() -> assertThat(output()).contains("tocsin: "));
+        await().untilAsserted(() -> assertThat(watch.output()).contains("tocsin: "));
         tocsin.start();
-        await().untilAsserted(() -> assertThat(output()).contains("tocsin: reconnected"));
+        await().untilAsserted(() -> assertThat(watch.output()).contains("tocsin: reconnected"));
         health("n2", "unhealthy");
         await().untilAsserted(() -> assertThat(lines("n2"))
                 .anyMatch(line -> line.contains("component_unhealthy") && line.contains("firing")));
-        assertThat(output()).as("no screen where there is no terminal").doesNotContain("\u001b");
+        assertThat(watch.output()).as("no screen where there is no terminal").doesNotContain("\u001b");
         assertThat(lines("n1")).doesNotHaveDuplicates();
     }
 
     @Test
-    void terminalShowsAScreenAndQRestoresTheTerminal() throws Exception {
+    void terminalShowsAScreenAndQRestoresTheTerminal() {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script makes a terminal");
         String command = "stty rows 20 cols 90; stty -g; "
                 + PackagedJar.PROJECT.resolve("tocsin") + " watch --url " + tocsin.url()
                 + "; echo; echo code $?; stty -g";
-        watch = launch(
+        watch = new ChildProcess(
+                folder.resolve("watch.log"),
                 List.of("script", "-qec", command, folder.resolve("typescript").toString()));
-        await().untilAsserted(() -> assertThat(output()).contains("\u001b[?1049h", "● live", "no open alerts"));
+        await().untilAsserted(() -> assertThat(watch.output()).contains("\u001b[?1049h", "● live", "no open alerts"));
         health("n1", "unhealthy");
-        await().untilAsserted(() -> assertThat(output()).contains("1 🚨 critical", "store is unhealthy"));
-        try (OutputStream keys = watch.getOutputStream()) {
-            keys.write('q');
-            keys.flush();
-            assertThat(watch.waitFor(60, TimeUnit.SECONDS)).as(output()).isTrue();
-        }
-        assertThat(output()).contains("code 0");
-        String after = output().substring(output().lastIndexOf("\u001b[?1049l"));
+        await().untilAsserted(() -> assertThat(watch.output()).contains("1 🚨 critical", "store is unhealthy"));
+        watch.type("q");
+        watch.awaitExit();
+        assertThat(watch.output()).contains("code 0");
+        String after = watch.output().substring(watch.output().lastIndexOf("\u001b[?1049l"));
         List<String> words = after.lines().filter(line -> line.contains(":")).toList();
-        assertThat(output().lines().toList().get(0).strip())
+        assertThat(watch.output().lines().toList().get(0).strip())
                 .as("the terminal as before")
                 .isEqualTo(words.get(words.size() - 1).strip());
     }
@@ -89,26 +82,10 @@ class WatchCommandIT {
         tocsin.http().telemetry(SampleMessages.component(node, "store", status));
     }
 
-    private Process launch(List<String> command) {
-        try {
-            return new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("watch.log").toFile())
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     private List<String> lines(String node) {
-        return output().lines().filter(line -> line.contains(node + "/store")).toList();
-    }
-
-    private String output() {
-        try {
-            return Files.readString(folder.resolve("watch.log"), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return watch.output()
+                .lines()
+                .filter(line -> line.contains(node + "/store"))
+                .toList();
     }
 }

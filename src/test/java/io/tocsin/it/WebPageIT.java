@@ -1,30 +1,33 @@
 package io.tocsin.it;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * All tests of the page, as one class so that they share a process and a browser. One group runs alone with
- * {@code -Dit.test=PageListCases}.
+ * The tests of the page with a fake appliance, as one class in one thread so that they share a browser. One group runs
+ * alone with {@code -Dit.test=PageListCases}.
  */
+@Order(1)
 class WebPageIT {
     @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
     class Functions extends PageFunctionCases {}
 
     @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
     class AlertList extends PageListCases {}
 
     @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
     class Selection extends PageSelectionCases {}
 
     @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
     class Views extends PageViewCases {}
 
     @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
     class LiveUpdates extends PageStreamCases {}
-
-    @Nested
-    class RealAppliance extends PageApplianceCases {}
-
-    @Nested
-    class Accounts extends PageAccountCases {}
 }

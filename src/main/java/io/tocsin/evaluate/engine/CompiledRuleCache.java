@@ -87,12 +87,20 @@ public final class CompiledRuleCache {
     /** Identifies this build of Tocsin and the Java that runs it; null if that is impossible. */
     private static String build() {
         try {
-            Path code = code(CompiledRuleCache.class);
+            return build(code(CompiledRuleCache.class));
+        } catch (URISyntaxException | RuntimeException unknown) {
+            return null;
+        }
+    }
+
+    /** The same for the build in a jar or in a folder of classes. */
+    static String build(Path code) {
+        try {
             return (Files.isRegularFile(code)
                             ? Files.getLastModifiedTime(code) + " " + Files.size(code)
                             : newest(code) + " " + code(CanonicalKieModule.class))
                     + " " + Runtime.version();
-        } catch (IOException | URISyntaxException | RuntimeException unknown) {
+        } catch (IOException | URISyntaxException unknown) {
             return null;
         }
     }

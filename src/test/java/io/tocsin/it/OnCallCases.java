@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * link on a phone without a log-in. All others are notified of the acknowledgement. The mail server takes tokens
  * only, and one of its mailboxes is full. The next alert is acknowledged at PagerDuty, after a crash.
  */
-class OnCallIT {
+class OnCallCases {
     private static final String LINK = "https://tocsin.example.org";
 
     @TempDir
