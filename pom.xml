@@ -27,6 +27,10 @@
     <quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quick>
     <!-- for each test that starts processes; flags that make them last longer need more -->
     <it.limit>10m</it.limit>
+    <!-- they share one process, as the unit tests do; fault tests have one each -->
+    <it.forks>1</it.forks>
+    <it.parallel>true</it.parallel>
+    <it.heap>-Xms1500m -Xmx2g -Xmn600m</it.heap>
     <!-- tests with this JUnit tag run with -Pfaults alone -->
     <excludedGroups>fault</excludedGroups>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
@@ -982,11 +986,22 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
         <configuration>
           <!-- the tests named IT start the jar as a user does, in processes of its own -->
           <trimStackTrace>false</trimStackTrace>
-          <!-- half of the time they wait for processes and timers -->
-          <forkCount>4</forkCount>
-          <!-- the longest ones are not the last, which would run alone -->
+          <!-- several at a time, as half of the time they wait for processes and timers -->
+          <forkCount>${it.forks}</forkCount>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = ${it.parallel}
+              junit.jupiter.execution.parallel.mode.default = same_thread
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 5
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 5
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+            </configurationParameters>
+          </properties>
+          <!-- with several forks: the longest ones are not the last, which would run alone -->
           <runOrder>reversealphabetical</runOrder>
-          <argLine>${quick} -Djava.awt.headless=true --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
+          <argLine>${it.heap} ${quick} -Djava.awt.headless=true --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
           <environmentVariables>
             <PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>
             <LC_ALL>C.UTF-8</LC_ALL>
@@ -1107,6 +1122,9 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
       <properties>
         <groups>fault</groups>
         <excludedGroups/>
+        <it.forks>4</it.forks>
+        <it.parallel>false</it.parallel>
+        <it.heap/>
       </properties>
     </profile>
     <profile>
