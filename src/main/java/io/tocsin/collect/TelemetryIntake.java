@@ -268,8 +268,8 @@ public final class TelemetryIntake {
      * that cannot be evaluated does not affect others. Thread-safe.
      */
     private static final class BatchCombiner {
-        /** A batch of this size is sent at once: in a storm, its first message waits until all its alerts are stored. */
-        private static final int FULL = 500;
+        /** A batch of this size is sent at once. Smaller ones give a storm's first message sooner, but mean more commits. */
+        private static final int FULL = 5000;
 
         private final Vertx vertx;
         private final IntFunction<Duration> timeout;

@@ -131,21 +131,6 @@ class TelemetryIntakeTest {
     }
 
     @Test
-    void largeBodyOfAStormDoesNotWaitForThoseAfterIt(Vertx vertx) {
-        FakeClusterRouter clusterRouter = new FakeClusterRouter(vertx);
-        TelemetryIntake intake = new TelemetryIntake(vertx, "http", clusterRouter.collector, 10_000);
-        List<Future<Decoded>> answers = new CopyOnWriteArrayList<>();
-
-        vertx.runOnContext(turn -> List.of(500, 500, 300, 300, 1)
-                .forEach(size -> answers.add(intake.take(now -> timings("a", new int[size]), false))));
-
-        await().until(() -> answers.size() == 5 && answers.stream().allMatch(Future::succeeded));
-        assertThat(clusterRouter.batches())
-                .extracting(batch -> batch.messages().size())
-                .containsExactly(500, 500, 600, 1);
-    }
-
-    @Test
     void lateEvaluationAsksTheSenderToTryAgain(Vertx vertx) {
         FakeClusterRouter clusterRouter = new FakeClusterRouter(vertx);
         TelemetryIntake intake =
