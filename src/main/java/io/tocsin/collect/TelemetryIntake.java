@@ -193,7 +193,7 @@ public final class TelemetryIntake {
                     count,
                     before + " messages are waiting for evaluation, at most " + mostMessages + " are allowed");
         }
-        return combiner.send(decoded.cluster(), decoded.accepted()).transform(sent -> {
+        return combiner.send(decoded.cluster(), decoded.accepted(), before == 0).transform(sent -> {
             messages.addAndGet(-count);
             if (sent.failed()) {
                 return lost(count, sent.cause());
@@ -268,8 +268,11 @@ public final class TelemetryIntake {
      * that cannot be evaluated does not affect others. Thread-safe.
      */
     private static final class BatchCombiner {
-        /** A batch of this size is sent at once. Smaller ones give a storm's first message sooner, but mean more commits. */
+        /** A batch of this size is sent at once. Smaller ones would mean more commits. */
         private static final int FULL = 5000;
+
+        /** The same if nothing else waits: the first message of a storm is sent only when its whole batch is stored. */
+        private static final int FULL_IF_FIRST = 500;
 
         private final Vertx vertx;
         private final IntFunction<Duration> timeout;
@@ -294,8 +297,9 @@ public final class TelemetryIntake {
          * Sends at least one message. Completes once all are evaluated, with what was refused.
          *
          * @param cluster the cluster of all messages; null if there are several
+         * @param first whether no other messages of the source wait for evaluation
          */
-        synchronized Future<Refused> send(String cluster, List<Telemetry> messages) {
+        synchronized Future<Refused> send(String cluster, List<Telemetry> messages, boolean first) {
             if (cluster == null) {
                 List.copyOf(open.values()).forEach(this::request);
             }
@@ -305,7 +309,7 @@ public final class TelemetryIntake {
                 return begun;
             });
             batch.messages.addAll(messages);
-            if (cluster == null || batch.messages.size() >= FULL) {
+            if (cluster == null || batch.messages.size() >= (first ? FULL_IF_FIRST : FULL)) {
                 request(batch);
             }
             return batch.done.future();

@@ -131,6 +131,24 @@ class TelemetryIntakeTest {
     }
 
     @Test
+    void firstLargeBodyOfAStormDoesNotWaitForThoseAfterIt(Vertx vertx) {
+        FakeClusterRouter clusterRouter = new FakeClusterRouter(vertx);
+        TelemetryIntake intake = new TelemetryIntake(vertx, "http", clusterRouter.collector, 10_000);
+        List<Future<Decoded>> answers = new CopyOnWriteArrayList<>();
+
+        vertx.runOnContext(turn -> {
+            for (int body = 0; body < 4; body++) {
+                answers.add(intake.take(now -> timings("a", new int[500]), false));
+            }
+        });
+
+        await().until(() -> answers.size() == 4 && answers.stream().allMatch(Future::succeeded));
+        assertThat(clusterRouter.batches())
+                .extracting(batch -> batch.messages().size())
+                .containsExactly(500, 1500);
+    }
+
+    @Test
     void lateEvaluationAsksTheSenderToTryAgain(Vertx vertx) {
         FakeClusterRouter clusterRouter = new FakeClusterRouter(vertx);
         TelemetryIntake intake =
