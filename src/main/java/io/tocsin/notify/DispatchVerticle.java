@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -307,7 +308,7 @@ public final class DispatchVerticle extends VerticleBase {
                 .call(outbox -> outbox.due(name, at, attempts.capacity(free), Set.copyOf(busy)))
                 .compose(ends::sendable)
                 .compose(refresh)
-                .onSuccess(this::sendAll)
+                .onSuccess(due -> sendAll(due, at))
                 .onFailure(error -> outboxFailed("due", error));
     }
 
@@ -330,7 +331,7 @@ public final class DispatchVerticle extends VerticleBase {
                 .onFailure(error -> outboxFailed(lease.held() ? RELEASE : "take_up", error));
     }
 
-    private void sendAll(List<Notification> due) {
+    private void sendAll(List<Notification> due, Instant queried) {
         querying = false;
         outboxClient.succeeded();
         if (stopping != null) {
@@ -359,13 +360,21 @@ public final class DispatchVerticle extends VerticleBase {
         if (due.isEmpty()) {
             outboxClient.countBacklog(name);
         }
-        sleepUntilNextDue();
+        sleepUntilNextDue(queried);
     }
 
-    /** Nothing else is due: sleeps until something is. The end of each delivery queries the outbox again too. */
-    private void sleepUntilNextDue() {
+    /**
+     * Nothing else was due at the time of the query: sleeps until something is, unless that time has come meanwhile. The end of
+     * each delivery queries the outbox again too.
+     */
+    private void sleepUntilNextDue(Instant queried) {
         Instant at = clock.instant();
-        wakeAt(lease.earlier(wakeTimer.end(outbox.nextDue(name), at), at), at);
+        Optional<Instant> next = outbox.nextDue(name);
+        if (next.filter(due -> due.isAfter(queried) && !due.isAfter(at)).isPresent()) {
+            sendDueSoon();
+        } else {
+            wakeAt(lease.earlier(wakeTimer.end(next, at), at), at);
+        }
     }
 
     private void wakeAt(Instant wake, Instant at) {

@@ -269,6 +269,20 @@ class DispatchVerticleTest {
     }
 
     @Test
+    void notificationThatBecomesDueDuringAQueryIsSentAtOnce() {
+        Notification one = SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED);
+        outbox.add(one.planned(one.state(), null, one.detail(), clock.instant().plusSeconds(30)));
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        outbox.delayNextResult(answer);
+        deploy("r", 1, always(SENT));
+        await().until(() -> outbox.queries() == 1);
+        clock.advance(Duration.ofSeconds(30));
+        answer.complete(null);
+        awaitState(0, NotificationState.SENT);
+        assertThat(delivered).hasSize(1);
+    }
+
+    @Test
     void repeatedMessageHasThePresentFigures() {
         JsonObject figures = new JsonObject().put("severity", "critical").put("message", "memory at 99 %");
         TestPorts.answerQueries(vertx, ports, query -> {
