@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,9 @@ public final class LatencyBench {
     private static final long MAX_INTERVAL = TimeUnit.MILLISECONDS.toNanos(75);
     private static final int CONNECTIONS = 8;
     private static final int MAX_WARM_UP = 400;
+    /** Alerts that one version gets before it is the other's turn. */
+    private static final int TURN = 100;
+
     private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(60);
     private static final String LOST = "lost";
     private static final String BASELINE = "bare";
@@ -101,9 +105,7 @@ public final class LatencyBench {
         List<Row> rows = new ArrayList<>();
         rows.add(Row.of(baseline));
         for (OtherReadings others : LOADS) {
-            for (Map.Entry<String, Integer> version : ports.entrySet()) {
-                Measurement result =
-                        measure(version.getValue(), pager.incidents(), others.named(version.getKey()), alerts);
+            for (Measurement result : measureInTurns(ports, pager.incidents(), others)) {
                 result.with(TIMES_BASELINE, result.figure(Quantiles.P50) / baseline.figure(Quantiles.P50));
                 rows.add(
                         others.perSec() > MODERATE
@@ -112,6 +114,24 @@ public final class LatencyBench {
             }
         }
         return new ComparisonTable("latency", machine, rows, labels(), good);
+    }
+
+    /** The versions take turns, and each begins every other one, so that none has the quieter half of the time. */
+    private List<Measurement> measureInTurns(Map<String, Integer> ports, Incidents incidents, OtherReadings others)
+            throws IOException {
+        Map<String, List<Turn>> turns = new LinkedHashMap<>();
+        List<String> order = new ArrayList<>(ports.keySet());
+        for (int from = 0; from < alerts; from += TURN) {
+            for (String version : order) {
+                Turn turn =
+                        send(ports.get(version), incidents, others.named(version), from, Math.min(TURN, alerts - from));
+                turns.computeIfAbsent(version, first -> new ArrayList<>()).add(turn);
+            }
+            Collections.reverse(order);
+        }
+        return turns.entrySet().stream()
+                .map(version -> result(others.named(version.getKey()), version.getValue()))
+                .toList();
     }
 
     /** Starts an appliance and sends it some alerts; returns its port. */
@@ -169,8 +189,24 @@ public final class LatencyBench {
         }
     }
 
+    /**
+     * What became of some alerts in a row.
+     *
+     * @param millis how long each one took that has arrived
+     * @param perSec other readings that were evaluated meanwhile
+     */
+    private record Turn(int sent, List<Double> millis, double perSec) {}
+
     private Measurement measure(int port, Incidents incidents, OtherReadings others, int number) throws IOException {
-        Requests posts = posts(others.name(), number);
+        return result(others, List.of(send(port, incidents, others, 0, number)));
+    }
+
+    /** @param from the number of the first alert */
+    private Turn send(int port, Incidents incidents, OtherReadings others, int from, int number) throws IOException {
+        List<String> nodes = IntStream.range(from, from + number)
+                .mapToObj(i -> others.name().replace(' ', '-') + "-" + i)
+                .toList();
+        Requests posts = posts(nodes);
         long[] due = new long[number];
         double perSec;
         try (BackgroundLoad load = new BackgroundLoad(port, others.perSec(), others.max());
@@ -178,7 +214,7 @@ public final class LatencyBench {
             long next = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
             for (int i = 0; i < number; i++) {
                 if (i % PAGERS == 0) {
-                    context.show(others.name() + ": alert " + (i + 1) + " of " + number);
+                    context.show(others.name() + ": alert " + (from + i + 1) + " of " + alerts);
                 }
                 due[i] = next;
                 BackgroundLoad.await(next);
@@ -188,39 +224,41 @@ public final class LatencyBench {
             sender.awaitAll();
             Waits.within(
                     ARRIVAL_TIMEOUT,
-                    () -> IntStream.range(0, number)
-                            .allMatch(i ->
-                                    incidents.openedAt(node(others.name(), i)).isPresent()));
+                    () -> nodes.stream().map(incidents::openedAt).allMatch(at -> at.isPresent()));
             perSec = load.stop();
         }
-        return result(others, incidents, due).with("readings_per_sec", perSec);
+        List<Double> millis = new ArrayList<>();
+        for (int i = 0; i < number; i++) {
+            long since = due[i];
+            incidents.openedAt(nodes.get(i)).ifPresent(at -> millis.add((at - since) / 1e6));
+        }
+        return new Turn(number, millis, perSec);
     }
 
-    private Measurement result(OtherReadings others, Incidents incidents, long[] due) {
+    private Measurement result(OtherReadings others, List<Turn> turns) {
         List<Double> millis = new ArrayList<>();
-        for (int i = 0; i < due.length; i++) {
-            long since = due[i];
-            incidents.openedAt(node(others.name(), i)).ifPresent(at -> millis.add((at - since) / 1e6));
-        }
-        int lost = due.length - millis.size();
+        turns.forEach(turn -> millis.addAll(turn.millis()));
+        int sent = turns.stream().mapToInt(Turn::sent).sum();
+        int lost = sent - millis.size();
         good &= lost == 0;
         Measurement result =
                 new Measurement(others.name(), others.perSec() + " other readings a second at the same time");
-        return Quantiles.of(millis, result).with("alerts", due.length).with(LOST, lost);
+        return Quantiles.of(millis, result)
+                .with("alerts", sent)
+                .with(LOST, lost)
+                .with(
+                        "readings_per_sec",
+                        turns.stream().mapToDouble(Turn::perSec).average().orElseThrow());
     }
 
-    private static Requests posts(String name, int number) {
+    private static Requests posts(List<String> nodes) {
         List<Buffer> bodies = new ArrayList<>();
-        for (int i = 0; i < number; i++) {
+        for (int i = 0; i < nodes.size(); i++) {
             bodies.add(BenchReadings.component(
-                            RequestBodies.CLUSTER, node(name, i), ApplianceRules.component(i % PAGERS), "unhealthy")
+                            RequestBodies.CLUSTER, nodes.get(i), ApplianceRules.component(i % PAGERS), "unhealthy")
                     .toBuffer());
         }
         return Requests.posts(RequestBodies.JSON, bodies);
-    }
-
-    private static String node(String name, int number) {
-        return name.replace(' ', '-') + "-" + number;
     }
 
     /**
