@@ -38,6 +38,7 @@ class HeapLimitIT {
         try (ProcessAppliance started = new ProcessAppliance(folder, PackagedJar.PROJECT.resolve("rules"))) {
             appliance = started.flags(
                             "-XX:+UseG1GC",
+                            "-XX:G1ReservePercent=25",
                             "-XX:+ExplicitGCInvokesConcurrent",
                             "-XX:+ExitOnOutOfMemoryError",
                             "-Xmx" + megabytes + "m")

@@ -177,10 +177,10 @@ public final class BenchContext {
         /** The flags that the launcher sets for {@code run}. */
         private static final List<String> FLAGS = List.of(
                 "-XX:+UseG1GC",
-                "-XX:Tier4InvocationThreshold=100000",
-                "-XX:Tier4MinInvocationThreshold=12000",
-                "-XX:Tier4CompileThreshold=300000",
-                "-XX:Tier4BackEdgeThreshold=800000",
+                "-XX:G1ReservePercent=25",
+                "-XX:FreqInlineSize=70",
+                "-XX:MaxInlineLevel=6",
+                "-XX:InlineSmallCode=800",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Xshare:auto");
 
