@@ -1,13 +1,18 @@
 package io.tocsin;
 
+import io.tocsin.bus.Address;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.Secret;
 import io.tocsin.notify.log.LogOutput;
+import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
 import io.tocsin.notify.slack.SlackSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
@@ -22,7 +27,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,45 +37,76 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends alerts through a second appliance in this process, from HTTP to a receiver's answer, so that the JIT compiler has
  * compiled that path before the first real alert: interpreted, it takes three times as long. Everything stays on loopback and
- * in a temporary folder; a failure changes nothing.
+ * in a temporary folder; a failure changes nothing. It has the shipped rules, since others may raise no alert for its readings.
+ * It ends as soon as the real appliance has a storm, which needs the processor and is compiled by itself.
  */
 final class AlertPathWarmup {
     private static final Logger LOG = LoggerFactory.getLogger(AlertPathWarmup.class);
     private static final String FOLDER = "rehearsal-";
-    private static final int ALERTS = 1500;
+    private static final int ROUNDS = 10;
+
+    /** Alerts of a round that come one by one, and that come in one request. */
+    private static final int SINGLE = 50;
+
+    private static final int TOGETHER = 300;
     private static final int READINGS = 20;
+
+    /** So many changes of real alerts are a storm. */
+    private static final int STORM = 200;
+
+    /** What senders have kept during a restart comes first. */
+    private static final Duration DELAY = Duration.ofSeconds(3);
+
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
     private final ThreadGroup group = new ThreadGroup("tocsin-warmup");
     private final Thread thread;
     private volatile int sent;
-    private volatile boolean stopped;
+    private final CountDownLatch stopped = new CountDownLatch(1);
 
-    private AlertPathWarmup(Settings settings, RuleSet rules, Clock clock) {
+    private AlertPathWarmup(Settings settings, EventBus real, Clock clock) {
         LogOutput.mute(group);
-        thread = new Thread(group, () -> run(settings, rules, clock), "tocsin-warmup");
+        AtomicInteger changes = new AtomicInteger();
+        MessageConsumer<?> realAlerts = real.localConsumer(Address.ALERTS, change -> {
+            if (changes.incrementAndGet() == STORM) {
+                stop();
+            }
+        });
+        Runnable whole = () -> {
+            run(settings, clock);
+            realAlerts.unregister();
+        };
+        thread = new Thread(group, whole, "tocsin-warmup");
         thread.setDaemon(true);
     }
 
-    /** Starts one in the background. */
-    static AlertPathWarmup start(Settings settings, RuleSet rules, Clock clock) {
-        AlertPathWarmup warmup = new AlertPathWarmup(settings, rules, clock);
+    /**
+     * Starts one in the background.
+     *
+     * @param real the event bus of the real appliance
+     */
+    static AlertPathWarmup start(Settings settings, EventBus real, Clock clock) {
+        AlertPathWarmup warmup = new AlertPathWarmup(settings, real, clock);
         warmup.thread.start();
         return warmup;
     }
 
-    private void run(Settings settings, RuleSet rules, Clock clock) {
+    private void run(Settings settings, Clock clock) {
         Path folder = null;
         Vertx vertx = null;
         try {
             deleteLeftovers(settings.store().data());
             folder = Files.createTempDirectory(settings.store().data(), FOLDER);
+            if (stopped.await(DELAY.toMillis(), TimeUnit.MILLISECONDS)) {
+                return;
+            }
             vertx = Vertx.vertx();
             int port = fakeReceivers(vertx);
-            try (Appliance appliance = Appliance.start(isolated(settings, folder, port), clock, rules)) {
+            try (RuleSet rules = RuleSet.of(RuleReload.shippedFiles());
+                    Appliance appliance = Appliance.start(isolated(settings, folder, port), clock, rules)) {
                 sendAlerts(appliance.address(), vertx.createHttpClient(), clock);
             }
-        } catch (IOException | StartException | RuntimeException fault) {
+        } catch (IOException | RuleProblems | StartException | RuntimeException fault) {
             LOG.debug("the warm-up ended early: {}", Deployments.reason(fault));
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -96,6 +134,7 @@ final class AlertPathWarmup {
         return settings.isolated(
                 folder,
                 List.of(
+                        new LogSettings("log"),
                         new SlackSettings("slack", Secret.of(url + "/slack"), null),
                         new PagerDutySettings("pagerduty", Secret.of("r".repeat(32)), url + "/enqueue", null)));
     }
@@ -104,9 +143,12 @@ final class AlertPathWarmup {
             throws InterruptedException, StartException {
         URI uri = URI.create(address);
         long end = System.nanoTime() + LONGEST.toNanos();
-        for (int i = 0; i < ALERTS && !stopped && System.nanoTime() - end < 0; i++) {
-            post(client, uri, alert(i, clock));
+        for (int i = 0; i < ROUNDS * SINGLE && stopped.getCount() > 0 && System.nanoTime() - end < 0; i++) {
+            post(client, uri, alert(i, clock).encode());
             post(client, uri, readings(i, clock));
+            if (i % SINGLE == SINGLE - 1) {
+                post(client, uri, storm(i / SINGLE, clock));
+            }
             sent = i + 1;
         }
     }
@@ -119,14 +161,21 @@ final class AlertPathWarmup {
     }
 
     /** Every second message resolves the alert of the one before. */
-    private static String alert(int i, Clock clock) {
+    private static JsonObject alert(int i, Clock clock) {
         return new JsonObject()
                 .put("type", "component_health")
                 .put("node", "rehearsal-" + i / 2)
                 .put("component", "store")
                 .put("status", i % 4 == 3 ? "healthy" : "unhealthy")
-                .put("timestamp", clock.instant().toString())
-                .encode();
+                .put("timestamp", clock.instant().toString());
+    }
+
+    private static String storm(int round, Clock clock) {
+        JsonArray batch = new JsonArray();
+        for (int n = 0; n < TOGETHER; n++) {
+            batch.add(alert(0, clock).put("node", "storm-" + round).put("component", "part-" + n));
+        }
+        return batch.encode();
     }
 
     private static String readings(int i, Clock clock) {
@@ -161,7 +210,7 @@ final class AlertPathWarmup {
         }
     }
 
-    /** How many alerts were accepted. */
+    /** How many single alerts were accepted. */
     int sent() {
         return sent;
     }
@@ -173,7 +222,7 @@ final class AlertPathWarmup {
 
     /** Asks it to end; does not wait. */
     void stop() {
-        stopped = true;
+        stopped.countDown();
     }
 
     /** Waits until it has ended, for a second at most. */

@@ -449,11 +449,6 @@ public final class Appliance implements AutoCloseable {
         return api.address();
     }
 
-    /** The rules in force at the start. */
-    RuleSet rules() {
-        return rules;
-    }
-
     /** The event bus, for verticles that run in the same process. */
     public Vertx vertx() {
         return vertx;

@@ -94,7 +94,7 @@ final class RuleReload implements AutoCloseable {
     }
 
     /** The shipped rules by file name; none if this build contains none. */
-    private static Map<String, String> shippedFiles() {
+    static Map<String, String> shippedFiles() {
         Map<String, String> texts = new TreeMap<>();
         try {
             ShippedFiles.read("rules").forEach((name, bytes) -> {

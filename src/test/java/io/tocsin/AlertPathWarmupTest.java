@@ -6,39 +6,41 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.tocsin.bus.Address;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
-import io.tocsin.evaluate.RuleSet;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 @Isolated("nothing may be logged")
+@ExtendWith(VertxExtension.class)
 class AlertPathWarmupTest {
     @TempDir
     Path data;
 
     @Test
-    void warmupNotifiesNoReceiverAndLeavesNoFile() throws Exception {
-        Settings settings = ConfigLoader.load(null, Map.of(), Map.of(), new Overrides(Path.of("rules"), data))
-                .settings();
-        RuleSet rules = RuleSet.load(settings.rules().path());
+    void warmupNotifiesNoReceiverAndLeavesNoFile(Vertx vertx) throws Exception {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         Logger root = (Logger) LoggerFactory.getLogger("io.tocsin");
         root.addAppender(logged);
         Files.createDirectories(data.resolve("rehearsal-killed/more"));
         try {
-            AlertPathWarmup warmup = AlertPathWarmup.start(settings, rules, Clock.systemUTC());
+            AlertPathWarmup warmup = AlertPathWarmup.start(settings(), vertx.eventBus(), Clock.systemUTC());
             // on a busy machine its time ends first
-            await().until(() -> warmup.sent() > 20 || warmup.ended());
+            await().until(() -> warmup.sent() > 50 || warmup.ended());
             assertThat(warmup.sent()).isPositive();
             warmup.stop();
             await().until(warmup::ended);
@@ -49,5 +51,21 @@ class AlertPathWarmupTest {
         try (Stream<Path> left = Files.list(data)) {
             assertThat(left).isEmpty();
         }
+    }
+
+    @Test
+    void stormOfRealAlertsEndsTheWarmup(Vertx vertx) throws Exception {
+        AlertPathWarmup warmup = AlertPathWarmup.start(settings(), vertx.eventBus(), Clock.systemUTC());
+        for (int i = 0; i < 200; i++) {
+            vertx.eventBus().publish(Address.ALERTS, new JsonObject());
+        }
+        await().until(warmup::ended);
+        assertThat(warmup.sent()).isZero();
+        assertThat(data).isEmptyDirectory();
+    }
+
+    private Settings settings() throws Exception {
+        return ConfigLoader.load(null, Map.of(), Map.of(), new Overrides(Path.of("rules"), data))
+                .settings();
     }
 }
