@@ -10,6 +10,7 @@ import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.MemberProcess;
 import io.tocsin.bench.process.MemberSetup;
 import io.tocsin.bench.process.Waits;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,11 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
- * The first and the third storm of an appliance, and the same alerts at Alertmanager, in turn, so that other load on the
- * machine affects all alike. Each figure is the median of its rounds.
+ * The first storm of an appliance, at once after its start and after its warm-up, and the third storm; and the same alerts at
+ * Alertmanager, in turn, so that other load on the machine affects all alike. Each figure is the median of its rounds.
  */
 final class StormRounds {
     static final String FIRST_MESSAGE = "first_told_ms";
@@ -34,6 +36,7 @@ final class StormRounds {
     static final String DISK = "disk_alert_bytes";
 
     private static final String FIRST = "first";
+    private static final String LATER = "first_later";
     private static final String WARM = "warm";
     private static final String OTHER = "other_";
     private static final String ALERTMANAGER = "alertmanager";
@@ -91,11 +94,16 @@ final class StormRounds {
     }
 
     private void measureAppliance(int round, String prefix, Path jar) throws IOException {
-        Path folder = begin(round, prefix + "tocsin");
-        ApplianceRules.storm(folder.resolve("rules"));
         try (SlackStub slack = new SlackStub(context.vertx());
-                StormedAppliance appliance = new StormedAppliance(context, slack, jar, folder, alerts)) {
+                StormedAppliance appliance =
+                        new StormedAppliance(context, slack, jar, begin(round, prefix + FIRST), alerts)) {
             add(prefix + FIRST, appliance.storm("storm-1"));
+        }
+        try (SlackStub slack = new SlackStub(context.vertx());
+                StormedAppliance appliance =
+                        new StormedAppliance(context, slack, jar, begin(round, prefix + LATER), alerts)) {
+            appliance.awaitWarmUp();
+            add(prefix + LATER, appliance.storm("storm-1"));
             appliance.resolve("storm-1");
             // after two storms the JIT compiler has little left to do
             appliance.storm("storm-2");
@@ -123,10 +131,12 @@ final class StormRounds {
 
     private List<Row> rows() {
         List<Row> rows = new ArrayList<>();
-        rows.add(appliance(FIRST, alerts + " alerts in the first storm of a process", 2));
+        rows.add(appliance(FIRST, alerts + " alerts at once after the start of a process", 2));
+        rows.add(appliance(LATER, "the same as the first storm of a process whose warm-up has ended", 2));
         rows.add(appliance(WARM, "the same in its third storm", 3));
         if (plan.other() != null) {
             rows.add(appliance(OTHER + FIRST, FIRST + " with " + plan.other(), 2));
+            rows.add(appliance(OTHER + LATER, LATER + " with " + plan.other(), 2));
             rows.add(appliance(OTHER + WARM, WARM + " with " + plan.other(), 3));
         }
         if (results.containsKey(ALERTMANAGER)) {
@@ -185,6 +195,7 @@ final class StormRounds {
         StormedAppliance(BenchContext context, SlackStub slack, Path jar, Path folder, int alerts) throws IOException {
             this.slack = slack;
             this.alerts = alerts;
+            ApplianceRules.storm(folder.resolve("rules"));
             this.appliance = new MemberSetup(
                             folder,
                             StormBench.slack(slack),
@@ -192,6 +203,14 @@ final class StormRounds {
                             List.of("-Xmx512m"),
                             jar)
                     .start(context);
+        }
+
+        /** Waits for the end of the sample alerts after the start, which have a folder of their own while they run. */
+        void awaitWarmUp() {
+            File data = appliance.database().getParent().toFile();
+            BooleanSupplier runs = () -> data.list((any, name) -> name.startsWith("rehearsal-")).length > 0;
+            Waits.until("the warm-up has begun", MESSAGE_TIMEOUT, runs);
+            Waits.until("the warm-up has ended", DELIVERY_TIMEOUT, () -> !runs.getAsBoolean());
         }
 
         /** Fires all alerts of a monitored cluster that had none so far. */
