@@ -136,8 +136,7 @@ final class RuleReload implements AutoCloseable {
                                 settings.host().cluster(),
                                 shipped),
                         activeRules,
-                        new ReloadVerticle.Services(
-                                folder, this::runScenarios, store, clock::instant, registry, ports, lanes))
+                        new ReloadVerticle.Services(folder, this::runScenarios, store, clock, registry, ports, lanes))
                 .withErrorsAtStart(refused);
     }
 

@@ -3,6 +3,7 @@ package io.tocsin.reload;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.clock.TimerClock;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
@@ -17,7 +18,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,13 +37,13 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadVerticle.class);
 
     /** Short enough that a save is acknowledged within a second. */
-    private static final long POLL_MS = 400;
+    private static final Duration POLL = Duration.ofMillis(400);
 
     private final boolean watch;
     private final ActiveRuleSet activeRules;
     private final RuleReloader rules;
     private final Store store;
-    private final Supplier<Instant> clock;
+    private final Clock clock;
     private final Ports ports;
 
     /** Those for whose changed files a reload is requested and has not begun. */
@@ -70,7 +72,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
             FileWatcher watcher,
             RuleSetCheck check,
             Store store,
-            Supplier<Instant> clock,
+            Clock clock,
             MeterRegistry registry,
             Ports ports,
             Function<RuleSet, Future<RuleChange>> lanes) {}
@@ -92,7 +94,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
 
     /** Reloads the configuration too. Blocks. */
     public ReloadVerticle withConfiguration(Settings atStart, ConfigTarget target, MeterRegistry registry) {
-        config = new ConfigReloader(atStart, target, activeRules, clock, registry);
+        config = new ConfigReloader(atStart, target, activeRules, clock::instant, registry);
         return this;
     }
 
@@ -120,7 +122,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
     }
 
     private void scheduleLook(Reloader reloader) {
-        vertx.setTimer(POLL_MS, timer -> look(reloader));
+        TimerClock.of(vertx, clock).after(POLL, () -> look(reloader));
     }
 
     /** Looks at the files on a thread of its own, so that a change is acknowledged while other rules are prepared. */
@@ -146,7 +148,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
         reloader.log(change);
         boolean settled = change == FileWatcher.Change.SETTLED;
         // without the store, an attempt would check all rules in vain
-        boolean retryDue = running.isComplete() && reloader.retryIsDue(clock.get()) && store.reachable();
+        boolean retryDue = running.isComplete() && reloader.retryIsDue(clock.instant()) && store.reachable();
         if (settled || retryDue) {
             reloadChanged(reloader, !settled);
         }

@@ -53,7 +53,7 @@ final class RuleReloader extends Reloader {
         this.watcher = services.watcher();
         this.preparation =
                 new RuleSetPreparation(settings.folder(), settings.optional(), services.check(), services.store());
-        this.clock = services.clock();
+        this.clock = services.clock()::instant;
         this.registry = services.registry();
         this.ports = services.ports();
         this.lanes = services.lanes();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.bus.Address;
+import io.tocsin.clock.ManualClock;
 import io.tocsin.port.TestPorts;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -14,14 +15,15 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.Scanner;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -44,6 +46,7 @@ class StreamRoutesTest {
             queries.add(query);
             return answer(query);
         });
+        api.clock = new ManualClock(ApiFixture.NOW);
         api.start();
         http = api.vertx.createHttpClient(
                 new HttpClientOptions().setDefaultPort(api.port).setDefaultHost("127.0.0.1"),
@@ -118,7 +121,7 @@ class StreamRoutesTest {
         alert("a-1", "main", "n1");
         alert("a-1", "main", "n1");
 
-        await().until(() -> stream.data("alert").size() == 2);
+        api.passUntil(() -> stream.data("alert").size() == 2);
         assertThat(stream.text()).startsWith("retry: 1000\nid: ");
         assertThat(stream.response().getHeader("content-type")).isEqualTo("text/event-stream; charset=utf-8");
         assertThat(stream.response().getHeader("cache-control")).isEqualTo("no-store");
@@ -143,7 +146,7 @@ class StreamRoutesTest {
         alert("no-node", "main", null);
         alert("this", "main", "n1");
 
-        await().until(() -> !stream.data("alert").isEmpty());
+        api.passUntil(() -> !stream.data("alert").isEmpty());
         assertThat(stream.data("alert")).extracting(one -> one.getString("id")).containsExactly("this");
     }
 
@@ -159,11 +162,11 @@ class StreamRoutesTest {
         StreamRecorder other = open("?topics=alerts&cluster=spare");
         // the query after a new stream is for all figures, also those that other streams have
         long before = figureQueries();
-        await().until(() -> figureQueries() > before + 1);
+        api.passUntil(() -> figureQueries() > before + 1);
         figures.set(new JsonArray().add(at));
-        await().until(() -> stream.text().contains("queue at 25000"));
+        api.passUntil(() -> stream.text().contains("queue at 25000"));
         figures.set(new JsonArray().add(at.copy().put("message", "queue at 5000000")));
-        await().until(() -> stream.text().contains("queue at 5000000"));
+        api.passUntil(() -> stream.text().contains("queue at 5000000"));
         assertThat(stream.events()).filteredOn("figures"::equals).hasSize(2);
         assertThat(other.events()).doesNotContain("figures");
     }
@@ -172,9 +175,9 @@ class StreamRoutesTest {
     void figuresThatChangeWhileAnAnswerIsLateAreRequested() throws Exception {
         open("?topics=alerts");
         // the first query is for all figures
-        await().until(() -> figureQueries() > 1);
-        beforeFigures.set(() -> api.now = api.now.plusSeconds(60));
-        await().until(() -> queries.stream().anyMatch(query -> query.getLong("since_ms", 0L) > 60_000));
+        api.passUntil(() -> figureQueries() > 1);
+        beforeFigures.set(() -> api.clock.advance(Duration.ofSeconds(60)));
+        api.passUntil(() -> queries.stream().anyMatch(query -> query.getLong("since_ms", 0L) > 60_000));
     }
 
     private long figureQueries() {
@@ -187,9 +190,9 @@ class StreamRoutesTest {
     void allFiguresOfAStormAreSent() throws Exception {
         storm(600);
         StreamRecorder stream = open("?topics=alerts");
-        await().until(() -> stream.events().contains("figures"));
+        api.passUntil(() -> stream.events().contains("figures"));
         figures.set(new JsonArray());
-        await().until(() -> hasFigures(stream.text(), 600));
+        api.passUntil(() -> hasFigures(stream.text(), 600));
     }
 
     @Test
@@ -199,8 +202,8 @@ class StreamRoutesTest {
         for (int i = 1; i <= 3; i++) {
             int events = i;
             // in this order, as more of the text may arrive between the two
-            await().until(() ->
-                    stream.events().stream().filter("figures"::equals).count() >= events
+            api.passUntil(
+                    () -> stream.events().stream().filter("figures"::equals).count() >= events
                             && stream.text().endsWith("\n\n"));
             open("?topics=alerts");
         }
@@ -223,7 +226,7 @@ class StreamRoutesTest {
     void reconnectingClientReceivesMissedEvents() throws Exception {
         StreamRecorder first = open("?topics=alerts");
         alert("before", "main", "n1");
-        await().until(() -> first.data("alert").size() == 1);
+        api.passUntil(() -> first.data("alert").size() == 1);
         String id = first.lastId();
         first.disconnect();
         alert("meanwhile", "main", "n1");
@@ -231,7 +234,7 @@ class StreamRoutesTest {
 
         for (StreamRecorder again :
                 List.of(open("?topics=alerts", "Last-Event-ID", id), open("?topics=alerts&last_event_id=" + id))) {
-            await().until(() -> again.data("alert").size() == 2);
+            api.passUntil(() -> again.data("alert").size() == 2);
             assertThat(again.data("alert"))
                     .extracting(one -> one.getString("id"))
                     .containsExactly("meanwhile", "and this");
@@ -245,26 +248,26 @@ class StreamRoutesTest {
         figures.set(new JsonArray()
                 .add(new JsonObject().put("id", "a-2").put("cluster", "main").put("alert_type", "queue")));
         StreamRecorder first = open("?topics=alerts");
-        await().until(() -> first.events().contains("figures"));
+        api.passUntil(() -> first.events().contains("figures"));
         String received = first.text().substring(0, first.text().indexOf("event: figures"));
         first.disconnect();
 
         String id = received.substring(received.lastIndexOf("id: ") + 4).strip();
         StreamRecorder again = open("?topics=alerts&last_event_id=" + id);
         // on a busy machine the alert may have been sent before the figures
-        await().until(() ->
-                received.contains("event: alert") || again.data("alert").size() == 1);
+        api.passUntil(
+                () -> received.contains("event: alert") || again.data("alert").size() == 1);
         assertThat(again.events()).doesNotContain("reset");
     }
 
     @Test
     void unknownEventIdCausesAReset() throws Exception {
         StreamRecorder known = open("?topics=alerts");
-        await().until(() -> known.text().contains("id: "));
+        api.passUntil(() -> known.text().contains("id: "));
         String start = known.lastId().substring(0, known.lastId().indexOf('-'));
         for (String id : List.of("other-3", "nonsense", start + "-99", start + "-x")) {
             StreamRecorder stream = open("?topics=alerts", "Last-Event-ID", id);
-            await().until(() -> !stream.events().isEmpty());
+            api.passUntil(() -> !stream.events().isEmpty());
             assertThat(stream.events().get(0)).as(id).isEqualTo("reset");
             assertThat(stream.data("reset")).containsExactly(new JsonObject());
         }
@@ -275,14 +278,14 @@ class StreamRoutesTest {
         JsonObject main = new JsonObject().put("cluster", "main").put("status", "healthy");
         clusters.set(new JsonArray().add(main));
         StreamRecorder stream = open("?topics=clusters&cluster=main");
-        await().until(() -> stream.data("cluster").size() == 1);
+        api.passUntil(() -> stream.data("cluster").size() == 1);
         int questions = queries.size();
-        await().until(() -> queries.size() > questions + 1);
+        api.passUntil(() -> queries.size() > questions + 1);
         assertThat(stream.data("cluster")).containsExactly(main);
 
         JsonObject worse = main.copy().put("status", "degraded");
         clusters.set(new JsonArray().add(worse).add(new JsonObject().put("cluster", "spare")));
-        await().until(() -> stream.data("cluster").size() == 2);
+        api.passUntil(() -> stream.data("cluster").size() == 2);
         assertThat(stream.data("cluster")).containsExactly(main, worse);
         assertThat(stream.events()).doesNotContain("tally", "alert");
     }
@@ -292,19 +295,19 @@ class StreamRoutesTest {
         JsonObject main = new JsonObject().put("cluster", "main").put("status", "healthy");
         clusters.set(new JsonArray().add(main));
         StreamRecorder stream = open("?topics=clusters");
-        await().until(() -> stream.data("cluster").size() == 1);
+        api.passUntil(() -> stream.data("cluster").size() == 1);
 
         clusters.set(new JsonArray());
         int before = queries.size();
-        await().until(() -> queries.size() > before + 1);
+        api.passUntil(() -> queries.size() > before + 1);
         clusters.set(new JsonArray().add(main));
-        await().until(() -> stream.data("cluster").size() == 2);
+        api.passUntil(() -> stream.data("cluster").size() == 2);
     }
 
     @Test
     void countsAreSentFirstAndAfterAChange() throws Exception {
         StreamRecorder stream = open("?topics=alerts");
-        await().until(() -> stream.data("tally").size() == 1);
+        api.passUntil(() -> stream.data("tally").size() == 1);
         assertThat(stream.data("tally").get(0))
                 .isEqualTo(new JsonObject()
                         .put("critical", 1)
@@ -322,7 +325,7 @@ class StreamRoutesTest {
         assertThat(error(refused)).startsWith("cluster: is missing");
 
         StreamRecorder stream = open("?topics=readings&cluster=main&type=metric");
-        await().until(() -> stream.events().contains("reading"));
+        api.passUntil(() -> stream.events().contains("reading"));
         assertThat(stream.text()).contains("event: reading\ndata: [{\"type\":\"metric\"}]\n\n");
         assertThat(queries.stream().map(one -> one.getString("mark")).limit(2)).containsExactly("", "1:7");
         assertThat(queries.peek().getString("type")).isEqualTo("metric");
@@ -331,12 +334,19 @@ class StreamRoutesTest {
     @Test
     void nothingIsPolledWithoutAStream() throws Exception {
         StreamRecorder stream = open("");
-        await().until(() -> !queries.isEmpty());
+        api.passUntil(() -> !queries.isEmpty());
         stream.disconnect();
-        await().until(() -> api.metrics.get("tocsin_stream_open").gauge().value() == 0);
+        api.passUntil(() -> api.metrics.get("tocsin_stream_open").gauge().value() == 0);
         AtomicLong before = new AtomicLong(-1);
-        await().pollInterval(1200, TimeUnit.MILLISECONDS)
-                .until(() -> before.getAndSet(queries.size()) == queries.size());
+        // a query may still be on its way at first
+        await().until(() -> {
+            for (int second = 0; second < 3; second++) {
+                api.clock.advance(Duration.ofSeconds(1));
+                // answered on the same event loop, so after the timer
+                api.get("/-/healthy");
+            }
+            return before.getAndSet(queries.size()) == queries.size();
+        });
     }
 
     @Test
@@ -366,11 +376,26 @@ class StreamRoutesTest {
 
         alert("a-1", "main", "n1");
         for (Socket one : all) {
-            assertThat(new Scanner(one.getInputStream(), UTF_8).findWithinHorizon("event: alert", 10_000))
-                    .isNotNull();
+            StringBuilder text = new StringBuilder();
+            deliverUntil(() -> text.append(available(one)).indexOf("event: alert") >= 0);
             one.close();
         }
         assertThat(api.get("/-/healthy").statusCode()).isEqualTo(200);
+    }
+
+    private static String available(Socket socket) throws IOException {
+        InputStream in = socket.getInputStream();
+        return new String(in.readNBytes(in.available()), UTF_8);
+    }
+
+    /** Has events sent until the condition holds; time passes more slowly than for a real client. */
+    private void deliverUntil(Callable<Boolean> condition) throws Exception {
+        if (!condition.call()) {
+            await().pollInterval(Duration.ofMillis(50)).until(() -> {
+                api.clock.advance(Duration.ofMillis(25));
+                return condition.call();
+            });
+        }
     }
 
     /** Opens a stream of alerts from an address of this host; only the test reads from it. */
@@ -395,7 +420,8 @@ class StreamRoutesTest {
             alert("a-" + i, "main", "n1", long16);
         }
 
-        await().until(() -> api.metrics.get("tocsin_stream_open").gauge().value() == 1);
+        deliverUntil(() -> reads.data("alert").size() == 900);
+        api.passUntil(() -> api.metrics.get("tocsin_stream_open").gauge().value() == 1);
         assertThat(api.metrics
                         .get("tocsin_stream_cut_off")
                         .tag("reason", "does not read")
@@ -403,7 +429,6 @@ class StreamRoutesTest {
                         .count())
                 .isEqualTo(1);
         slow.close();
-        await().until(() -> reads.data("alert").size() == 900);
         assertThat(reads.ended()).isFalse();
     }
 

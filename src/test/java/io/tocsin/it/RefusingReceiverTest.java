@@ -36,7 +36,7 @@ class RefusingReceiverTest {
         FakeChat chat = FakeChat.start(vertx, Instant::now, ChatContract.ANY);
         EditedRules editedRules = EditedRules.only(
                         folder.resolve("rules"), "threshold/component", "threshold/health_check", "routing/slack")
-                .edit("threshold/health_check.drl", "holdFor(\"30s\")", "holdFor(\"1s\")");
+                .edit("threshold/health_check.drl", "holdFor(patience($c))", "holdFor(\"1s\")");
         Path config =
                 Files.writeString(folder.resolve("tocsin.yaml"), """
                 receivers:

@@ -2,14 +2,15 @@ package io.tocsin.reload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.clock.ManualClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.notify.Eventually;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.port.Ports;
 import io.tocsin.port.RuleChange;
@@ -30,7 +31,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +46,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +69,8 @@ class ReloadVerticleTest {
             end
             """;
 
-    /** Rules are compiled before the answer, on a machine that may be busy. */
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(400);
+
     @TempDir
     Path home;
 
@@ -74,8 +80,7 @@ class ReloadVerticleTest {
     private Store sqlite;
     private final AtomicBoolean storeAway = new AtomicBoolean();
     private final AtomicInteger storeAsked = new AtomicInteger();
-    private final AtomicInteger clockAsked = new AtomicInteger();
-    private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
+    private final ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
     private final AtomicReference<RuleSetCheck.Result> scenarios = new AtomicReference<>(RuleSetCheck.Result.NONE);
     private final CountDownLatch finishCheck = new CountDownLatch(1);
     private final List<String> hashesAtLanes = new CopyOnWriteArrayList<>();
@@ -106,23 +111,34 @@ class ReloadVerticleTest {
     }
 
     private void deploy(RuleSetCheck check, UnaryOperator<ReloadVerticle> completed) throws Exception {
-        vertx.deployVerticle(completed.apply(verticle(check)))
+        vertx.deployVerticle(completed.apply(verticle(check, clock)))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(60, TimeUnit.SECONDS);
         await().until(() -> !verdicts.isEmpty());
     }
 
-    private ReloadVerticle verticle(RuleSetCheck check) throws Exception {
-        FileWatcher watcher = FileWatcher.ofRules(rules, now::get);
+    private ReloadVerticle verticle(RuleSetCheck check, Clock time) throws Exception {
+        FileWatcher watcher = FileWatcher.ofRules(rules, time::instant);
         activeRules = new ActiveRuleSet(RuleSet.load(rules));
-        var services = new ReloadVerticle.Services(watcher, check, store(), this::clock, registry, ports, this::lanes);
+        var services = new ReloadVerticle.Services(watcher, check, store(), time, registry, ports, this::lanes);
         return new ReloadVerticle(new ReloadSettings(rules, true, "default"), activeRules, services);
     }
 
-    private Instant clock() {
-        clockAsked.incrementAndGet();
-        return now.get();
+    /** Waits, and has the verticle look at its files meanwhile. */
+    private ConditionFactory await() {
+        return Eventually.await()
+                .pollInterval(Duration.ofMillis(20))
+                .conditionEvaluationListener(evaluated -> clock.advanceIfAwaited(BETWEEN_LOOKS));
+    }
+
+    /** Has the verticle look at its files so often. */
+    private void look(int times) {
+        for (int i = 0; i < times; i++) {
+            Eventually.await().until(() -> clock.next().isPresent());
+            clock.advance(BETWEEN_LOOKS);
+        }
+        Eventually.await().until(() -> clock.next().isPresent());
     }
 
     private void deploy() throws Exception {
@@ -181,7 +197,8 @@ class ReloadVerticleTest {
                     }
                     return method.invoke(vertx, arguments);
                 });
-        ReloadVerticle reload = verticle((checked, folder, files) -> scenarios.get());
+        ReloadVerticle reload =
+                verticle((checked, folder, files) -> scenarios.get(), Clock.fixed(clock.instant(), ZoneOffset.UTC));
         Deployable deployable = context -> {
             reload.init(withManualTimers, context);
             return reload.start();
@@ -328,7 +345,7 @@ class ReloadVerticleTest {
         CountDownLatch checking = new CountDownLatch(1);
         deploy((checked, folder, files) -> {
             checking.countDown();
-            await().until(() -> finishCheck.getCount() == 0);
+            Eventually.await().until(() -> finishCheck.getCount() == 0);
             boolean there = Files.exists(folder);
             return there
                     ? RuleSetCheck.Result.NONE
@@ -336,7 +353,7 @@ class ReloadVerticleTest {
                             List.of(new RuleProblem(".", 1, 1, "there is no such folder", "", false)), List.of(), 0);
         });
         write(FILE, RULE.replace("> 85", "> 92"));
-        assertThat(checking.await(60, TimeUnit.SECONDS)).isTrue();
+        await().until(() -> checking.getCount() == 0);
         Files.move(rules, home.resolve("away"));
         finishCheck.countDown();
         result("refused");
@@ -420,7 +437,7 @@ class ReloadVerticleTest {
         assertThat(refused.getJsonArray("warnings").encode()).contains("names no runbook");
         ask(true);
         write(FILE, RULE.replace("> 85", "> 92"));
-        await("the rules in force have the same problem")
+        await().alias("the rules in force have the same problem")
                 .until(
                         this::last,
                         last -> last.getString("trigger").equals("change")
@@ -440,7 +457,7 @@ class ReloadVerticleTest {
         assertThat(failed.getString("error")).contains("the disk is full");
         assertThat(hashesAtLanes).isEmpty();
         int before = checks.get();
-        now.updateAndGet(time -> time.plusSeconds(11));
+        clock.advance(Duration.ofSeconds(11));
         await().until(() -> storeAsked.get() >= 2);
         assertThat(checks).hasValue(before);
         storeAway.set(false);
@@ -465,13 +482,12 @@ class ReloadVerticleTest {
         broken.set(true);
         storeAway.set(false);
         int before = checks.get();
-        now.updateAndGet(time -> time.plusSeconds(11));
+        clock.advance(Duration.ofSeconds(11));
         await().until(() -> checks.get() > before);
-        int asked = clockAsked.get();
-        await("several looks at the folder").until(() -> clockAsked.get() > asked + 20);
+        look(20);
         assertThat(checks).hasValue(before + 1);
         broken.set(false);
-        now.updateAndGet(time -> time.plusSeconds(11));
+        clock.advance(Duration.ofSeconds(11));
         result("taken");
     }
 
@@ -480,7 +496,7 @@ class ReloadVerticleTest {
         CountDownLatch checking = new CountDownLatch(1);
         deploy((checked, folder, files) -> {
             checking.countDown();
-            await().until(() -> finishCheck.getCount() == 0);
+            Eventually.await().until(() -> finishCheck.getCount() == 0);
             return RuleSetCheck.Result.NONE;
         });
         var first = reloads.reload(false);
@@ -514,9 +530,7 @@ class ReloadVerticleTest {
             write(FILE, RULE.replace("85", "80"));
             await().until(checking::isDone);
             Files.writeString(file, "time_zone: Europe/Vienna");
-            // each look at the unchanged file asks the clock
-            int asked = clockAsked.get();
-            await().until(() -> clockAsked.get() >= asked + 4);
+            look(8);
             requested = reloads.reload(false);
             assertThat(reloads.reload(false)
                             .map("taken")
