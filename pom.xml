@@ -650,8 +650,8 @@
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 6
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 6
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 8
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 8
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
@@ -664,6 +664,8 @@
           <systemPropertyVariables>
             <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.SLF4JLogDelegateFactory</vertx.logger-delegate-factory-class-name>
             <hazelcast.logging.type>slf4j</hazelcast.logging.type>
+            <!-- a thread of JUnit that waits for Drools' pool would run other test classes in the middle of its test -->
+            <drools.parallelLambdaExternalization>false</drools.parallelLambdaExternalization>
             <!-- tests with the same rules compile them only once -->
             <tocsin.compiled>${project.build.directory}/compiled</tocsin.compiled>
             <!-- members of one process exchange all partitions whenever one of them starts or stops; the default is 271 -->
@@ -1009,6 +1011,7 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
           <systemPropertyVariables>
             <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.SLF4JLogDelegateFactory</vertx.logger-delegate-factory-class-name>
             <hazelcast.logging.type>slf4j</hazelcast.logging.type>
+            <drools.parallelLambdaExternalization>false</drools.parallelLambdaExternalization>
             <tocsin.compiled>${project.build.directory}/compiled</tocsin.compiled>
             <!-- one that hangs is ended and named, with what all threads were at -->
             <junit.jupiter.execution.timeout.default>${it.limit}</junit.jupiter.execution.timeout.default>

@@ -29,10 +29,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(600)
+@Order(3)
 class MembershipTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final List<Membership> started = new ArrayList<>();

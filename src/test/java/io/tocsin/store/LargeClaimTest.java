@@ -20,10 +20,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Claims a cluster with so many open alerts that reading them takes seconds; the heartbeat must go on meanwhile. */
+@Order(3)
 class LargeClaimTest {
     private static final int ALERTS = Integer.getInteger("tocsin.claimed.alerts", 30_000);
     private static final int BATCH = 5_000;

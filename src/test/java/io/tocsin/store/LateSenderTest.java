@@ -32,12 +32,14 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Senders freeze, lose their lease, thaw, send late and crash, in any order: at the end the last notification that a receiver
  * got of each alert is its current state.
  */
+@Order(3)
 class LateSenderTest {
     private static final int ALERTS = 2;
     private static final int PROCESSES = 2;

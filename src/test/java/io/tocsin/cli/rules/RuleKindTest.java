@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rules from templates pass the same checks and tests as the shipped rules, beside them. */
+@Order(3)
 class RuleKindTest {
     private static final Path SHIPPED = Path.of("rules");
     private static final Path COOKBOOK = Path.of("docs/cookbook");

@@ -44,11 +44,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Explains every shipped rule for a node without data, a healthy node and a node for which it matches. */
+@Order(3)
 class WhyNotAnswerTest {
     private static final RuleSet RULES = load();
 
