@@ -14,6 +14,7 @@ import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.BenchFault;
 import io.tocsin.bench.process.BenchReadings;
 import io.tocsin.bench.process.Incidents;
+import io.tocsin.bench.process.MemberProcess;
 import io.tocsin.bench.process.MemberSetup;
 import io.tocsin.bench.process.PagerDutyStub;
 import io.tocsin.bench.process.Waits;
@@ -143,7 +144,9 @@ public final class LatencyBench {
         Map<String, String> rehearsed = Map.of("TOCSIN__REHEARSE", "true");
         MemberSetup setup =
                 new MemberSetup(folder, ApplianceRules.pagers(PAGERS, pager.url()), rehearsed, List.of(), jar);
-        int port = setup.start(context).port();
+        MemberProcess appliance = setup.start(context);
+        appliance.awaitWarmUp();
+        int port = appliance.port();
         OtherReadings others = new OtherReadings("warming up " + name, 1000, 10);
         measure(port, pager.incidents(), others, Math.min(MAX_WARM_UP, alerts));
         return port;
@@ -209,12 +212,12 @@ public final class LatencyBench {
         Requests posts = posts(nodes);
         long[] due = new long[number];
         double perSec;
-        try (BackgroundLoad load = new BackgroundLoad(port, others.perSec(), others.max());
+        try (BackgroundLoad load = new BackgroundLoad(port, others.perSec(), others.max(), from / TURN);
                 OpenLoopSender sender = new OpenLoopSender(port, CONNECTIONS)) {
             long next = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
             for (int i = 0; i < number; i++) {
                 if (i % PAGERS == 0) {
-                    context.show(others.name() + ": alert " + (from + i + 1) + " of " + alerts);
+                    context.show(others.name() + ": alert " + (from + i + 1));
                 }
                 due[i] = next;
                 BackgroundLoad.await(next);
@@ -330,6 +333,7 @@ public final class LatencyBench {
         private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
         private final RequestBodies bodies;
+        private final int first;
         private final long everyNanos;
         private final OpenLoopSender sender;
         private final Thread thread = new Thread(this::run, "tocsin-bench-background");
@@ -343,9 +347,11 @@ public final class LatencyBench {
          *
          * @param perSec readings a second; 0 for none
          * @param max readings in a request
+         * @param turn counted from 0; every other one begins in the middle of the series, as one may not get to all
          */
-        BackgroundLoad(int port, int perSec, int max) throws IOException {
+        BackgroundLoad(int port, int perSec, int max, int turn) throws IOException {
             bodies = perSec == 0 ? null : RequestBodies.of(Form.NDJSON, SERIES, max);
+            first = perSec == 0 ? 0 : turn % 2 * bodies.requests().size() / 2;
             everyNanos = perSec == 0 ? 0 : SECOND * max / perSec;
             sender = new OpenLoopSender(port, CONNECTIONS);
             if (perSec > 0) {
@@ -358,7 +364,7 @@ public final class LatencyBench {
             long begun = System.nanoTime();
             long due = begun;
             try {
-                for (int next = 0;
+                for (int next = first;
                         running;
                         next = (next + 1) % bodies.requests().size()) {
                     await(due);

@@ -10,7 +10,6 @@ import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.MemberProcess;
 import io.tocsin.bench.process.MemberSetup;
 import io.tocsin.bench.process.Waits;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
@@ -205,12 +203,8 @@ final class StormRounds {
                     .start(context);
         }
 
-        /** Waits for the end of the sample alerts after the start, which have a folder of their own while they run. */
         void awaitWarmUp() {
-            File data = appliance.database().getParent().toFile();
-            BooleanSupplier runs = () -> data.list((any, name) -> name.startsWith("rehearsal-")).length > 0;
-            Waits.until("the warm-up has begun", MESSAGE_TIMEOUT, runs);
-            Waits.until("the warm-up has ended", DELIVERY_TIMEOUT, () -> !runs.getAsBoolean());
+            appliance.awaitWarmUp();
         }
 
         /** Fires all alerts of a monitored cluster that had none so far. */
