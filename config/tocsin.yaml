@@ -77,8 +77,8 @@ rules:
                                 # quarantined and its thread replaced; 1s or more
 
 rehearse: true                  # process sample alerts after the start, without notifying  TOCSIN__REHEARSE
-                                # anyone, so that the first real one is fast; takes some
-                                # seconds of CPU time
+                                # anyone, so that the first real one is fast; takes about
+                                # 20 seconds of CPU time
 
 # time_zone: Europe/Vienna      # of times in messages; that of a receiver, its person or   TOCSIN__TIME_ZONE
                                 # its rota comes first; default: rules.zone; needs no

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Sends alerts through a second appliance in this process, from HTTP to a receiver's answer, so that the JIT compiler has
  * compiled that path before the first real alert: interpreted, it takes three times as long. Everything stays on loopback and
  * in a temporary folder; a failure changes nothing. It has the shipped rules, since others may raise no alert for its readings.
- * It ends as soon as the real appliance has a storm, which needs the processor and is compiled by itself.
+ * It ends once real alerts have changed often: they need the processor, and warm the same code up.
  */
 final class AlertPathWarmup {
     private static final Logger LOG = LoggerFactory.getLogger(AlertPathWarmup.class);
@@ -51,8 +51,8 @@ final class AlertPathWarmup {
     private static final int TOGETHER = 300;
     private static final int READINGS = 20;
 
-    /** So many changes of real alerts are a storm. */
-    private static final int STORM = 200;
+    /** So many changes of real alerts end it. */
+    private static final int MAX_REAL_CHANGES = 200;
 
     /** What senders have kept during a restart comes first. */
     private static final Duration DELAY = Duration.ofSeconds(3);
@@ -68,7 +68,7 @@ final class AlertPathWarmup {
         LogOutput.mute(group);
         AtomicInteger changes = new AtomicInteger();
         MessageConsumer<?> realAlerts = real.localConsumer(Address.ALERTS, change -> {
-            if (changes.incrementAndGet() == STORM) {
+            if (changes.incrementAndGet() == MAX_REAL_CHANGES) {
                 stop();
             }
         });
@@ -102,9 +102,13 @@ final class AlertPathWarmup {
             }
             vertx = Vertx.vertx();
             int port = fakeReceivers(vertx);
-            try (RuleSet rules = RuleSet.of(RuleReload.shippedFiles());
-                    Appliance appliance = Appliance.start(isolated(settings, folder, port), clock, rules)) {
-                sendAlerts(appliance.address(), vertx.createHttpClient(), clock);
+            try (RuleSet rules = RuleSet.of(RuleReload.shippedFiles())) {
+                if (isStopped()) {
+                    return;
+                }
+                try (Appliance appliance = Appliance.start(isolated(settings, folder, port), clock, rules)) {
+                    sendAlerts(appliance.address(), vertx.createHttpClient(), clock);
+                }
             }
         } catch (IOException | RuleProblems | StartException | RuntimeException fault) {
             LOG.debug("the warm-up ended early: {}", Deployments.reason(fault));
@@ -143,7 +147,7 @@ final class AlertPathWarmup {
             throws InterruptedException, StartException {
         URI uri = URI.create(address);
         long end = System.nanoTime() + LONGEST.toNanos();
-        for (int i = 0; i < ROUNDS * SINGLE && stopped.getCount() > 0 && System.nanoTime() - end < 0; i++) {
+        for (int i = 0; i < ROUNDS * SINGLE && !isStopped() && System.nanoTime() - end < 0; i++) {
             post(client, uri, alert(i, clock).encode());
             post(client, uri, readings(i, clock));
             if (i % SINGLE == SINGLE - 1) {
@@ -218,6 +222,10 @@ final class AlertPathWarmup {
     /** Whether it has ended and its folder is deleted. */
     boolean ended() {
         return !thread.isAlive();
+    }
+
+    private boolean isStopped() {
+        return stopped.getCount() == 0;
     }
 
     /** Asks it to end; does not wait. */

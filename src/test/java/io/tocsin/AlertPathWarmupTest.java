@@ -16,6 +16,7 @@ import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,8 +35,10 @@ class AlertPathWarmupTest {
     void warmupNotifiesNoReceiverAndLeavesNoFile(Vertx vertx) throws Exception {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
-        Logger root = (Logger) LoggerFactory.getLogger("io.tocsin");
-        root.addAppender(logged);
+        List<Logger> loggers = Stream.of("io.tocsin", "tocsin.alerts")
+                .map(name -> (Logger) LoggerFactory.getLogger(name))
+                .toList();
+        loggers.forEach(one -> one.addAppender(logged));
         Files.createDirectories(data.resolve("rehearsal-killed/more"));
         try {
             AlertPathWarmup warmup = AlertPathWarmup.start(settings(), vertx.eventBus(), Clock.systemUTC());
@@ -45,7 +48,7 @@ class AlertPathWarmupTest {
             warmup.stop();
             await().until(warmup::ended);
         } finally {
-            root.detachAppender(logged);
+            loggers.forEach(one -> one.detachAppender(logged));
         }
         assertThat(logged.list).isEmpty();
         try (Stream<Path> left = Files.list(data)) {

@@ -157,7 +157,7 @@ configuration:
 
   rehearse:
     {type: flag, default: true, skippable: true, about: "process sample alerts after the start, without notifying anyone, so
-     that the first real one is fast; takes some seconds of CPU time"}
+     that the first real one is fast; takes about 20 seconds of CPU time"}
 
   time_zone:
     {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in messages;

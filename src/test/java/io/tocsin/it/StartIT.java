@@ -94,11 +94,20 @@ class StartIT {
 
         // also after the warm-up has begun, which has a data folder of its own
         Awaitility.await().untilAsserted(() -> assertThat(leftover).doesNotExist());
+        Awaitility.await().until(this::warmUpHasBegun);
         editedRules.edit("routing/log.drl", "package ", "// edited\npackage ");
         assertThat(tocsin.http().post("/-/reload?force=true", new JsonObject()).status())
                 .isEqualTo(200);
         try (Stream<Path> files = Files.list(compiled)) {
             assertThat(files).hasSize(2);
+        }
+    }
+
+    /** Also if it has ended, and its folder is gone. */
+    private boolean warmUpHasBegun() throws IOException {
+        try (Stream<Path> all = Files.list(tocsin.data())) {
+            return all.filter(one -> one.getFileName().toString().startsWith("rehearsal-"))
+                    .allMatch(one -> Files.exists(one.resolve("tocsin.db")));
         }
     }
 
