@@ -159,8 +159,8 @@ final class AlertPathWarmup {
 
     private static void post(HttpClient client, URI uri, String body) throws StartException {
         Future<Integer> answer = client.request(HttpMethod.POST, uri.getPort(), uri.getHost(), "/api/v1/telemetry")
-                .compose(request -> request.send(body))
-                .compose(response -> response.body().map(any -> response.statusCode()));
+                .compose(request ->
+                        request.send(body).compose(response -> response.body().map(any -> response.statusCode())));
         Deployments.await(answer);
     }
 

@@ -69,7 +69,6 @@ final class CdsTrainingRun {
 
     private static Future<Buffer> ask(HttpClient client, HttpMethod method, URI at, String body) {
         return client.request(method, at.getPort(), at.getHost(), at.getPath())
-                .compose(request -> request.send(body))
-                .compose(response -> response.body());
+                .compose(request -> request.send(body).compose(response -> response.body()));
     }
 }

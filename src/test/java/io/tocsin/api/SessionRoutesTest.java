@@ -175,8 +175,7 @@ class SessionRoutesTest {
         return ApiFixture.result(api.vertx
                 .createHttpClient()
                 .request(HttpMethod.GET, api.port, "127.0.0.1", "/api/v1/stream")
-                .compose(request -> request.putHeader("Cookie", cookie).send())
-                .map(StreamRecorder::new));
+                .compose(request -> request.putHeader("Cookie", cookie).send().map(StreamRecorder::new)));
     }
 
     @Test

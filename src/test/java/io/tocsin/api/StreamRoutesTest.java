@@ -90,11 +90,10 @@ class StreamRoutesTest {
                     for (int i = 0; i < headers.length; i += 2) {
                         request.putHeader(headers[i], headers[i + 1]);
                     }
-                    return request.send();
-                })
-                .map(response -> {
-                    assertThat(response.statusCode()).isEqualTo(200);
-                    return new StreamRecorder(response);
+                    return request.send().map(response -> {
+                        assertThat(response.statusCode()).isEqualTo(200);
+                        return new StreamRecorder(response);
+                    });
                 }));
     }
 

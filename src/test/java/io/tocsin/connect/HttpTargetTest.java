@@ -99,8 +99,7 @@ class HttpTargetTest {
                 vertx, "test-lookup", proxies, name -> new InetAddress[] {InetAddress.getByName("127.0.0.1")});
         HttpTarget target = new HttpTarget(connector, URI.create(url), PATIENT, trust);
         return target.request(HttpMethod.GET, Map.of())
-                .compose(request -> request.send())
-                .compose(response -> response.body())
+                .compose(request -> request.send().compose(response -> response.body()))
                 .await(60, TimeUnit.SECONDS)
                 .toString();
     }

@@ -42,8 +42,8 @@ final class TelemetrySender implements AutoCloseable {
                 .setTimeout(REQUEST_TIMEOUT_MS);
         try {
             return http.request(options)
-                    .compose(request -> request.send(body))
-                    .compose(response -> response.body().map(any -> response.statusCode() == ACCEPTED));
+                    .compose(request -> request.send(body)
+                            .compose(response -> response.body().map(any -> response.statusCode() == ACCEPTED)));
         } catch (IllegalStateException clientIsClosed) {
             return Future.failedFuture(clientIsClosed);
         }
