@@ -34,10 +34,14 @@ final class HeapNearlyFull implements BooleanSupplier {
         if (old == null || !isFull(old.getUsage())) {
             return false;
         }
-        if (!isFull(old.getCollectionUsage())) {
-            collect();
+        if (isFull(old.getCollectionUsage())) {
+            return true;
         }
-        return true;
+        collect();
+        // G1 reports what a collection has left only if it found enough garbage, and the launcher has it collect before
+        // this
+        // mark. The other collectors always report it, and let garbage fill the heap until then.
+        return old.getName().startsWith("G1");
     }
 
     private static boolean isFull(MemoryUsage usage) {

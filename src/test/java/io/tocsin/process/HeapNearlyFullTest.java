@@ -18,8 +18,14 @@ class HeapNearlyFullTest {
         HeapNearlyFull nearlyFull = new HeapNearlyFull();
         System.out.print(nearlyFull.getAsBoolean());
         List<byte[]> held = new ArrayList<>();
-        for (int i = 0; i < 60; i++) {
+        boolean garbage = arguments[0].equals("garbage");
+        for (int i = 0; i < (garbage ? 52 : 60); i++) {
             held.add(new byte[MB - 64]);
+        }
+        if (garbage) {
+            held.clear();
+            System.out.print(" " + nearlyFull.getAsBoolean());
+            return;
         }
         System.gc();
         System.out.print(" " + nearlyFull.getAsBoolean());
@@ -31,21 +37,33 @@ class HeapNearlyFullTest {
     @Test
     void heapIsNearlyFullUntilACollectionFindsRoom() throws Exception {
         for (String collector : List.of("-XX:+UseG1GC", "-XX:+UseParallelGC", "-XX:+UseSerialGC")) {
-            Process process = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xmx64m",
-                            "-XX:NewSize=1m",
-                            "-XX:MaxNewSize=1m",
-                            collector,
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            HeapNearlyFullTest.class.getName())
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            String output = new String(process.getInputStream().readAllBytes());
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(output).as(collector).isEqualTo("false true false 20");
+            assertThat(answers(collector, "data")).as(collector).isEqualTo("false true false 20");
         }
+    }
+
+    @Test
+    void garbageThatWaitsForAFullCollectionDoesNotCount() throws Exception {
+        for (String collector : List.of("-XX:+UseParallelGC", "-XX:+UseSerialGC")) {
+            assertThat(answers(collector, "garbage")).as(collector).isEqualTo("false false");
+        }
+    }
+
+    private static String answers(String collector, String filling) throws Exception {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xms64m",
+                        "-Xmx64m",
+                        "-XX:NewSize=1m",
+                        "-XX:MaxNewSize=1m",
+                        collector,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        HeapNearlyFullTest.class.getName(),
+                        filling)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes());
+        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        return output;
     }
 }
