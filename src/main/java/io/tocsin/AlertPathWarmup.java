@@ -67,16 +67,15 @@ final class AlertPathWarmup {
     private AlertPathWarmup(Settings settings, EventBus real, Clock clock) {
         LogOutput.mute(group);
         AtomicInteger changes = new AtomicInteger();
-        MessageConsumer<?> realAlerts = real.localConsumer(Address.ALERTS, change -> {
+        MessageConsumer<?> realAlerts = real.localConsumer(Address.ALERTS);
+        // only the handler unregisters: the bus may be closed by the time the thread ends
+        realAlerts.handler(change -> {
             if (changes.incrementAndGet() == MAX_REAL_CHANGES) {
                 stop();
+                realAlerts.unregister();
             }
         });
-        Runnable whole = () -> {
-            run(settings, clock);
-            realAlerts.unregister();
-        };
-        thread = new Thread(group, whole, "tocsin-warmup");
+        thread = new Thread(group, () -> run(settings, clock), "tocsin-warmup");
         thread.setDaemon(true);
     }
 
