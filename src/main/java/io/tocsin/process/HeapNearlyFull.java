@@ -38,9 +38,8 @@ final class HeapNearlyFull implements BooleanSupplier {
             return true;
         }
         collect();
-        // G1 reports what a collection has left only if it found enough garbage, and the launcher has it collect before
-        // this
-        // mark. The other collectors always report it, and let garbage fill the heap until then.
+        // G1 reports what a collection has left only if it found enough garbage; the launcher has it
+        // collect before this mark. The others always report it, and let garbage fill the heap until then.
         return old.getName().startsWith("G1");
     }
 
