@@ -1,6 +1,7 @@
 package io.tocsin;
 
 import io.tocsin.bus.Address;
+import io.tocsin.clock.TimerClock;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblems;
@@ -55,14 +56,16 @@ final class AlertPathWarmup {
     private static final int MAX_REAL_CHANGES = 200;
 
     /** What senders have kept during a restart comes first. */
-    private static final Duration DELAY = Duration.ofSeconds(3);
+    static final Duration DELAY = Duration.ofSeconds(3);
 
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
     private final ThreadGroup group = new ThreadGroup("tocsin-warmup");
     private final Thread thread;
     private volatile int sent;
-    private final CountDownLatch stopped = new CountDownLatch(1);
+    private volatile boolean stopped;
+    /** Opens after the delay, or by a stop. */
+    private final CountDownLatch due = new CountDownLatch(1);
 
     private AlertPathWarmup(Settings settings, EventBus real, Clock clock) {
         LogOutput.mute(group);
@@ -82,10 +85,11 @@ final class AlertPathWarmup {
     /**
      * Starts one in the background.
      *
-     * @param real the event bus of the real appliance
+     * @param real the Vert.x of the real appliance
      */
-    static AlertPathWarmup start(Settings settings, EventBus real, Clock clock) {
-        AlertPathWarmup warmup = new AlertPathWarmup(settings, real, clock);
+    static AlertPathWarmup start(Settings settings, Vertx real, Clock clock) {
+        AlertPathWarmup warmup = new AlertPathWarmup(settings, real.eventBus(), clock);
+        TimerClock.of(real, clock).after(DELAY, warmup.due::countDown);
         warmup.thread.start();
         return warmup;
     }
@@ -96,13 +100,14 @@ final class AlertPathWarmup {
         try {
             deleteLeftovers(settings.store().data());
             folder = Files.createTempDirectory(settings.store().data(), FOLDER);
-            if (stopped.await(DELAY.toMillis(), TimeUnit.MILLISECONDS)) {
+            due.await();
+            if (stopped) {
                 return;
             }
             vertx = Vertx.vertx();
             int port = fakeReceivers(vertx);
             try (RuleSet rules = RuleSet.of(RuleReload.shippedFiles())) {
-                if (isStopped()) {
+                if (stopped) {
                     return;
                 }
                 try (Appliance appliance = Appliance.start(isolated(settings, folder, port), clock, rules)) {
@@ -146,7 +151,7 @@ final class AlertPathWarmup {
             throws InterruptedException, StartException {
         URI uri = URI.create(address);
         long end = System.nanoTime() + LONGEST.toNanos();
-        for (int i = 0; i < ROUNDS * SINGLE && !isStopped() && System.nanoTime() - end < 0; i++) {
+        for (int i = 0; i < ROUNDS * SINGLE && !stopped && System.nanoTime() - end < 0; i++) {
             post(client, uri, alert(i, clock).encode());
             post(client, uri, readings(i, clock));
             if (i % SINGLE == SINGLE - 1) {
@@ -223,13 +228,10 @@ final class AlertPathWarmup {
         return !thread.isAlive();
     }
 
-    private boolean isStopped() {
-        return stopped.getCount() == 0;
-    }
-
     /** Asks it to end; does not wait. */
     void stop() {
-        stopped.countDown();
+        stopped = true;
+        due.countDown();
     }
 
     /** Waits until it has ended, for a second at most. */

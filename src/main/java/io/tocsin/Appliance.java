@@ -22,7 +22,6 @@ import io.tocsin.health.ClockJumps;
 import io.tocsin.health.MemberHealthReporter;
 import io.tocsin.health.MemberProblems;
 import io.tocsin.health.MemberStatusVerticle;
-import io.tocsin.membership.AgreedClock;
 import io.tocsin.membership.HazelcastSettings;
 import io.tocsin.membership.LocalMember;
 import io.tocsin.membership.Membership;
@@ -60,10 +59,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -90,10 +86,7 @@ public final class Appliance implements AutoCloseable {
     private final Deployments parts = new Deployments();
     private final Deployments http = new Deployments();
     private final OnCall onCall;
-    private final Clock wall;
-    private volatile AgreedClock clock;
-    /** Always the same as {@link #clock}, for parts that start before the members agree on a time. */
-    private final Clock currentClock = ((InstantSource) () -> clock.instant()).withZone(ZoneOffset.UTC);
+    private final ApplianceClock clock;
 
     private RuleReload reload;
     private RuleSet rules;
@@ -115,8 +108,7 @@ public final class Appliance implements AutoCloseable {
     private Appliance(Settings settings, Clock wall, RuleSet rules) {
         this.settings = settings;
         this.onCall = new OnCall(Reconfiguration.names(settings.receivers(), any -> true), settings.onCall());
-        this.wall = wall;
-        this.clock = new AgreedClock(wall, wall instanceof TimerClock timed ? timed::nanos : System::nanoTime);
+        this.clock = new ApplianceClock(wall);
         this.rules = rules;
         this.capacity = new SeriesCapacity(settings.telemetry().maxSeries());
     }
@@ -125,7 +117,8 @@ public final class Appliance implements AutoCloseable {
      * Starts an appliance. When this returns, it accepts telemetry.
      *
      * @param settings the configuration
-     * @param wall the wall clock; may jump. What a {@link TimerClock} counts as time that has passed is no jump
+     * @param wall the wall clock; may jump. A {@link TimerClock} also times the collectors, notifiers, reloads and the API,
+     *     and what it counts as time that has passed is no jump
      * @throws StartException with every reason why it cannot start; nothing is left running
      */
     public static Appliance start(Settings settings, Clock wall) throws StartException {
@@ -151,9 +144,9 @@ public final class Appliance implements AutoCloseable {
         Connector.disableNameCache();
         ProcessMetrics.bind(registry);
         MetricCatalogue.register(registry);
-        reload = rules == null ? new RuleReload(settings, currentClock) : null;
+        reload = rules == null ? new RuleReload(settings, clock) : null;
         CompletableFuture<RuleSet> loading = CompletableFuture.supplyAsync(this::loadRules);
-        store = SqlStore.open(settings.store(), registry, currentClock, leaseHolder());
+        store = SqlStore.open(settings.store(), registry, clock, leaseHolder());
         rules = loaded(loading);
         store.saveRules(rules.hash(), rules.rules(), reload == null ? rules.texts() : reload.stored(rules));
         MetricCatalogue.register(registry, rules);
@@ -177,8 +170,7 @@ public final class Appliance implements AutoCloseable {
         bindApi(routes);
         notifiers = new Notifiers(vertx, store, members, ports, clock, registry, answerLinks, onCall);
         notifiers.start(settings);
-        reconfiguration =
-                new Reconfiguration(settings, onCall, store, notifiers::stop, problems, TimerClock.of(vertx, clock));
+        reconfiguration = new Reconfiguration(settings, onCall, store, notifiers::stop, problems, clock);
         reconfiguration.add(notifiers::apply);
         startRecovery();
         startLanes();
@@ -189,7 +181,7 @@ public final class Appliance implements AutoCloseable {
         reconfiguration.started();
         Deployments.await(memberHealth.ready(), "announcement to the other members");
         scheduleUpkeep();
-        ClockJumps.start(vertx, clock, problems);
+        ClockJumps.start(vertx, clock.agreed(), problems);
     }
 
     private RuleSet loadRules() {
@@ -249,7 +241,7 @@ public final class Appliance implements AutoCloseable {
     private void joinMembers() throws StartException {
         // the wall clock as it is: members agree on a time of their own where it jumps
         LocalMember self = LocalMember.of(
-                        settings.host().node(), settings.store().shared(), wall::instant)
+                        settings.host().node(), settings.store().shared(), clock::wallInstant)
                 .withLiveProcesses(store.leases()::liveProcesses);
         // Vert.x' file cache would leave its folder behind when the process is killed, and nothing needs it
         VertxOptions options = new VertxOptions()
@@ -257,8 +249,8 @@ public final class Appliance implements AutoCloseable {
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
         members = new Membership(settings.hazelcast(), self, options, registry);
         vertx = Deployments.await(members.start(), "event bus and its cluster");
-        clock = Objects.requireNonNullElse(members.clock(), clock);
-        ports = new Ports(TimerClock.of(vertx, clock));
+        clock.joined(vertx, members.clock());
+        ports = new Ports(clock);
         parts.on(vertx);
         http.on(vertx);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
@@ -340,15 +332,15 @@ public final class Appliance implements AutoCloseable {
         var tools = new LaneVerticle.Services(
                 store,
                 directory,
-                clock::steady,
-                clock::jumped,
+                clock.agreed()::steady,
+                clock.agreed()::jumped,
                 registry,
                 members.subscribers()::hasSubscriber,
                 members.ownership(),
                 ReplicatedReadings.of(members),
                 recorder,
                 silences);
-        lanes = new LaneSupervisor(shared, tools, settings.rules().stuckAfter());
+        lanes = new LaneSupervisor(shared, tools, settings.rules().stuckAfter(), clock::nanos);
         parts.deploy(lanes);
         parts.deploy(new ClusterRouter(directory, store, settings.telemetry(), members.ownership(), registry, ports));
         parts.deploy(new SilenceVerticle(
@@ -363,14 +355,7 @@ public final class Appliance implements AutoCloseable {
 
     private void startCollectors(Routes routes) throws StartException {
         CollectorStartup collectors = new CollectorStartup(
-                settings,
-                vertx,
-                parts,
-                ports,
-                members.ownership(),
-                capacity.forCollectors(),
-                TimerClock.of(vertx, clock),
-                registry);
+                settings, vertx, parts, ports, members.ownership(), capacity.forCollectors(), clock, registry);
         collectors.startIntake(routes, store.checkIns());
         Deployments.await(api.open(), "http");
         vertx.eventBus().publish(Address.AUDIT, StartupBanner.auditEntry(rules), Address.LOCAL);

@@ -43,9 +43,8 @@ final class ApplianceProcess {
         try {
             Appliance appliance = Appliance.start(settings, Clock.systemUTC());
             appliance.announce(warnings);
-            AlertPathWarmup warmup = settings.rehearse()
-                    ? AlertPathWarmup.start(settings, appliance.vertx().eventBus(), Clock.systemUTC())
-                    : null;
+            AlertPathWarmup warmup =
+                    settings.rehearse() ? AlertPathWarmup.start(settings, appliance.vertx(), Clock.systemUTC()) : null;
             started.complete(Optional.of(() -> close(appliance, warmup)));
             SighupHandler.install(appliance::reload);
             systemd.ready(appliance.vertx(), appliance.address(), appliance::healthy);

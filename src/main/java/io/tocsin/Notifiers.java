@@ -2,13 +2,11 @@ package io.tocsin;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.answer.AnswerLinks;
-import io.tocsin.clock.TimerClock;
 import io.tocsin.collect.host.HostSettings;
 import io.tocsin.config.Settings;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.health.ReceiverHealthReporter;
-import io.tocsin.membership.AgreedClock;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.WayKind;
@@ -64,7 +62,7 @@ final class Notifiers implements AutoCloseable {
     private final Membership members;
     private final Ownership ownership;
     private final Ports ports;
-    private final AgreedClock clock;
+    private final ApplianceClock clock;
     private final MeterRegistry registry;
     private final AnswerLinks answerLinks;
     private final DeviceStore devices;
@@ -94,7 +92,7 @@ final class Notifiers implements AutoCloseable {
             Store store,
             Membership members,
             Ports ports,
-            AgreedClock clock,
+            ApplianceClock clock,
             MeterRegistry registry,
             AnswerLinks answerLinks,
             Supplier<Recipients> recipients) {
@@ -108,7 +106,7 @@ final class Notifiers implements AutoCloseable {
         this.registry = registry;
         this.answerLinks = answerLinks;
         this.devices = new DeviceStore(vertx, store.push());
-        this.phoneLogs = new PhoneLogs(vertx, store.phone(), ports.queries, TimerClock.of(vertx, clock));
+        this.phoneLogs = new PhoneLogs(vertx, store.phone(), ports.queries, clock);
         delivering.on(vertx);
         answering.on(vertx);
     }
@@ -129,7 +127,7 @@ final class Notifiers implements AutoCloseable {
         apply(settings);
         answering.deploy(status);
         answering.deploy(tests);
-        answering.deploy(new DeviceVerticle(this::inForce, devices, clock::instant, ports));
+        answering.deploy(new DeviceVerticle(this::inForce, devices, clock, ports));
     }
 
     /** Puts the receivers of a configuration in force. The dispatcher of one that it lacks goes on until {@link #stop}. */
@@ -147,7 +145,7 @@ final class Notifiers implements AutoCloseable {
         takeAnswers(settings);
         boolean hasWays = names.stream().anyMatch(WayKind::isWay);
         answering.keep("ways", hasWays ? "any" : null, () -> {
-            wayUpkeep = new WayUpkeepVerticle(store.outbox(), this::keepWaysReady);
+            wayUpkeep = new WayUpkeepVerticle(store.outbox(), clock, this::keepWaysReady);
             return wayUpkeep;
         });
         wayUpkeep = hasWays ? wayUpkeep : null;
@@ -284,7 +282,7 @@ final class Notifiers implements AutoCloseable {
                 pagerDuty.isEmpty() ? null : List.of(pagerDuty, proxies),
                 () -> new PagerDutyAnswerVerticle(
                         pagerDuty,
-                        new IncidentKeys(vertx, store.serviceIncidents(), connector, TimerClock.of(vertx, clock)),
+                        new IncidentKeys(vertx, store.serviceIncidents(), connector, clock),
                         () -> Duration.between(clock.followedInstant(), clock.instant()),
                         ports));
         List<PhoneSettings.Way> phones =

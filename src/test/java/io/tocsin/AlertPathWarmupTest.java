@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.tocsin.bus.Address;
+import io.tocsin.clock.ManualClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
@@ -15,7 +16,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,6 +32,8 @@ class AlertPathWarmupTest {
     @TempDir
     Path data;
 
+    private final ManualClock clock = new ManualClock(Instant.parse("2026-01-02T03:04:05Z"));
+
     @Test
     void warmupNotifiesNoReceiverAndLeavesNoFile(Vertx vertx) throws Exception {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
@@ -41,7 +44,8 @@ class AlertPathWarmupTest {
         loggers.forEach(one -> one.addAppender(logged));
         Files.createDirectories(data.resolve("rehearsal-killed/more"));
         try {
-            AlertPathWarmup warmup = AlertPathWarmup.start(settings(), vertx.eventBus(), Clock.systemUTC());
+            AlertPathWarmup warmup = AlertPathWarmup.start(settings(), vertx, clock);
+            clock.advance(AlertPathWarmup.DELAY);
             // on a busy machine its time ends first
             await().until(() -> warmup.sent() > 50 || warmup.ended());
             assertThat(warmup.sent()).isPositive();
@@ -58,12 +62,26 @@ class AlertPathWarmupTest {
 
     @Test
     void stormOfRealAlertsEndsTheWarmup(Vertx vertx) throws Exception {
-        AlertPathWarmup warmup = AlertPathWarmup.start(settings(), vertx.eventBus(), Clock.systemUTC());
+        AlertPathWarmup warmup = AlertPathWarmup.start(settings(), vertx, clock);
         for (int i = 0; i < 200; i++) {
             vertx.eventBus().publish(Address.ALERTS, new JsonObject());
         }
         await().until(warmup::ended);
         assertThat(warmup.sent()).isZero();
+        assertThat(data).isEmptyDirectory();
+    }
+
+    /** A signal stops the warm-up and the real appliance at the same time. */
+    @Test
+    void warmupEndsWithoutAnErrorAfterTheRealAppliance() throws Exception {
+        Vertx real = Vertx.vertx();
+        AlertPathWarmup warmup = AlertPathWarmup.start(settings(), real, clock);
+        real.close().await();
+
+        warmup.stop();
+
+        // an exception of its thread fails this class, see AwaitilityDefaults
+        await().until(warmup::ended);
         assertThat(data).isEmptyDirectory();
     }
 

@@ -7,11 +7,13 @@ import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.api.access.SessionKey;
 import io.tocsin.api.answer.AnswerLinks;
 import io.tocsin.bus.AlertJson;
+import io.tocsin.clock.RunningClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.owner.query.RecentHistory;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,7 +26,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -53,6 +54,7 @@ class ApiContractTest {
     @TempDir
     static Path home;
 
+    private static final RunningClock TIME = new RunningClock();
     private static Appliance appliance;
     private static ApiSchema contract;
     private static String critical;
@@ -69,7 +71,7 @@ class ApiContractTest {
         appliance = Appliance.start(
                 ConfigLoader.load(config, sets, Map.of(), new Overrides(rules(), home.resolve("data")))
                         .settings(),
-                Clock.systemUTC());
+                TIME.clock());
         contract = new ApiSchema(
                 new JsonObject(call("GET", "/api/openapi.json", null).body()));
         listen("/api/v1/stream?topics=alerts,clusters,readings&cluster=main");
@@ -97,6 +99,7 @@ class ApiContractTest {
     @AfterAll
     static void stop() {
         appliance.close();
+        TIME.close();
     }
 
     private static JsonObject component(String node, String component, String status) {
@@ -788,7 +791,8 @@ class ApiContractTest {
                     .put("usage_percent", 91.5));
         }
         String path = "/api/v1/series?cluster=main&node=full&type=resource_usage";
-        await().until(() -> !json(path).getJsonArray("series").isEmpty());
+        TIME.skipping(RecentHistory.SAMPLE_EVERY)
+                .until(() -> !json(path).getJsonArray("series").isEmpty());
         JsonObject series = json(path).getJsonArray("series").getJsonObject(0);
         assertThat(series.getString("unit")).isEqualTo("%");
         assertThat(series.getJsonObject("key")).isEqualTo(new JsonObject().put("resource_type", "memory"));

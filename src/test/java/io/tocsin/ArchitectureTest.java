@@ -1,10 +1,13 @@
 package io.tocsin;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.onlyDependOnClassesThat;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
@@ -21,6 +24,7 @@ import com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromCla
 import com.tngtech.archunit.lang.ArchRule;
 import io.tocsin.port.Command;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -298,6 +302,19 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(java.time.LocalDateTime.class, "now")
                 .because("time comes in through the constructor, so that a test sets it"));
+    }
+
+    /** Time limits of requests are not meant: they measure what takes real time. */
+    @ParameterizedTest
+    @ValueSource(strings = {"collect", "notify", "api", "serve", "reload"})
+    void takesTimersAsAnArgument(String area) {
+        holds(noClasses()
+                .that()
+                .resideInAPackage("io.tocsin." + area + "..")
+                .should()
+                .callMethodWhere(target(owner(assignableTo(Vertx.class)))
+                        .and(target(nameMatching("setTimer|setPeriodic|timer"))))
+                .because("a test sets the timers of a TimerClock"));
     }
 
     @Test

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 
 /**
- * A clock with timers. An action runs on the Vert.x context that has set its timer. Timers and {@link #nanos} are unaffected
- * by changes of the wall clock.
+ * A clock with timers. An action runs on the Vert.x context that has set its timer; the timers of a verticle
+ * end with it. Timers and {@link #nanos} are unaffected by changes of the wall clock.
  */
 public abstract class TimerClock extends Clock {
     /** A clock with the timers of Vert.x; a clock that has timers of its own keeps them. */

@@ -19,6 +19,11 @@ public final class WorkTracker {
         this.nanoClock = nanoClock;
     }
 
+    /** A new tracker with the same clock. */
+    public WorkTracker forAnotherThread() {
+        return new WorkTracker(nanoClock);
+    }
+
     /** One piece of work. */
     public static final class Work {
         private final String subject;

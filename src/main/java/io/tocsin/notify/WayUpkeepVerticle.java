@@ -1,5 +1,6 @@
 package io.tocsin.notify;
 
+import io.tocsin.clock.TimerClock;
 import io.tocsin.store.Outbox;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -17,6 +18,7 @@ public final class WayUpkeepVerticle extends VerticleBase {
     private static final Duration EVERY = Duration.ofSeconds(5);
 
     private final Outbox outbox;
+    private final TimerClock clock;
     private final Consumer<Set<String>> found;
     private boolean looking;
     /** Whether the next look has to find refused notifications too, which costs more. */
@@ -27,14 +29,15 @@ public final class WayUpkeepVerticle extends VerticleBase {
      *
      * @param found gets the receivers for which something waits, after each look; none while the store is unavailable
      */
-    public WayUpkeepVerticle(Outbox outbox, Consumer<Set<String>> found) {
+    public WayUpkeepVerticle(Outbox outbox, TimerClock clock, Consumer<Set<String>> found) {
         this.outbox = outbox;
+        this.clock = clock;
         this.found = found;
     }
 
     @Override
     public Future<?> start() {
-        vertx.setPeriodic(EVERY.toMillis(), any -> look());
+        clock.every(EVERY, this::look);
         look();
         return Future.succeededFuture();
     }

@@ -3,6 +3,7 @@ package io.tocsin.reload;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.clock.TimerClock;
 import io.tocsin.config.ConfigDifference;
 import io.tocsin.config.ConfigOrigin;
 import io.tocsin.config.ConfigProblem;
@@ -23,14 +24,12 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +49,7 @@ final class ConfigReloader extends Reloader {
 
     private final ConfigTarget target;
     private final ActiveRuleSet activeRules;
-    private final Supplier<Instant> clock;
+    private final Clock clock;
     private final MeterRegistry registry;
     private final FileWatcher watcher;
     private final boolean outdatedAtStart;
@@ -77,18 +76,14 @@ final class ConfigReloader extends Reloader {
 
     /** Blocks. */
     ConfigReloader(
-            Settings atStart,
-            ConfigTarget target,
-            ActiveRuleSet activeRules,
-            Supplier<Instant> clock,
-            MeterRegistry registry) {
+            Settings atStart, ConfigTarget target, ActiveRuleSet activeRules, Clock clock, MeterRegistry registry) {
         this.inForce = atStart;
         this.target = target;
         this.activeRules = activeRules;
         this.clock = clock;
         this.registry = registry;
         this.named = Set.copyOf(atStart.origin().namedFiles());
-        this.watcher = new FileWatcher(this::files, clock);
+        this.watcher = new FileWatcher(this::files, clock::instant);
         this.outdatedAtStart = atStart.origin().isOutdated();
         if (!atStart.origin().isCopy()) {
             noteForNextStart(null);
@@ -148,8 +143,7 @@ final class ConfigReloader extends Reloader {
     Future<RuleReloads.Result> attempt(Trigger trigger, boolean force, boolean retry) {
         return worker.executeBlocking(this::read)
                 .compose(read -> trigger == Trigger.CHANGE && read.removes()
-                        ? vertx.timer(REMOVAL_DELAY.toMillis(), TimeUnit.MILLISECONDS)
-                                .map(read)
+                        ? TimerClock.of(vertx, clock).passed(REMOVAL_DELAY).map(read)
                         : Future.succeededFuture(read))
                 .compose(read -> worker.executeBlocking(() -> {
                     // files that were written meanwhile get an attempt of their own
@@ -158,7 +152,7 @@ final class ConfigReloader extends Reloader {
                 }))
                 .map(attempt -> attempt == null ? null : report(attempt, retry))
                 .onFailure(failure -> {
-                    postponeRetry(clock.get());
+                    postponeRetry(clock.instant());
                     LOG.error(LogFamily.FAILURE, "❌ configuration not reloaded: unexpected error", failure);
                 });
     }
@@ -188,7 +182,7 @@ final class ConfigReloader extends Reloader {
         if (next == null) {
             String error = Text.counted(read.problems().size(), "mistake");
             return noteForNextStart(new ConfigAttempt(
-                    clock.get(), trigger, Outcome.REFUSED, List.of(), read.problems(), List.of(), error));
+                    clock.instant(), trigger, Outcome.REFUSED, List.of(), read.problems(), List.of(), error));
         }
         boolean changes = next.differences().stream().anyMatch(one -> !one.needsRestart());
         if (!force && changes && target.leavesNobody(next.settings(), activeRules.current())) {
@@ -215,7 +209,8 @@ final class ConfigReloader extends Reloader {
     }
 
     private ConfigAttempt ended(Trigger trigger, Outcome outcome, ConfigOrigin.Reloaded next, String error) {
-        return new ConfigAttempt(clock.get(), trigger, outcome, next.differences(), List.of(), next.warnings(), error);
+        return new ConfigAttempt(
+                clock.instant(), trigger, outcome, next.differences(), List.of(), next.warnings(), error);
     }
 
     /**
@@ -246,7 +241,7 @@ final class ConfigReloader extends Reloader {
     private RuleReloads.Result report(ConfigAttempt attempt, boolean retry) {
         boolean isNews = !retry || !attempt.isLike(last);
         last = attempt;
-        retry(attempt.outcome() == Outcome.FAILED, clock.get());
+        retry(attempt.outcome() == Outcome.FAILED, clock.instant());
         registry.counter(
                         "tocsin_config_reloads_total",
                         "result",

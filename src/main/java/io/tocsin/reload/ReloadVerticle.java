@@ -94,7 +94,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
 
     /** Reloads the configuration too. Blocks. */
     public ReloadVerticle withConfiguration(Settings atStart, ConfigTarget target, MeterRegistry registry) {
-        config = new ConfigReloader(atStart, target, activeRules, clock::instant, registry);
+        config = new ConfigReloader(atStart, target, activeRules, clock, registry);
         return this;
     }
 

@@ -1,7 +1,5 @@
 package io.tocsin.api;
 
-import static org.awaitility.Awaitility.await;
-
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tocsin.api.access.AccountsSettings;
@@ -113,10 +111,7 @@ final class ApiFixture implements AutoCloseable {
 
     /** Lets time pass until the condition holds; needs {@link #clock}. */
     void passUntil(Callable<Boolean> condition) {
-        await().pollInterval(Duration.ofMillis(20)).until(() -> {
-            clock.advance(Duration.ofSeconds(1));
-            return condition.call();
-        });
+        clock.passing(Duration.ofSeconds(1)).until(condition);
     }
 
     /** Adds the routes of all collectors; returns what gets their telemetry. */

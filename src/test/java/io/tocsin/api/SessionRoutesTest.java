@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.bus.Address;
+import io.tocsin.clock.ManualClock;
 import io.tocsin.model.Secret;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.buffer.Buffer;
@@ -32,7 +33,7 @@ class SessionRoutesTest {
     @TempDir
     Path folder;
 
-    private final ApiFixture api = new ApiFixture();
+    private ApiFixture api = new ApiFixture();
     private TestAccounts accounts;
 
     @BeforeEach
@@ -45,6 +46,13 @@ class SessionRoutesTest {
     @AfterEach
     void stop() throws Exception {
         api.close();
+    }
+
+    private void restartWithSetTimers() throws Exception {
+        api.close();
+        api = new ApiFixture();
+        api.clock = new ManualClock(api.now);
+        api.start(accounts.http());
     }
 
     private HttpResponse<Buffer> login(String user, String password) throws Exception {
@@ -158,13 +166,14 @@ class SessionRoutesTest {
 
     @Test
     void logOutClosesOpenStreams() throws Exception {
+        restartWithSetTimers();
         var answer = login("viewer", TestAccounts.PASSWORD);
         stream(cookie(answer)).disconnect();
         await().until(() -> api.metrics.get("tocsin_stream_open").gauge().value() == 0);
         StreamRecorder open = stream(cookie(answer));
         api.call(HttpMethod.DELETE, SESSION, null, "Cookie", cookie(answer), "X-CSRF-Token", csrf(answer));
 
-        await().until(open::ended);
+        api.passUntil(open::ended);
         assertThat(api.metrics
                         .counter("tocsin.http.refused", "reason", "session ended")
                         .count())
@@ -239,12 +248,13 @@ class SessionRoutesTest {
 
     @Test
     void newPasswordEndsOldSessions() throws Exception {
+        restartWithSetTimers();
         String cookie = cookie(login("viewer", TestAccounts.PASSWORD));
         String another = at.favre.lib.crypto.bcrypt.BCrypt.withDefaults().hashToString(4, "another one".toCharArray());
         TestAccounts.replace(accounts.users, "viewer viewer " + another + "\n");
 
-        await().until(() ->
-                api.call(HttpMethod.GET, SESSION, null, "Cookie", cookie).statusCode() == 401);
+        api.passUntil(
+                () -> api.call(HttpMethod.GET, SESSION, null, "Cookie", cookie).statusCode() == 401);
         assertThat(login("viewer", "another one").statusCode()).isEqualTo(200);
         await().untilAsserted(() -> assertThat(written("account"))
                 .extracting(AuditLog.Entry::target, AuditLog.Entry::detail)

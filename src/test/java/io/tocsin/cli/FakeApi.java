@@ -50,6 +50,8 @@ final class FakeApi implements AutoCloseable {
                 answers.getOrDefault(path, List.of(new Answer(404, "{\"error\":\"nothing at " + path + "\"}")));
         Answer answer = queue.size() > 1 ? queue.remove(0) : queue.get(0);
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
+        // on a connection that is kept, Nagle's algorithm would delay each body by 40 ms
+        exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(answer.status(), bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();

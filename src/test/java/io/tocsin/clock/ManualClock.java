@@ -2,6 +2,7 @@ package io.tocsin.clock;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /** Time that a test sets: what is due by then runs, in order, on the context that has set its timer. */
 public final class ManualClock extends TimerClock {
@@ -18,9 +21,14 @@ public final class ManualClock extends TimerClock {
         void run() {
             if (context == null) {
                 action.run();
-            } else {
+            } else if (!isClosed()) {
                 context.runOnContext(any -> action.run());
             }
+        }
+
+        /** Whether its verticle or its Vert.x has ended, and with it the timers. */
+        private boolean isClosed() {
+            return ((ContextInternal) context).closeFuture().isClosed();
         }
     }
 
@@ -113,6 +121,15 @@ public final class ManualClock extends TimerClock {
         if (!waiting.isEmpty()) {
             advance(step);
         }
+    }
+
+    /** A wait that lets a step of time pass after each look in vain. */
+    public ConditionFactory passing(Duration step) {
+        return Awaitility.await().pollInterval(Duration.ofMillis(20)).conditionEvaluationListener(look -> {
+            if (!look.isSatisfied()) {
+                advance(step);
+            }
+        });
     }
 
     /** Lets time pass. */

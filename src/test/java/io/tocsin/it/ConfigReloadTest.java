@@ -17,14 +17,15 @@ import org.junit.jupiter.api.Test;
 class ConfigReloadTest extends ConfigReloadFixture {
     @BeforeEach
     void runBesideOtherClasses() {
-        tocsin.withoutOutput().set("store.degraded_after=10m");
+        tocsin.withoutOutput().withSkips().set("store.degraded_after=10m");
     }
 
     /** Saves the file, and waits for a reload with this result. */
     private JsonObject save(String yaml, String result) {
         String before = lastReload().getString("at", "");
         tocsin.config(yaml);
-        return await().until(
+        return tocsin.skipping(5)
+                .until(
                         this::lastReload,
                         last -> !last.getString("at", "").equals(before) && result.equals(last.getString("result")));
     }
@@ -48,13 +49,14 @@ class ConfigReloadTest extends ConfigReloadFixture {
 
         room.put("/failing", 0);
         save("receivers: {ops: {" + counting("/failing") + "}}", "taken");
-        await().until(() -> notifications(id).stream()
-                .anyMatch(one -> one.getString("receiver").equals("pagerduty")
-                        && one.getString("state").equals("pending")
-                        && !one.getString("next_attempt_at").equals(one.getString("created_at"))));
+        tocsin.skipping(5)
+                .until(() -> notifications(id).stream()
+                        .anyMatch(one -> one.getString("receiver").equals("pagerduty")
+                                && one.getString("state").equals("pending")
+                                && !one.getString("next_attempt_at").equals(one.getString("created_at"))));
         assertThat(pagerDuty.incidents().get(id).state()).isEqualTo(FakePagerDuty.State.TRIGGERED);
         save("receivers: {ops: {" + counting("/ops") + "}}", "taken");
-        await().until(() -> pagerDuty.incidents().get(id).state() == FakePagerDuty.State.RESOLVED);
+        tocsin.skipping(5).until(() -> pagerDuty.incidents().get(id).state() == FakePagerDuty.State.RESOLVED);
         assertThat(at("/ops")).containsExactly("n1");
         assertThat(pagerDuty.events().get(1).getJsonObject("payload").getString("summary"))
                 .isEqualTo("receiver pagerduty was removed from the configuration; the alert is still open");
@@ -88,15 +90,16 @@ class ConfigReloadTest extends ConfigReloadFixture {
         Files.writeString(mapping, "drop: [shop_carts]");
         tocsin.config("collect: {scrape: {shop: {targets: ['127.0.0.1:" + port + "'], every: 1s}}}")
                 .start();
-        assertThat(await().until(this::readings, all -> all.contains("shop_orders")))
+        assertThat(tocsin.skipping(5).until(this::readings, all -> all.contains("shop_orders")))
                 .doesNotContain("shop_carts");
 
         Files.writeString(mapping, "dorp: [shop_stock]");
-        await().until(() -> ownProblems().toString().contains("did you mean drop?"));
+        tocsin.skipping(5).until(() -> ownProblems().toString().contains("did you mean drop?"));
         assertThat(readings()).doesNotContain("shop_carts");
 
         Files.writeString(mapping, "drop: [shop_stock]");
-        await().until(() -> readings().contains("shop_carts") && ownProblems().isEmpty());
+        tocsin.skipping(5)
+                .until(() -> readings().contains("shop_carts") && ownProblems().isEmpty());
     }
 
     private String readings() {
@@ -133,18 +136,21 @@ class ConfigReloadTest extends ConfigReloadFixture {
                 """.formatted(server), "taken");
         assertThat(taken.getJsonArray("needs_restart").getString(0)).startsWith("telemetry.max_clusters: ");
         await().until(() -> ownProblems().isEmpty());
-        await().until(() -> !tocsin.http().alerts("&state=firing&node=web1").isEmpty());
+        tocsin.skipping(5)
+                .until(() -> !tocsin.http().alerts("&state=firing&node=web1").isEmpty());
         await().until(() -> tocsin.run("targets").out().contains("shop"));
         await().until(() -> tocsin.run("checkin", "list").out().contains("backup"));
 
         save(receivers, "taken");
-        await().until(() -> tocsin.http().alerts("&state=firing&node=web1").isEmpty());
+        tocsin.skipping(5)
+                .until(() -> tocsin.http().alerts("&state=firing&node=web1").isEmpty());
         assertThat(tocsin.run("targets").out()).doesNotContain("shop");
         await().until(() ->
                 !tocsin.http().get("/api/v1/clusters/default/nodes").body().contains("web1"));
 
         Files.writeString(secret, server + "/two");
-        await().until(() -> lastReload().getJsonArray("changes").contains("receivers.ops.url_file: changed"));
+        tocsin.skipping(5)
+                .until(() -> lastReload().getJsonArray("changes").contains("receivers.ops.url_file: changed"));
         fire(List.of("n2"));
         await().until(() -> at("/two").contains("n2"));
     }

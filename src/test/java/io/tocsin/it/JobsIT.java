@@ -37,7 +37,7 @@ class JobsIT {
                         "absence/checkin",
                         "routing/log")
                 .withTimes("1s", "0s");
-        tocsin = new LocalAppliance(folder, editedRules.folder());
+        tocsin = new LocalAppliance(folder, editedRules.folder()).withSkips();
         // a plugin may take as long as its interval
         tocsin.config("""
                         collect:
@@ -81,7 +81,7 @@ class JobsIT {
 
     @Test
     void jobThatIsMissedIsAnAlertUntilItComes() {
-        await().until(() -> alerts("db-1").containsKey("db-1{checkin=report}"));
+        tocsin.skipping(10).until(() -> alerts("db-1").containsKey("db-1{checkin=report}"));
         JsonObject missed = alerts("db-1").get("db-1{checkin=report}");
         assertThat(missed.getString("message")).startsWith("report on db-1 has never checked in");
         assertThat(missed.getString("severity")).isEqualTo("critical");

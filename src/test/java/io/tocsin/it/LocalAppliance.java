@@ -5,6 +5,7 @@ import io.tocsin.FreePorts;
 import io.tocsin.ProductCommands;
 import io.tocsin.StartException;
 import io.tocsin.cli.CapturedTerminal;
+import io.tocsin.clock.RunningClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.ConfigSource;
@@ -20,10 +21,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 
 /**
  * An appliance in the test's process, with its own folder and port. It starts in a tenth of the time of a
@@ -39,6 +42,9 @@ final class LocalAppliance implements AutoCloseable {
     private final HttpCaller http = new HttpCaller(url());
     private final ApplianceLog log = new ApplianceLog();
     private boolean keepsLog = true;
+    /** Null for the real time. */
+    private RunningClock time;
+
     private Path data;
     private Appliance appliance;
 
@@ -88,6 +94,17 @@ final class LocalAppliance implements AutoCloseable {
         return this;
     }
 
+    /** Gives it a clock whose time a test can {@linkplain #skipping skip}. */
+    LocalAppliance withSkips() {
+        time = new RunningClock();
+        return this;
+    }
+
+    /** A wait that skips up to so many seconds. */
+    ConditionFactory skipping(int seconds) {
+        return time.skipping(Duration.ofSeconds(seconds));
+    }
+
     /** Sets a value of the configuration, as {@code --set} does. */
     LocalAppliance set(String value) {
         int equals = value.indexOf('=');
@@ -130,7 +147,7 @@ final class LocalAppliance implements AutoCloseable {
             log.start();
         }
         try {
-            appliance = Appliance.start(config.settings(), Clock.systemUTC());
+            appliance = Appliance.start(config.settings(), time == null ? Clock.systemUTC() : time.clock());
             appliance.announce(config.warnings().stream().map(Object::toString).toList());
         } finally {
             log.leaveThread();
@@ -225,6 +242,9 @@ final class LocalAppliance implements AutoCloseable {
     public void close() {
         if (appliance != null) {
             stop();
+        }
+        if (time != null) {
+            time.close();
         }
     }
 }

@@ -5,14 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
-import io.tocsin.bus.Address;
 import io.tocsin.clock.ManualClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakeCall;
 import io.tocsin.fake.FakePushService;
 import io.tocsin.fake.FakeTwilio;
-import io.tocsin.model.WayKind;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -105,18 +103,10 @@ class NightOnCallTest {
         vertx.close().await();
     }
 
-    /** Sets the clock forward. The timers of dispatchers run in real time, so they are woken as a commit wakes them. */
-    private void pass(Duration time) {
-        clock.advance(time);
-        for (WayKind way : WayKind.values()) {
-            tocsin.vertx().eventBus().publish(Address.OUTBOX + way.receiver("ann"), "");
-        }
-    }
-
     /** Waits while a little time passes with each look, so that an attempt that a busy machine has failed is repeated. */
     private void eventually(ThrowingRunnable assertion) {
         await().untilAsserted(() -> {
-            pass(Duration.ofMillis(20));
+            clock.advance(Duration.ofMillis(20));
             assertion.run();
         });
     }
@@ -157,7 +147,7 @@ class NightOnCallTest {
         awaitHistory(critical, "ann/push fired sent", "ann/sms fired pending", "ann/call fired pending");
         assertThat(phone.received().toString()).contains("db is unhealthy").doesNotContain("cache");
 
-        pass(Duration.ofMinutes(2));
+        clock.advance(Duration.ofMinutes(2));
         eventually(() -> assertThat(twilio.messages()).isNotEmpty());
         FakeTwilio.Sms sms = twilio.awaitSms(1);
         assertThat(sms.body()).contains("db is unhealthy").doesNotContain("cache");
@@ -166,7 +156,7 @@ class NightOnCallTest {
 
         tocsin.close();
         start();
-        pass(Duration.ofMinutes(3));
+        clock.advance(Duration.ofMinutes(3));
         eventually(() -> assertThat(twilio.calls()).isNotEmpty());
         FakeCall call = twilio.awaitCall(1);
         assertThat(call.to()).isEqualTo(NUMBER);
@@ -185,7 +175,7 @@ class NightOnCallTest {
                 "ann/call acknowledged sent");
 
         // 07:00: the warning still stands
-        pass(Duration.between(clock.instant(), Instant.parse("2026-03-03T06:00:00Z")));
+        clock.advance(Duration.between(clock.instant(), Instant.parse("2026-03-03T06:00:00Z")));
         awaitHistory(warning, "ann/push fired sent", "ann/sms fired pending", "ann/call fired pending");
         assertThat(phone.last().encode()).contains("cache is degraded");
         assertThat(twilio.calls()).hasSize(1);

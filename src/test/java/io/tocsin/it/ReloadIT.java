@@ -55,7 +55,7 @@ class ReloadIT {
         for (String name : List.of("routing/log", "routing/pagerduty", "routing/slack", "threshold/memory")) {
             Files.writeString(editedRules.folder().resolve(name + ".scenario.yaml"), SCENARIO);
         }
-        tocsin = new LocalAppliance(folder, editedRules.folder()).start();
+        tocsin = new LocalAppliance(folder, editedRules.folder()).withSkips().start();
     }
 
     @AfterEach
@@ -68,13 +68,15 @@ class ReloadIT {
     }
 
     private JsonObject awaitReload(String result) {
-        return await().until(
+        return tocsin.skipping(2)
+                .until(
                         () -> rules().getJsonObject("last_reload"),
                         last -> last != null && last.getString("result").equals(result));
     }
 
     private JsonObject alert(String query, String state) {
-        return await().until(
+        return tocsin.skipping(2)
+                .until(
                         () -> tocsin.http().alerts(query).stream()
                                 .filter(one -> one.getString("state").equals(state))
                                 .findFirst()

@@ -27,7 +27,7 @@ public final class RuleBlocker implements AutoCloseable {
 
     private final String node = "blocked-" + NUMBER.incrementAndGet() + "-";
     private final CountDownLatch released = new CountDownLatch(1);
-    private volatile boolean reached;
+    private final AtomicInteger waits = new AtomicInteger();
 
     public RuleBlocker() {
         IN_USE.put(node, this);
@@ -40,7 +40,12 @@ public final class RuleBlocker implements AutoCloseable {
 
     /** Whether a rule has begun to wait. */
     public boolean reached() {
-        return reached;
+        return waits() > 0;
+    }
+
+    /** How often a rule has begun to wait. */
+    public int waits() {
+        return waits.get();
     }
 
     /** Lets all rules return, from now on at once. */
@@ -56,7 +61,7 @@ public final class RuleBlocker implements AutoCloseable {
 
     /** As a rule that computes, it ignores interrupts. */
     private void awaitRelease() {
-        reached = true;
+        waits.incrementAndGet();
         boolean interrupted = false;
         while (true) {
             try {

@@ -3,14 +3,20 @@ package io.tocsin.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
+import io.tocsin.clock.ManualClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.store.SqliteTemplate;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +57,7 @@ class StuckRuleTest {
     Path folder;
 
     private final RuleBlocker blocker = new RuleBlocker();
+    private final ManualClock clock = new ManualClock(Instant.parse("2026-01-02T03:04:05Z"));
     private Appliance tocsin;
     private HttpCaller http;
 
@@ -79,7 +86,7 @@ class StuckRuleTest {
         SqliteTemplate.copyTo(folder.resolve("data"));
         Overrides overrides = new Overrides(folder.resolve("rules"), folder.resolve("data"));
         tocsin = Appliance.start(
-                ConfigLoader.load(null, sets, Map.of(), overrides).settings(), Clock.systemUTC());
+                ConfigLoader.load(null, sets, Map.of(), overrides).settings(), clock);
         http = new HttpCaller(tocsin.address());
     }
 
@@ -106,10 +113,20 @@ class StuckRuleTest {
 
     /** Sends telemetry on which a rule does not return. */
     private CompletableFuture<HttpCaller.Answer> sendBlocking(JsonObject message) {
-        return CompletableFuture.supplyAsync(() -> http.post("/api/v1/telemetry", message));
+        int before = blocker.waits();
+        CompletableFuture<HttpCaller.Answer> answer =
+                CompletableFuture.supplyAsync(() -> http.post("/api/v1/telemetry", message));
+        await().until(() -> blocker.waits() > before);
+        return answer;
+    }
+
+    /** Lets as much time pass as a rule may take, and as restoring an alert may take longer. */
+    private void exceedTheLimit() {
+        clock.advance(Duration.ofMillis(6_100));
     }
 
     private void assertRefused(CompletableFuture<HttpCaller.Answer> answer) throws Exception {
+        exceedTheLimit();
         HttpCaller.Answer refused = answer.get(60, TimeUnit.SECONDS);
         assertThat(refused.status()).as(refused.body()).isEqualTo(503);
         assertThat(refused.body()).contains("was stuck in a rule and restarts; try again");
@@ -245,6 +262,7 @@ class StuckRuleTest {
             await().until(() -> http.get("/-/healthy").status() == 200);
         }
         CompletableFuture<HttpCaller.Answer> answer = sendBlocking(metric("c0", "x4", blocker.node()));
+        exceedTheLimit();
         await().until(() -> http.get("/-/healthy").status() == 503);
         assertThat(http.get("/-/healthy").json().getString("reason"))
                 .contains("is stuck in rule \"x4 is named\" (threshold/named.drl:");
@@ -265,10 +283,13 @@ class StuckRuleTest {
         start(RULE.formatted("x", RuleBlocker.CONSTRAINT));
         assertEveryClusterIsMonitored("n1");
         CompletableFuture<HttpCaller.Answer> answer = sendBlocking(metric("c0", "x", blocker.node()));
-        await().until(blocker::reached);
         Files.writeString(folder.resolve("rules/threshold/named.drl"), HEADER + RULE.formatted("x", MATCHING));
-        HttpCaller.Answer reloaded = http.post("/-/reload?force=true", new JsonObject());
+        CompletableFuture<HttpCaller.Answer> reload =
+                CompletableFuture.supplyAsync(() -> http.post("/-/reload?force=true", new JsonObject()));
+        // the lanes get the rules as soon as these are stored
+        await().until(() -> storedRuleSets() == 2);
         assertRefused(answer);
+        HttpCaller.Answer reloaded = reload.get(60, TimeUnit.SECONDS);
         assertThat(reloaded.status()).as(reloaded.body()).isEqualTo(200);
         assertThat(reloaded.json().getString("result")).isEqualTo("taken");
 
@@ -280,6 +301,15 @@ class StuckRuleTest {
         blocker.release();
         awaitLostThreads();
         assertEveryClusterIsMonitored("n2");
+    }
+
+    private int storedRuleSets() throws SQLException {
+        try (Connection store = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("data/tocsin.db"));
+                Statement statement = store.createStatement();
+                ResultSet count = statement.executeQuery("SELECT COUNT(*) FROM rule_set")) {
+            count.next();
+            return count.getInt(1);
+        }
     }
 
     @Test
@@ -295,6 +325,8 @@ class StuckRuleTest {
                         + RULE.formatted("x", RuleBlocker.CONSTRAINT)
                                 .replace("Metric(name == \"x\",", "ComponentHealth("));
         start();
+        await().until(blocker::reached);
+        exceedTheLimit();
         assertThat(open("component_unhealthy", blocker.node())).containsOnlyKeys("c0");
         assertEveryClusterIsMonitored("n1");
         assertThat(rule("x is named").getString("state")).isEqualTo("quarantined");

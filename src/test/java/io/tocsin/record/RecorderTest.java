@@ -312,7 +312,7 @@ class RecorderTest {
             assertThat(lane.needsSnapshots()).isFalse();
             String noise = "x".repeat(100);
             java.util.Random random = new java.util.Random(5);
-            await().until(() -> {
+            await().pollInterval(Duration.ofMillis(5)).until(() -> {
                 // so little at a time that it does not fill a second file
                 boolean written =
                         registry.get("tocsin_recording_waiting").gauge().value() == 0;

@@ -53,7 +53,6 @@ public final class ScrapeVerticle extends VerticleBase {
     private String self;
     private Supplier<List<String>> members = List::of;
     private Predicate<String> isPlacedHere = any -> true;
-    private Duration searchEvery = TargetDiscovery.SEARCH_EVERY;
     private TargetMemory memory = TargetMemory.NONE;
     private BiConsumer<String, String> problems = (subject, problem) -> {};
     private Runnable stopSearching = () -> {};
@@ -119,12 +118,6 @@ public final class ScrapeVerticle extends VerticleBase {
         return this;
     }
 
-    /** Searches for targets at this interval instead of every 5 s. */
-    ScrapeVerticle searchEvery(Duration interval) {
-        searchEvery = interval;
-        return this;
-    }
-
     @Override
     public Future<?> start() {
         context = vertx.getOrCreateContext();
@@ -152,7 +145,10 @@ public final class ScrapeVerticle extends VerticleBase {
         mapper.onChange(() -> context.runOnContext(any -> scrapers.values().forEach(TargetScraper::forgetSeries)));
         stopSearching = collector
                 .clock()
-                .every(Duration.ZERO, searchEvery, () -> jobs.values().forEach(this::search));
+                .every(
+                        Duration.ZERO,
+                        TargetDiscovery.SEARCH_EVERY,
+                        () -> jobs.values().forEach(this::search));
     }
 
     private TargetDiscovery.Scope discoveryScope() {

@@ -1,6 +1,7 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.bus.Failure;
+import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
@@ -15,7 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -26,12 +27,12 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
     @Limit("devices of a person that get push notifications")
     private static final int MOST_DEVICES = 10;
 
-    private static final long REFRESH_MS = 30_000;
+    private static final Duration REFRESH = Duration.ofSeconds(30);
 
     private final Supplier<List<ReceiverSettings>> receivers;
     private final DeviceStore store;
     private final DeviceRegistry registry;
-    private final Supplier<Instant> now;
+    private final TimerClock clock;
     private final Port<PushDevices> port;
 
     /**
@@ -40,11 +41,11 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
      * @param receivers those in force, among which are the ways of people
      */
     public DeviceVerticle(
-            Supplier<List<ReceiverSettings>> receivers, DeviceStore store, Supplier<Instant> now, Ports ports) {
+            Supplier<List<ReceiverSettings>> receivers, DeviceStore store, TimerClock clock, Ports ports) {
         this.receivers = receivers;
         this.store = store;
         this.registry = new DeviceRegistry(store, ports.ways.caller());
-        this.now = now;
+        this.clock = clock;
         this.port = ports.pushDevices;
     }
 
@@ -57,7 +58,7 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
 
     /** Keeps the key and the devices, also those added at other members, for deliveries during an outage of the store. */
     private void refresh() {
-        store.all().onComplete(any -> vertx.setTimer(REFRESH_MS, timer -> refresh()));
+        store.all().onComplete(any -> clock.after(REFRESH, this::refresh));
     }
 
     @Override
@@ -97,7 +98,7 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
         if (push == null) {
             return noWay(subscription.person());
         }
-        Device device = new Device(subscription, now.get());
+        Device device = new Device(subscription, clock.instant());
         check(device, push);
         return store.of(device.person()).compose(own -> {
             long others =

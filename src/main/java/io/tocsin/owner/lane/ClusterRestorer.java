@@ -91,7 +91,7 @@ final class ClusterRestorer {
         private final String cluster;
         private final Supplier<Plan> planned;
         private final Promise<Restored> result = ((ContextInternal) context).promise();
-        private final WorkTracker tracker = new WorkTracker(System::nanoTime);
+        private final WorkTracker tracker = worker.tracker().forAnotherThread();
         /** Used by the supervisor. */
         private StuckWorkDetector detector;
 

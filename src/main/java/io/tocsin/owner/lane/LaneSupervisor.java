@@ -57,12 +57,10 @@ public final class LaneSupervisor extends VerticleBase {
      * For as many lanes as the directory has.
      *
      * @param stuckAfter how long one piece of work may take before its thread counts as stuck
+     * @param nanoClock measures that; nanoseconds since any moment
      */
-    public LaneSupervisor(LaneSettings settings, LaneVerticle.Services services, Duration stuckAfter) {
-        this(settings, services, stuckAfter, System::nanoTime);
-    }
-
-    LaneSupervisor(LaneSettings settings, LaneVerticle.Services services, Duration stuckAfter, LongSupplier nanoClock) {
+    public LaneSupervisor(
+            LaneSettings settings, LaneVerticle.Services services, Duration stuckAfter, LongSupplier nanoClock) {
         this.settings = settings;
         this.services = services;
         this.stuckAfter = stuckAfter;

@@ -72,6 +72,8 @@ public final class LaneVerticle extends VerticleBase {
     private RouteTestService routeTests;
     private TimeLimitedExecutor sideExecutor;
     private RecentHistory history;
+    /** By the steady time; null before the first sample. */
+    private Instant nextSample;
 
     /**
      * What all lanes of a member share.
@@ -145,10 +147,17 @@ public final class LaneVerticle extends VerticleBase {
 
     private void startTimers() {
         vertx.setPeriodic(TICK_MS, timer -> tick());
+        vertx.setPeriodic(TICK_MS, timer -> sampleIfDue());
         vertx.setPeriodic(FLUSH_MS, timer -> publisher.flush());
         vertx.setPeriodic(REPORT_MS, timer -> report());
-        vertx.setPeriodic(
-                TICK_MS, RecentHistory.SAMPLE_EVERY.toMillis(), timer -> history.sample(monitors.byCluster(), now()));
+    }
+
+    private void sampleIfDue() {
+        Instant steady = clock.steady();
+        if (nextSample == null || !steady.isBefore(nextSample)) {
+            nextSample = steady.plus(RecentHistory.SAMPLE_EVERY);
+            history.sample(monitors.byCluster(), now());
+        }
     }
 
     @Override

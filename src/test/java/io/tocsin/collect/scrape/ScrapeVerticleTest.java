@@ -2,9 +2,9 @@ package io.tocsin.collect.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.clock.ManualClock;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
@@ -43,6 +43,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,7 @@ class ScrapeVerticleTest {
     Path folder;
 
     private final Set<String> mine = ConcurrentHashMap.newKeySet();
+    private final ManualClock clock = new ManualClock(FakeClusterRouter.NOW);
     private Vertx vertx;
     private FakeClusterRouter router;
     private int port;
@@ -76,12 +78,17 @@ class ScrapeVerticleTest {
     @BeforeEach
     void start(Vertx vertx) throws Exception {
         this.vertx = vertx;
-        router = new FakeClusterRouter(vertx);
+        router = new FakeClusterRouter(vertx, clock);
         port = vertx.createHttpServer()
                 .requestHandler(this::answer)
                 .listen(0, "127.0.0.1")
                 .await(60, TimeUnit.SECONDS)
                 .actualPort();
+    }
+
+    /** A wait in which time passes from look to look. */
+    private ConditionFactory await() {
+        return clock.passing(Duration.ofMillis(500));
     }
 
     private void answer(HttpServerRequest request) {
@@ -479,7 +486,7 @@ class ScrapeVerticleTest {
     void targetThatIsGoneIsForgotten() throws Exception {
         Path file = folder.resolve("targets.yaml");
         write(file, "- targets: [\"" + url("good") + "\"]\n");
-        vertx.deployVerticle(scrape(List.of(), List.of(file.toString())).searchEvery(Duration.ofMillis(200)));
+        vertx.deployVerticle(scrape(List.of(), List.of(file.toString())));
         await().until(() -> check("good") != null);
         write(file, "- targets: [\"" + url("good") + "\"]\n  labels: {rack: r9, team: web, cluster: default}\n");
         await().until(() -> check("good").labels().get("rack").equals("r9"));
@@ -529,7 +536,7 @@ class ScrapeVerticleTest {
     void targetThatIsGoneIsForgottenAlsoIfItsInstanceIsNamedAsItsNode() throws Exception {
         Path file = folder.resolve("targets.yaml");
         write(file, "- targets: [\"" + url("good") + "\"]\n  labels: {instance: web-1}\n");
-        vertx.deployVerticle(scrape(List.of(), List.of(file.toString())).searchEvery(Duration.ofMillis(200)));
+        vertx.deployVerticle(scrape(List.of(), List.of(file.toString())));
         await().until(() -> !router.all(Metric.class).isEmpty());
         write(file, "[]");
         await().until(() -> !router.all(SystemState.class).isEmpty());
@@ -544,7 +551,7 @@ class ScrapeVerticleTest {
     void targetThatIsGoneIsForgottenOnceItsClusterIsBackInService() throws Exception {
         Path file = folder.resolve("targets.yaml");
         write(file, "- targets: [\"" + url("good") + "\"]\n");
-        vertx.deployVerticle(scrape(List.of(), List.of(file.toString())).searchEvery(Duration.ofMillis(200)));
+        vertx.deployVerticle(scrape(List.of(), List.of(file.toString())));
         await().until(() -> check("good") != null);
 
         router.isBusy();
@@ -560,7 +567,7 @@ class ScrapeVerticleTest {
         Path file = folder.resolve("targets.yaml");
         String other = url("good").replace("web-1", "web-2");
         write(file, "- targets: [\"" + url("good") + "\"]\n  labels: {node: web-1}\n");
-        vertx.deployVerticle(scrape(List.of(), List.of(file.toString())).searchEvery(Duration.ofMillis(200)));
+        vertx.deployVerticle(scrape(List.of(), List.of(file.toString())));
         await().until(() -> check("good") != null);
         String former = check("good").key();
 
