@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The application of {@code docs/api.md}, in its own process. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,9 +50,19 @@ class ConsumeIT {
         tocsin.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"lite", "data"})
-    void applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember(String kind) {
+    @Test
+    void liteMemberReportsReceivesAndAcknowledges() {
+        applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember("lite");
+    }
+
+    /** Hazelcast has given it partitions by the time it is killed. */
+    @Test
+    @Tag("fault")
+    void killedDataMemberAffectsNoOther() {
+        applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember("data");
+    }
+
+    private void applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember(String kind) {
         try (ShopProcess shop = new ShopProcess(folder, tocsin.busPort(), kind)) {
             awaitOutput(shop, "joined by way of 127.0.0.1:" + tocsin.busPort());
             awaitSubscription(shop);

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -157,6 +158,7 @@ class MembershipTest {
     }
 
     @Test
+    @Tag("fault")
     void listedMemberThatWasFrozenIsFoundOnceItResumes() throws Exception {
         int port = FreePorts.free();
         Membership first;
@@ -238,6 +240,7 @@ class MembershipTest {
     }
 
     @Test
+    @Tag("fault")
     void memberThatHangsIsTerminated() throws Exception {
         int port = FreePorts.free();
         Membership hanging = members(port, List.of());

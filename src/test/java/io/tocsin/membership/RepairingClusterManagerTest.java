@@ -27,11 +27,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A process was frozen and believes that the others have left. */
 @Timeout(600)
+@Tag("fault")
 class RepairingClusterManagerTest {
     private static final String ADDRESS = "there";
 

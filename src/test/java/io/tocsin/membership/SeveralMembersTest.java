@@ -43,6 +43,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -74,6 +75,7 @@ class SeveralMembersTest {
     }
 
     @Test
+    @Tag("fault")
     void membersAgreeOnOwnersUntilOneIsLeftInTheMinority() throws Exception {
         List<Membership> three = three();
         await().untilAsserted(() -> assertThat(owners(three.get(0)))
@@ -126,6 +128,7 @@ class SeveralMembersTest {
     }
 
     @Test
+    @Tag("fault")
     void drainedMemberHasLeftAndKilledMemberIsLost() throws Exception {
         List<Membership> three = three();
         List<Membership> two = three.subList(0, 2);
@@ -154,6 +157,7 @@ class SeveralMembersTest {
 
     /** Its connections break at once; a member that is only silent is lost after ten seconds. */
     @Test
+    @Tag("fault")
     void killedMemberIsLostBeforeItsSilenceIsNoticed() throws Exception {
         Membership first = ready(member(FreePorts.free(), List.of()));
         boolean early = false;
@@ -220,6 +224,7 @@ class SeveralMembersTest {
 
     /** A firewall drops what is sent to the port of the event bus, and lets Hazelcast's pass. */
     @Test
+    @Tag("fault")
     void messagesToAnUnreachablePortAreNotKeptAndTheProblemNamesIt() throws Exception {
         try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<SocketChannel> waiting = new ArrayList<>();
@@ -410,6 +415,7 @@ class SeveralMembersTest {
     }
 
     @Test
+    @Tag("fault")
     void separatedClustersMergeWithinSeconds() throws Exception {
         int port = FreePorts.free();
         int other = FreePorts.free();

@@ -44,6 +44,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -304,6 +305,7 @@ class StormTest {
     }
 
     @Test
+    @Tag("fault")
     void onlyMessagesInProgressAtAKillAreRepeated() {
         slack.play(Fault.slowBody()); // accepted without a response
         happens(ChangeKind.FIRED, Severity.WARNING, 0, 6000);

@@ -33,6 +33,7 @@ import net.jqwik.api.Tuple;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
  * got of each alert is its current state.
  */
 @Order(3)
+@Tag("fault")
 class LateSenderTest {
     private static final int ALERTS = 2;
     private static final int PROCESSES = 2;

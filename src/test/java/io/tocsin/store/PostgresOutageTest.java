@@ -30,11 +30,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Degraded mode when the server is killed and restarted, and when the network is cut. */
 @Order(3)
+@Tag("fault")
 class PostgresOutageTest {
     @TempDir
     static Path home;

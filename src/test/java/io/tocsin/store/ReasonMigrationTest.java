@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource
+@Tag("fault")
 class ReasonMigrationTest {
     private static final String DIGEST = """
         [{"at":"2026-03-01T10:00:0%sZ","took_ms":12,"outcome":"sent","detail":"ok, in a digest of 2"}]\
