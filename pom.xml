@@ -23,8 +23,9 @@
     <tocsin.target>${project.basedir}/target</tocsin.target>
     <!-- what tests run is compiled quickly rather than well, unless they measure; the code cache that Java chooses then is so
          small that clearing it takes a tenth of the time. Without the size of the metaspace, loading classes causes full
-         collections; large pages spare page faults, which are slow on virtual machines -->
-    <quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quick>
+         collections; large pages spare page faults, which are slow on virtual machines. Bytecode is verified in the processes that
+         tests start from the jar -->
+    <quick>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quick>
     <!-- for each test that starts processes; flags that make them last longer need more -->
     <it.limit>10m</it.limit>
     <!-- they share one process, as the unit tests do; fault tests have one each -->
@@ -655,7 +656,7 @@
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
-          <!-- a collection stops all classes and uses one core, so the heap has its size from the start -->
+          <!-- a collection stops all classes, so the heap has its size from the start -->
           <argLine>-Xms2g -Xmx2g -Xmn700m ${quick} -Djava.awt.headless=true --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
           <!-- Java quotes errors of the system in the language of the user -->
           <environmentVariables>
@@ -900,26 +901,6 @@
             </configuration>
           </execution>
           <execution>
-            <!-- as the launcher does after a build: what the tests start is there in half the time -->
-            <id>archive</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>bash</executable>
-              <arguments>
-                <argument>-c</argument>
-                <argument>touch "$1.jar"
-sh src/package/archive-classes.sh "$0" "$1.jar" rules commands "${1%/*}" &amp;
-sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; wait $!</argument>
-                <argument>${java.home}/bin/java</argument>
-                <argument>${project.build.directory}/${project.build.finalName}</argument>
-              </arguments>
-              <skip>${skipITs}</skip>
-            </configuration>
-          </execution>
-          <execution>
             <!-- the browser that the tests of the page look through -->
             <id>browser</id>
             <phase>pre-integration-test</phase>
@@ -1129,6 +1110,36 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
         <it.parallel>false</it.parallel>
         <it.heap/>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- as the launcher does after a build: what the tests start is there sooner -->
+                <id>archive</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>bash</executable>
+                  <arguments>
+                    <argument>-c</argument>
+                    <argument>touch "$1.jar"
+sh src/package/archive-classes.sh "$0" "$1.jar" rules commands "${1%/*}" &amp;
+sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; wait $!</argument>
+                    <argument>${java.home}/bin/java</argument>
+                    <argument>${project.build.directory}/${project.build.finalName}</argument>
+                  </arguments>
+                  <skip>${skipITs}</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>figures</id>

@@ -35,7 +35,7 @@ final class Browser {
 
     /** Saves processor time: a page lives for a second, so optimizing its code does not pay. */
     private static final List<String> QUICK =
-            List.of("--js-flags=--no-opt --no-maglev --single-threaded", "--in-process-gpu");
+            List.of("--js-flags=--no-opt --no-maglev --single-threaded", "--in-process-gpu", "--process-per-site");
 
     /**
      * A page in its own browser context. Closing empties it for the next test with the same look and user, as a new one

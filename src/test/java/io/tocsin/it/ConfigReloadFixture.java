@@ -2,7 +2,6 @@ package io.tocsin.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.store.SqliteTemplate;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
@@ -60,7 +59,6 @@ abstract class ConfigReloadFixture {
             Files.writeString(routing.resolve(name + ".drl"), ROUTE.formatted(name));
         }
         tocsin = new LocalAppliance(folder, rules);
-        SqliteTemplate.copyTo(tocsin.data());
     }
 
     private void count(HttpServerRequest request) {

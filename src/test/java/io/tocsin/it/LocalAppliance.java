@@ -11,6 +11,7 @@ import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.ConfigSource;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
+import io.tocsin.store.SqliteTemplate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -114,6 +115,7 @@ final class LocalAppliance implements AutoCloseable {
 
     /** Starts it and waits until it is ready. */
     LocalAppliance start() {
+        SqliteTemplate.copyTo(data);
         try {
             begin();
             return this;

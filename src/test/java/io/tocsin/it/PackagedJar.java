@@ -1,6 +1,7 @@
 package io.tocsin.it;
 
 import io.tocsin.evaluate.engine.RulesForJar;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -57,11 +58,12 @@ final class PackagedJar {
         // tests with the same rules compile them only once
         command.add("-Dtocsin.compiled=" + COMPILED);
         command.addAll(flags);
-        String archive = WITH_ENGINE.contains(words.get(0)) ? "run.jsa" : "commands.jsa";
-        command.addAll(List.of(
-                "-XX:SharedArchiveFile=" + PROJECT.resolve("target").resolve(archive),
-                "-Xlog:cds=off",
-                "-Xlog:cds+dynamic=off"));
+        // only -Pfaults starts enough processes to gain by writing the archives
+        File archive = JAR.resolveSibling(WITH_ENGINE.contains(words.get(0)) ? "run.jsa" : "commands.jsa")
+                .toFile();
+        if (archive.lastModified() > JAR.toFile().lastModified()) {
+            command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
+        }
         command.addAll(List.of("-jar", JAR.toString()));
         command.addAll(words);
         return command;

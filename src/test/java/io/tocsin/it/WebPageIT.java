@@ -6,7 +6,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The tests of the page with a fake appliance, as one class in one thread so that they share a browser. One group runs
+ * The tests of lists and views with a fake appliance, as one class in one thread so that they share a browser. One group runs
  * alone with {@code -Dit.test=PageListCases}.
  */
 @Order(1)
@@ -26,8 +26,4 @@ class WebPageIT {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Views extends PageViewCases {}
-
-    @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
-    class LiveUpdates extends PageStreamCases {}
 }

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +32,11 @@ class RuleKindTest {
     @TempDir
     Path rules;
 
-    @BeforeEach
-    void copyShippedRules() throws Exception {
+    /** Copies the files whose paths begin so; each costs time to compile. */
+    private void copyShipped(String beginning) throws Exception {
         try (Stream<Path> files = Files.walk(SHIPPED)) {
-            for (Path file : files.filter(path -> path.toString().matches(".*\\.(drl|csv|scenario\\.yaml)"))
+            for (Path file : files.filter(
+                            path -> path.toString().matches("rules/" + beginning + ".*\\.(drl|csv|scenario\\.yaml)"))
                     .toList()) {
                 Path copy = rules.resolve(SHIPPED.relativize(file));
                 Files.createDirectories(copy.getParent());
@@ -66,6 +66,7 @@ class RuleKindTest {
 
     @Test
     void everyKindPassesCheckAndTestsBesideTheShippedRules() throws Exception {
+        copyShipped("");
         List<String> scenarios = new ArrayList<>();
         for (RuleKind kind : RuleKind.values()) {
             NewRule rule = written(rules, kind, "a_new_" + kind.word().replace('-', '_'));
@@ -84,6 +85,7 @@ class RuleKindTest {
 
     @Test
     void ruleAboutExistingAlertsIsNamedAfterTheirType() throws Exception {
+        copyShipped("threshold/comp");
         assertThat(NewRule.in(rules, RuleKind.THRESHOLD, "component_unhealthy").taken(rules))
                 .contains("concludes alerts of the type component_unhealthy already");
         Path scenario = written(rules, RuleKind.RECOVERY, "component_unhealthy").scenario();
@@ -93,6 +95,7 @@ class RuleKindTest {
 
     @Test
     void newRuleIsNotTakenUpUntilItsFirstLineIsDeleted() throws Exception {
+        copyShipped("threshold/comp");
         Path rule = written(rules, RuleKind.THRESHOLD, "queue_length").rule();
         try (RuleSet running = RuleSet.loadWithoutDrafts(rules)) {
             assertThat(running.drafts()).containsExactly("threshold/queue_length.drl");
@@ -107,6 +110,7 @@ class RuleKindTest {
 
     @Test
     void cookbookExamplesAreWrittenFromTheTemplates() throws Exception {
+        copyShipped("");
         Map<RuleKind, String> cookbook = Map.of(
                 RuleKind.RATE, "queue_growth",
                 RuleKind.QUIET, "retry_rate",

@@ -96,7 +96,9 @@ class ReloadPauseTest {
 
     /** Changes the rules as a lane does, and measures the pause. */
     private Step changeTo(RuleSet rules) {
-        RuleChangeWarmup.of(List.of(monitor())).ifPresent(warmup -> warmup.run(rules));
+        if (FIGURES) {
+            RuleChangeWarmup.of(List.of(monitor())).ifPresent(warmup -> warmup.run(rules));
+        }
         now = now.plusMillis(100);
         long cpuNanos = THREADS.getCurrentThreadCpuTime();
         long startNanos = System.nanoTime();
@@ -144,7 +146,9 @@ class ReloadPauseTest {
                 RuleSet same = rulesWith(0);
                 RuleSet one = rulesWith(1);
                 RuleSet all = rulesWith(RULES)) {
-            List.of(same, one, all).forEach(ReloadPauseTest::warmUp);
+            if (FIGURES) {
+                List.of(same, one, all).forEach(ReloadPauseTest::warmUp);
+            }
             cluster = new ClusterSimulator(first);
             cluster.open(settings(), START);
             cluster.commit();

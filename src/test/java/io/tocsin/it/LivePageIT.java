@@ -5,9 +5,16 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The tests with a browser and a real appliance, as one class in one thread so that they share the browser. */
+/**
+ * The tests of live updates and those with a real appliance, as one class in one thread so that they share a browser. They
+ * take as long as {@link WebPageIT}, beside which they run.
+ */
 @Order(2)
-class PageOfApplianceIT {
+class LivePageIT {
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class LiveUpdates extends PageStreamCases {}
+
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Alerts extends PageApplianceCases {}
