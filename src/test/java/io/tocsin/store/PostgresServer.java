@@ -229,12 +229,16 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
+    /** Deleting its tens of thousands of files takes ten seconds, for which the build need not wait. */
     private void forget() {
         kill();
-        try (Stream<Path> kept = Files.walk(folder.getParent())) {
-            kept.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-        } catch (IOException | UncheckedIOException gone) {
-            folder.toFile().deleteOnExit();
+        try {
+            new ProcessBuilder("rm", "-rf", folder.getParent().toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
         }
     }
 

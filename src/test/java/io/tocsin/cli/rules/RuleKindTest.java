@@ -32,7 +32,7 @@ class RuleKindTest {
     @TempDir
     Path rules;
 
-    /** Copies the files whose paths begin so; each costs time to compile. */
+    /** Copies the files whose paths begin with a pattern; each costs time to compile. */
     private void copyShipped(String beginning) throws Exception {
         try (Stream<Path> files = Files.walk(SHIPPED)) {
             for (Path file : files.filter(
@@ -85,7 +85,7 @@ class RuleKindTest {
 
     @Test
     void ruleAboutExistingAlertsIsNamedAfterTheirType() throws Exception {
-        copyShipped("threshold/comp");
+        copyShipped("threshold/(component|external)");
         assertThat(NewRule.in(rules, RuleKind.THRESHOLD, "component_unhealthy").taken(rules))
                 .contains("concludes alerts of the type component_unhealthy already");
         Path scenario = written(rules, RuleKind.RECOVERY, "component_unhealthy").scenario();
@@ -95,7 +95,7 @@ class RuleKindTest {
 
     @Test
     void newRuleIsNotTakenUpUntilItsFirstLineIsDeleted() throws Exception {
-        copyShipped("threshold/comp");
+        copyShipped("threshold/(component|external)");
         Path rule = written(rules, RuleKind.THRESHOLD, "queue_length").rule();
         try (RuleSet running = RuleSet.loadWithoutDrafts(rules)) {
             assertThat(running.drafts()).containsExactly("threshold/queue_length.drl");
