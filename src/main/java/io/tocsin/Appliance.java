@@ -83,6 +83,7 @@ public final class Appliance implements AutoCloseable {
 
     private final Settings settings;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final ProcessMetrics processMetrics = new ProcessMetrics();
     private final Deployments parts = new Deployments();
     private final Deployments http = new Deployments();
     private final OnCall onCall;
@@ -142,7 +143,7 @@ public final class Appliance implements AutoCloseable {
 
     private void begin() throws StartException {
         Connector.disableNameCache();
-        ProcessMetrics.bind(registry);
+        processMetrics.bind(registry);
         MetricCatalogue.register(registry);
         reload = rules == null ? new RuleReload(settings, clock) : null;
         CompletableFuture<RuleSet> loading = CompletableFuture.supplyAsync(this::loadRules);
@@ -488,6 +489,7 @@ public final class Appliance implements AutoCloseable {
         if (reload != null) {
             reload.close();
         }
+        processMetrics.close();
         registry.close();
     }
 }

@@ -13,8 +13,8 @@ import io.tocsin.notify.log.LogOutput;
 import java.util.Objects;
 
 /** Metrics of the Java process: memory, garbage collection, threads, processor time, version. */
-public final class ProcessMetrics {
-    private ProcessMetrics() {}
+public final class ProcessMetrics implements AutoCloseable {
+    private final JvmGcMetrics collections = new JvmGcMetrics();
 
     private static double cpuSeconds() {
         return ProcessHandle.current()
@@ -24,9 +24,10 @@ public final class ProcessMetrics {
                 .orElse(Double.NaN);
     }
 
-    public static void bind(MeterRegistry registry) {
+    /** Registers the meters. The JVM keeps the registry from then on, until this is closed. */
+    public void bind(MeterRegistry registry) {
         new JvmMemoryMetrics().bindTo(registry);
-        new JvmGcMetrics().bindTo(registry);
+        collections.bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         FunctionCounter.builder("process_cpu_seconds_total", registry, any -> cpuSeconds())
@@ -47,5 +48,10 @@ public final class ProcessMetrics {
         FunctionCounter.builder("tocsin_log_lines_dropped_total", registry, any -> LogOutput.dropped())
                 .description("Log lines dropped because the console was not read in time")
                 .register(registry);
+    }
+
+    @Override
+    public void close() {
+        collections.close();
     }
 }
