@@ -15,8 +15,9 @@ for name in "$@"; do
   [ -e "$folder/$name.done" ] || missing+=("$name")
 done
 
-# all in one call, as apt reads its lists for each
-download() { (cd "$folder/cache/archives" && apt-get "$@" -qq download "${missing[@]}" >&2); }
+# without an index, which images of containers switch off, apt takes two seconds to read its lists at each call
+index=(-o "Dir::Cache::pkgcache=$folder/cache/index" -o "Dir::Cache::srcpkgcache=")
+download() { (cd "$folder/cache/archives" && apt-get "$@" "${index[@]}" -qq download "${missing[@]}" >&2); }
 
 if [ ${#missing[@]} -gt 0 ]; then
   rm -f "$folder/cache/archives/"*.deb

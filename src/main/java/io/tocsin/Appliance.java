@@ -118,8 +118,8 @@ public final class Appliance implements AutoCloseable {
      * Starts an appliance. When this returns, it accepts telemetry.
      *
      * @param settings the configuration
-     * @param wall the wall clock; may jump. A {@link TimerClock} also times the collectors, notifiers, reloads and the API,
-     *     and what it counts as time that has passed is no jump
+     * @param wall the wall clock; may jump. A {@link TimerClock} also has the timers of collectors, notifiers, reloads and
+     *     the API; without a Hazelcast cluster, what it counts as time that has passed is no jump
      * @throws StartException with every reason why it cannot start; nothing is left running
      */
     public static Appliance start(Settings settings, Clock wall) throws StartException {

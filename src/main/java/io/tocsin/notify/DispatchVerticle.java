@@ -117,7 +117,6 @@ public final class DispatchVerticle extends VerticleBase {
 
     /** Sets how long attempts under way may take when the verticle stops, in real time, whatever time a test sets. */
     DispatchVerticle waitingFor(Duration stop) {
-
         this.stopTimeout = stop;
         return this;
     }

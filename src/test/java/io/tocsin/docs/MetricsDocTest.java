@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -112,7 +113,8 @@ class MetricsDocTest {
                 ConfigLoader.load(null, sets, Map.of(), new Overrides(Path.of("rules"), home))
                         .settings(),
                 Clock.systemUTC())) {
-            await().untilAsserted(() -> {
+            // the nodes are counted every 15 seconds, by the time of the members, which no test sets
+            await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
                 String text = scrape(appliance);
                 assertThat(missing(text, documented.keySet().stream()))
                         .isSubsetOf(ONLY_IF_USED)

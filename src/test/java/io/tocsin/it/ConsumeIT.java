@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The application of {@code docs/api.md}, in its own process. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(3)
+@Order(5)
 class ConsumeIT {
     private static final Path DOC = Path.of("docs/api.md");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./tocsin demo} against a running appliance whose rules have a hold of one second. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(4)
+@Order(3)
 class DemoIT {
     @TempDir
     static Path folder;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An appliance that runs plugins of Nagios, and that jobs report to with curl and ExESDB by its forwarder. */
-@Order(4)
+@Order(5)
 class JobsIT {
     @TempDir
     static Path folder;

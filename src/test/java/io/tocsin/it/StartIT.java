@@ -60,6 +60,7 @@ class StartIT {
         assertThat(tocsin.output()).doesNotContain("WARN", "Exception", "\u001b[");
         tocsin.http().telemetry(SampleMessages.memory("n1", 97));
         String id = tocsin.http().alerts("").get(0).getString("id");
+        assertNoSecondOneStarts();
 
         // a process that exceeds its time to stop ends with 1
         assertThat(tocsin.terminate()).isZero();
@@ -76,6 +77,18 @@ class StartIT {
                 .untilAsserted(() ->
                         assertThat(tocsin.http().alert(id).getString("state")).isEqualTo("firing"));
 
+        // also after the warm-up has begun, which has a data folder of its own
+        Awaitility.await().untilAsserted(() -> assertThat(leftover).doesNotExist());
+        Awaitility.await().until(this::warmUpHasBegun);
+        editedRules.edit("routing/log.drl", "package ", "// edited\npackage ");
+        assertThat(tocsin.http().post("/-/reload?force=true", new JsonObject()).status())
+                .isEqualTo(200);
+        try (Stream<Path> files = Files.list(compiled)) {
+            assertThat(files).hasSize(2);
+        }
+    }
+
+    private void assertNoSecondOneStarts() {
         assertStartFails(
                 new LocalAppliance(folder, editedRules.folder()),
                 tocsin.data().toString(),
@@ -91,16 +104,6 @@ class StartIT {
             }
         });
         assertThat(tocsin.ready()).isTrue();
-
-        // also after the warm-up has begun, which has a data folder of its own
-        Awaitility.await().untilAsserted(() -> assertThat(leftover).doesNotExist());
-        Awaitility.await().until(this::warmUpHasBegun);
-        editedRules.edit("routing/log.drl", "package ", "// edited\npackage ");
-        assertThat(tocsin.http().post("/-/reload?force=true", new JsonObject()).status())
-                .isEqualTo(200);
-        try (Stream<Path> files = Files.list(compiled)) {
-            assertThat(files).hasSize(2);
-        }
     }
 
     /** Also if it has ended, and its folder is gone. */
