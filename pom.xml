@@ -624,6 +624,7 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- javac throws an exception for each overload that does not fit, so .mvn/jvm.config keeps stack traces short -->
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>

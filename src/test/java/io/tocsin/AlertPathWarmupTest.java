@@ -80,7 +80,7 @@ class AlertPathWarmupTest {
 
         warmup.stop();
 
-        // an exception of its thread fails this class, see AwaitilityDefaults
+        // an exception of its thread fails the run, see AwaitilityDefaults
         await().until(warmup::ended);
         assertThat(data).isEmptyDirectory();
     }

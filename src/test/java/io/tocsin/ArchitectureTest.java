@@ -304,7 +304,7 @@ class ArchitectureTest {
                 .because("time comes in through the constructor, so that a test sets it"));
     }
 
-    /** Time limits of requests are not meant: they measure what takes real time. */
+    /** Time limits of outgoing requests are not meant: they measure what takes real time. */
     @ParameterizedTest
     @ValueSource(strings = {"collect", "notify", "api", "serve", "reload"})
     void takesTimersAsAnArgument(String area) {

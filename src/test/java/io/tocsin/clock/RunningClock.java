@@ -29,8 +29,15 @@ public final class RunningClock implements AutoCloseable {
 
     private void tick() {
         long now = System.nanoTime();
-        clock.advance(Duration.ofNanos(now - lastTick));
+        Duration passed = Duration.ofNanos(now - lastTick);
         lastTick = now;
+        try {
+            clock.advance(passed);
+        } catch (RuntimeException ofATimer) {
+            // the executor would hide it, and stop the clock
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, ofATimer);
+        }
     }
 
     /** The clock to start the appliance with. */

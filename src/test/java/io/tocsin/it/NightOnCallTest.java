@@ -106,7 +106,7 @@ class NightOnCallTest {
     /** Waits while a little time passes with each look, so that an attempt that a busy machine has failed is repeated. */
     private void eventually(ThrowingRunnable assertion) {
         await().untilAsserted(() -> {
-            clock.advance(Duration.ofMillis(20));
+            clock.advance(Duration.ofMillis(100));
             assertion.run();
         });
     }

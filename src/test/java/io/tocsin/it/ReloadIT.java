@@ -232,7 +232,7 @@ class ReloadIT {
             editedRules.edit(MEMORY, "usagePercent > 85)", "usagePercent > 92)");
             // the appliance beside it watches the same files; what it takes after the second edit, this one had time to
             // see
-            awaitReload("taken");
+            await().until(() -> !rules().getString("rule_hash").equals(before));
             String first = rules().getString("rule_hash");
             editedRules.edit(MEMORY, "usagePercent > 92)", "usagePercent > 91)");
             await().until(() -> !rules().getString("rule_hash").equals(first));

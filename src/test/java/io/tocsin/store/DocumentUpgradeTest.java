@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource
-@Tag("fault")
 class DocumentUpgradeTest {
     /** More than one slice. */
     private static final int ALERTS = 600;
@@ -89,6 +88,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
+    @Tag("fault")
     void onlyADatabaseThatWasUsedHasRotasOfAnEarlierVersion() throws SQLException {
         try (Store store = backing.open(data)) {
             store.saveRules("aaaaaaaaaaaa", List.of(), Map.of());
@@ -106,6 +106,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
+    @Tag("fault")
     void databaseOfVersion7IsReadAndThenPacked() throws SQLException {
         List<Life> lives = lives(0, ALERTS);
         try (Store store = backing.open(data)) {
@@ -132,6 +133,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
+    @Tag("fault")
     void conversionThatWasInterruptedGoesOn() throws SQLException {
         List<Life> texts = lives(0, 300);
         try (Store store = backing.open(data)) {
@@ -153,6 +155,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
+    @Tag("fault")
     void unreadableAlertIsLeftAsItIs() throws SQLException {
         List<Life> lives = lives(0, 3);
         try (Store store = backing.open(data)) {
@@ -209,6 +212,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
+    @Tag("fault")
     void textIsWrittenWhileAProcessOfAnEarlierVersionSharesTheDatabase() throws SQLException {
         List<Life> lives = lives(0, 2);
         try (PeerProcess next = new PeerProcess("b:2", backing, data, SharedStoreMode.SETTLE);

@@ -146,8 +146,10 @@ public final class LaneVerticle extends VerticleBase {
     }
 
     private void startTimers() {
-        vertx.setPeriodic(TICK_MS, timer -> tick());
-        vertx.setPeriodic(TICK_MS, timer -> sampleIfDue());
+        vertx.setPeriodic(TICK_MS, timer -> {
+            tick();
+            sampleIfDue();
+        });
         vertx.setPeriodic(FLUSH_MS, timer -> publisher.flush());
         vertx.setPeriodic(REPORT_MS, timer -> report());
     }

@@ -409,9 +409,20 @@ class ScrapeVerticleTest {
     @Test
     void targetIsNeitherFailedNorSilentBecauseOfOtherBodiesInMemory() throws Exception {
         router.collector.bodyBytes().set(BodyLimit.MOST_HELD);
-        vertx.deployVerticle(scrape(List.of(url("good")), List.of()));
-        await().until(() -> router.count("tocsin_collect_skipped_total", "source", "scrape") > 1);
-        await().until(() -> router.all(HealthCheck.class).size() > 1);
+        // so seldom that no scrape is skipped because the one before still runs
+        Duration every = Duration.ofHours(24);
+        MappingSettings mapping = MappingSettings.DEFAULT;
+        vertx.deployVerticle(new ScrapeVerticle(
+                        List.of(job("app", List.of(url("good")), every)),
+                        mapping,
+                        new MetricsMapper(mapping),
+                        router.collector,
+                        connector())
+                .listedAt(ports.targets));
+        await().until(() -> check("good") != null);
+        assertThat(router.count("tocsin_collect_skipped_total", "source", "scrape"))
+                .isPositive();
+        clock.passing(every).until(() -> router.all(HealthCheck.class).size() > 1);
         assertThat(router.all(Metric.class)).isEmpty();
         JsonObject target = targets().getJsonObject(0);
         assertThat(target.getString("problem"))
@@ -419,7 +430,7 @@ class ScrapeVerticleTest {
         assertThat(target.getValue("up")).isNull();
 
         router.collector.bodyBytes().set(0);
-        await().until(() -> !router.all(Metric.class).isEmpty());
+        clock.passing(every).until(() -> !router.all(Metric.class).isEmpty());
         assertThat(router.all(HealthCheck.class))
                 .extracting(HealthCheck::result)
                 .containsOnly(CheckResult.PASS);
