@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.xml.sax.InputSource;
 
-/** Runs with the integration tests: among the unit tests, each of its full collections would stop six classes for a second. */
+/** Runs with the integration tests: among the unit tests, each of its full collections would stop all classes for a second. */
 @Isolated("measures the heap")
 class GrowthIT {
     private static final Duration SHORT = Duration.ofMillis(70);

@@ -44,12 +44,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person hears, and what follows from taking a call or not. */
 @ExtendWith(VertxExtension.class)
+@Order(4)
 class CallsTest {
     private static final String N1 = "Critical: n1: memory at 96 %.";
     private static final String KEYS = " Press 1 to acknowledge, 2 for the next person.";
