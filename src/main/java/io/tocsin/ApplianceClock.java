@@ -11,8 +11,9 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /**
- * The time of an appliance, with timers for the parts that take them as an argument. The time is that of its {@link AgreedClock}. The timers are those of
- * Vert.x, unless the wall clock has its own; they can be set once the member has {@linkplain #joined joined}. Thread-safe.
+ * The time of an appliance, with timers for the parts that take them as an argument. The time is that of its
+ * {@link AgreedClock}. The timers are those of Vert.x, unless the wall clock has its own; they can be set once the member has
+ * {@linkplain #joined joined}. Thread-safe.
  */
 final class ApplianceClock extends TimerClock {
     private final Clock wall;
