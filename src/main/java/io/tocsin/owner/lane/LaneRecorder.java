@@ -41,15 +41,18 @@ final class LaneRecorder {
         }
     }
 
-    /** Records the passing of time, and first the state of all monitors if the recording needs it. */
-    void tick(Collection<ClusterMonitor> monitors, String ruleHash, Instant now) {
-        if (recording == null) {
-            return;
+    /**
+     * Records the passing of time, runs the deadlines, and records the state of all monitors if the recording needs it. The state
+     * comes last, as a replay that starts from it would date an overdue deadline at its start.
+     */
+    void tick(Collection<ClusterMonitor> monitors, String ruleHash, Instant now, Runnable deadlines) {
+        if (recording != null) {
+            recording.add(new RecordingEntry.Tick(recording.lane(), now));
         }
-        if (recording.needsSnapshots()) {
+        deadlines.run();
+        if (recording != null && recording.needsSnapshots()) {
             monitors.forEach(monitor -> continued(monitor, ruleHash, now));
         }
-        recording.add(new RecordingEntry.Tick(recording.lane(), now));
     }
 
     void command(ClusterMonitor monitor, Command command, Instant now) {

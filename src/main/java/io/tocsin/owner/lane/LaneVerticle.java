@@ -251,7 +251,10 @@ public final class LaneVerticle extends VerticleBase {
         Instant now = now();
         assignment.detectPause(now, refusesTelemetry());
         assignment.update(now);
-        monitors.recorder().tick(monitors.byCluster().values(), monitors.rules().hash(), now);
+        monitors.recorder().tick(monitors.byCluster().values(), monitors.rules().hash(), now, () -> runDeadlines(now));
+    }
+
+    private void runDeadlines(Instant now) {
         for (ClusterMonitor monitor : List.copyOf(monitors.byCluster().values())) {
             Instant due = monitor.nextDue();
             if (due != null && !due.isAfter(now) || monitors.isOutdated(monitor)) {

@@ -86,12 +86,7 @@ class LaneRecorderTest {
         try (ClusterMonitor monitor = new ClusterMonitor(rules, SETTINGS, empty, BEGIN)) {
             for (int tenth = 1; tenth < 2500; tenth++) {
                 Instant now = BEGIN.plusMillis(100L * tenth + random.nextInt(40));
-                laneRecorder.tick(List.of(monitor), rules.hash(), now);
-                Instant due = monitor.nextDue();
-                if (due != null && !due.isAfter(now)) {
-                    monitor.advance(now);
-                    collect(monitor);
-                }
+                tick(laneRecorder, monitor, rules, now);
                 List<Telemetry> batch = batch(now, tenth < 2300);
                 laneRecorder.put("east", batch, now);
                 monitor.put(batch, now);
@@ -104,6 +99,23 @@ class LaneRecorderTest {
             laneRecorder.closed("east", BEGIN.plusSeconds(260));
         }
         store.close();
+    }
+
+    private void tick(LaneRecorder laneRecorder, ClusterMonitor monitor, RuleSet rules, Instant now) {
+        laneRecorder.tick(List.of(monitor), rules.hash(), now, () -> {
+            Instant due = monitor.nextDue();
+            if (due != null && !due.isAfter(now)) {
+                monitor.advance(now);
+                collect(monitor);
+            }
+        });
+    }
+
+    /** Makes the recorder ask for the state of all monitors, as at the beginning of a file. */
+    private static void askForSnapshots(Recorder recorder) {
+        Recorder.LaneRecording other = recorder.lane(1);
+        other.add(new RecordingEntry.Gap(1, BEGIN, 1, 0, "lost"));
+        await().until(other::needsSnapshots);
     }
 
     /** Random values; one series stays high. */
@@ -196,11 +208,9 @@ class LaneRecorderTest {
             LaneRecorder laneRecorder = new LaneRecorder(0, recorder, store);
             monitor.put(batch(BEGIN, true), BEGIN);
             store.close();
-            Recorder.LaneRecording other = recorder.lane(1);
-            other.add(new RecordingEntry.Gap(1, BEGIN, 1, 0, "lost"));
-            await().until(other::needsSnapshots);
+            askForSnapshots(recorder);
 
-            laneRecorder.tick(List.of(monitor), rules.hash(), BEGIN.plusSeconds(1));
+            tick(laneRecorder, monitor, rules, BEGIN.plusSeconds(1));
             end(recorder);
         }
         List<RecordingEntry> entries = new ArrayList<>();
@@ -216,6 +226,29 @@ class LaneRecorderTest {
                 .satisfies(opened -> assertThat(
                                 ((RecordingEntry.Opened) opened).snapshot().open())
                         .hasSize(1));
+    }
+
+    @Test
+    void escalationThatIsOverdueWhereTheRecordingBeginsKeepsItsTime() throws Exception {
+        Path ruleFolder = ruleFolder();
+        try (Store store = TestStores.sqlite(folder.resolve("data"));
+                RuleSet rules = RuleSet.load(ruleFolder);
+                ClusterMonitor monitor = new ClusterMonitor(rules, SETTINGS, store.claim("east"), BEGIN);
+                Recorder recorder = start(rules, new SimpleMeterRegistry())) {
+            LaneRecorder laneRecorder = new LaneRecorder(0, recorder, store);
+            monitor.put(batch(BEGIN, true), BEGIN);
+            monitor.advance(BEGIN.plusSeconds(7));
+            collect(monitor);
+            askForSnapshots(recorder);
+
+            tick(laneRecorder, monitor, rules, BEGIN.plusMillis(18_090));
+            tick(laneRecorder, monitor, rules, BEGIN.plusMillis(29_090));
+            end(recorder);
+        }
+        assertThat(summary(replay(ruleFolder, folder.resolve("recordings"))))
+                .filteredOn(line -> line.contains("escalated"))
+                .isNotEmpty()
+                .isSubsetOf(expected);
     }
 
     @Test
