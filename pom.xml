@@ -23,15 +23,22 @@
     <tocsin.target>${project.basedir}/target</tocsin.target>
     <!-- what tests run is compiled quickly rather than well, unless they measure; the code cache that Java chooses then is so
          small that clearing it takes a tenth of the time. Without the size of the metaspace, loading classes causes full
-         collections; large pages spare page faults, which are slow on virtual machines. Bytecode is verified in the processes that
-         tests start from the jar -->
+         collections; large pages spare page faults, which are slow on virtual machines. Bytecode is verified in a process of StartIT
+         and in those of the launcher -->
     <quick>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quick>
     <!-- for each test that starts processes; flags that make them last longer need more -->
     <it.limit>10m</it.limit>
-    <!-- they share one process, as the unit tests do; fault tests have one each -->
+    <!-- "mvn verify" runs all tests in one process, also these, as each process would warm up Drools, Vert.x and the databases
+         for itself; fault tests have one each -->
+    <it.units>**/*Test.java</it.units>
     <it.forks>1</it.forks>
     <it.parallel>true</it.parallel>
-    <it.heap>-Xms1500m -Xmx2g -Xmn600m</it.heap>
+    <!-- a collection stops all classes, so the heap has its size from the start -->
+    <heap>-Xms2500m -Xmx2500m -Xmn1200m</heap>
+    <it.heap>${heap}</it.heap>
+    <!-- members of one process exchange all partitions whenever one of them starts or stops -->
+    <partitions>31</partitions>
+    <it.partitions>${partitions}</it.partitions>
     <!-- tests with this JUnit tag run with -Pfaults alone -->
     <excludedGroups>fault</excludedGroups>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
@@ -644,8 +651,7 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <!-- one process with a few classes at a time: each process would warm up Drools, Vert.x and the databases for itself.
-               Those that take longest have an @Order and begin -->
+          <!-- one process with a few classes at a time; those that take longest have an @Order and begin -->
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
@@ -657,8 +663,7 @@
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
-          <!-- a collection stops all classes, so the heap has its size from the start -->
-          <argLine>-Xms2g -Xmx2g -Xmn700m ${quick} -Djava.awt.headless=true --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
+          <argLine>${heap} ${quick} -Djava.awt.headless=true --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
           <!-- Java quotes errors of the system in the language of the user -->
           <environmentVariables>
             <LC_ALL>C.UTF-8</LC_ALL>
@@ -670,10 +675,20 @@
             <drools.parallelLambdaExternalization>false</drools.parallelLambdaExternalization>
             <!-- tests with the same rules compile them only once -->
             <tocsin.compiled>${project.build.directory}/compiled</tocsin.compiled>
-            <!-- members of one process exchange all partitions whenever one of them starts or stops; the default is 271 -->
-            <hazelcast.partition.count>31</hazelcast.partition.count>
+            <hazelcast.partition.count>${partitions}</hazelcast.partition.count>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludes>
+                <exclude>**/*$*</exclude>
+                <exclude>${units.later}</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
@@ -970,6 +985,10 @@
         <configuration>
           <!-- the tests named IT start the jar as a user does, in processes of its own -->
           <trimStackTrace>false</trimStackTrace>
+          <includes>
+            <include>**/*IT.java</include>
+            <include>${it.units}</include>
+          </includes>
           <!-- several at a time, as half of the time they wait for processes and timers -->
           <forkCount>${it.forks}</forkCount>
           <properties>
@@ -978,8 +997,8 @@
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 5
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 5
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 9
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 9
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
@@ -995,6 +1014,7 @@
             <hazelcast.logging.type>slf4j</hazelcast.logging.type>
             <drools.parallelLambdaExternalization>false</drools.parallelLambdaExternalization>
             <tocsin.compiled>${project.build.directory}/compiled</tocsin.compiled>
+            <hazelcast.partition.count>${it.partitions}</hazelcast.partition.count>
             <!-- one that hangs is ended and named, with what all threads were at -->
             <junit.jupiter.execution.timeout.default>${it.limit}</junit.jupiter.execution.timeout.default>
             <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -1098,6 +1118,27 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- units.later is it.units if this build goes on to the integration tests, and else empty -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>units-later</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>units.later</name>
+              <value>${session.goals} skip=${skipITs} ${it.units}</value>
+              <regex>^(?:.*[\[ ](?:integration-test|verify|install|deploy)[,\]].* skip=false (.*)|.*)$</regex>
+              <replacement>$1</replacement>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
   <profiles>
@@ -1107,9 +1148,11 @@
       <properties>
         <groups>fault</groups>
         <excludedGroups/>
+        <it.units/>
         <it.forks>4</it.forks>
         <it.parallel>false</it.parallel>
         <it.heap/>
+        <it.partitions>271</it.partitions>
       </properties>
       <build>
         <plugins>

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -27,10 +28,12 @@ final class Growth {
 
     private final Duration length;
     private final int max;
+    private final LongSupplier heap;
     private final Consumer<String> progress;
 
-    /** Measures no more than {@code max} of anything. */
-    Growth(Duration length, int max, Consumer<String> progress) {
+    /** Measures no more than {@code max} of anything; {@code heap} gives the bytes in use. */
+    Growth(Duration length, int max, LongSupplier heap, Consumer<String> progress) {
+        this.heap = heap;
         this.length = length;
         this.max = max;
         this.progress = progress;
@@ -173,11 +176,11 @@ final class Growth {
         for (int size : upToMax(sizes)) {
             progress.accept(name + ": preparing " + size);
             Traffic traffic = trafficOf.apply(size);
-            long before = HeapUse.used();
+            long before = heap.getAsLong();
             Contender contender = contenderOf.create(size, traffic);
             Measurement result = new Measurement(name + "_" + size, what).with(name, size);
             if (size > 0) {
-                result.with(GrowthCurve.BYTES, (double) (HeapUse.used() - before) / size);
+                result.with(GrowthCurve.BYTES, (double) (heap.getAsLong() - before) / size);
             }
             runs.add(result, contender, traffic);
         }

@@ -29,7 +29,7 @@ public final class GrowthBench {
         }
         Progress progress = new Progress(terminal);
         Duration length = Duration.ofSeconds(plan.seconds());
-        Growth growth = new Growth(length, Integer.MAX_VALUE, progress::show);
+        Growth growth = new Growth(length, Integer.MAX_VALUE, HeapUse::used, progress::show);
         GrowthReport report = new GrowthReport(
                 machine,
                 List.of(

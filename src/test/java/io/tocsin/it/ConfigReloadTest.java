@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ConfigReloadTest extends ConfigReloadFixture {
     @BeforeEach
     void runBesideOtherClasses() {
-        tocsin.withoutOutput().withSkips().set("store.degraded_after=10m");
+        tocsin.withSkips().set("store.degraded_after=10m");
     }
 
     /** Saves the file, and waits for a reload with this result. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.docs.CodeBlocks;
+import io.tocsin.store.SqliteTemplate;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,9 @@ class ConsumeIT {
     void start() {
         EditedRules editedRules = EditedRules.only(folder.resolve("rules"), "threshold/component", "routing/log")
                 .withShortTimes();
-        tocsin = new ProcessAppliance(folder, editedRules.folder()).clustered().start();
+        tocsin = new ProcessAppliance(folder, editedRules.folder()).clustered();
+        SqliteTemplate.copyTo(tocsin.data());
+        tocsin.start();
     }
 
     /** Starts the process that a failed test left stopped. */

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
@@ -42,7 +43,6 @@ final class LocalAppliance implements AutoCloseable {
     private final Map<String, String> sets = new LinkedHashMap<>();
     private final HttpCaller http = new HttpCaller(url());
     private final ApplianceLog log = new ApplianceLog();
-    private boolean keepsLog = true;
     /** Null for the real time. */
     private RunningClock time;
 
@@ -89,12 +89,6 @@ final class LocalAppliance implements AutoCloseable {
         return set("hazelcast.enabled=true").set("hazelcast.port=" + busPort).set("hazelcast.members=" + members);
     }
 
-    /** Leaves the loggers of the process alone, as a test must that runs beside other unit tests; {@link #output} stays empty. */
-    LocalAppliance withoutOutput() {
-        keepsLog = false;
-        return this;
-    }
-
     /** Gives it a clock whose time a test can {@linkplain #skipping skip}. */
     LocalAppliance withSkips() {
         time = new RunningClock();
@@ -103,7 +97,8 @@ final class LocalAppliance implements AutoCloseable {
 
     /** A wait that skips up to so many seconds. */
     ConditionFactory skipping(int seconds) {
-        return time.skipping(Duration.ofSeconds(seconds));
+        return Objects.requireNonNull(time, "it was started without withSkips()")
+                .skipping(Duration.ofSeconds(seconds));
     }
 
     /** Sets a value of the configuration, as {@code --set} does. */
@@ -120,7 +115,6 @@ final class LocalAppliance implements AutoCloseable {
             begin();
             return this;
         } catch (StartException e) {
-            log.stop();
             throw new AssertionError(e);
         }
     }
@@ -130,7 +124,6 @@ final class LocalAppliance implements AutoCloseable {
         try {
             begin();
         } catch (StartException e) {
-            log.stop();
             return String.join("\n", e.reasons());
         }
         throw new AssertionError("started:\n" + output());
@@ -145,12 +138,13 @@ final class LocalAppliance implements AutoCloseable {
         } catch (ConfigProblems e) {
             throw new AssertionError(e.problems().toString(), e);
         }
-        if (keepsLog) {
-            log.start();
-        }
+        log.enterThread();
         try {
             appliance = Appliance.start(config.settings(), time == null ? Clock.systemUTC() : time.clock());
             appliance.announce(config.warnings().stream().map(Object::toString).toList());
+        } catch (StartException e) {
+            log.stop();
+            throw e;
         } finally {
             log.leaveThread();
         }
@@ -189,7 +183,12 @@ final class LocalAppliance implements AutoCloseable {
 
     /** Stops it as a signal does. */
     void stop() {
-        appliance.close();
+        log.enterThread();
+        try {
+            appliance.close();
+        } finally {
+            log.leaveThread();
+        }
         appliance = null;
         log.stop();
     }

@@ -23,12 +23,14 @@ final class PackagedJar {
 
     /**
      * Flags for a short run: code is compiled quickly rather than well, and large pages save a tenth of the processor time of a
-     * start on virtual machines, where page faults are slow.
+     * start on virtual machines, where page faults are slow. So does not verifying bytecode, which {@link StartIT} does once.
      */
     static final List<String> QUICK = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-XX:MetaspaceSize=256m",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote",
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages");
 

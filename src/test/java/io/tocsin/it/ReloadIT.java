@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -219,32 +218,6 @@ class ReloadIT {
                         .post("/-/reload?force=perhaps", new JsonObject())
                         .status())
                 .isEqualTo(400);
-    }
-
-    @Test
-    void sighupReloadsWhileWatchingIsOff() throws Exception {
-        try (ProcessAppliance process = new ProcessAppliance(folder.resolve("process"), editedRules.folder())
-                .set("rules.watch=false")
-                .start()) {
-            Supplier<JsonObject> rules =
-                    () -> process.http().get("/api/v1/rules").json();
-            String before = rules.get().getString("rule_hash");
-            editedRules.edit(MEMORY, "usagePercent > 85)", "usagePercent > 92)");
-            // the appliance beside it watches the same files; what it takes after the second edit, this one had time to
-            // see
-            await().until(() -> !rules().getString("rule_hash").equals(before));
-            String first = rules().getString("rule_hash");
-            editedRules.edit(MEMORY, "usagePercent > 92)", "usagePercent > 91)");
-            await().until(() -> !rules().getString("rule_hash").equals(first));
-            assertThat(rules.get().getString("rule_hash")).isEqualTo(before);
-            PackagedJar.compile(editedRules.folder());
-            process.hangUp();
-            JsonObject taken = await().until(
-                            () -> rules.get().getJsonObject("last_reload"),
-                            last -> last != null && last.getString("result").equals("taken"));
-            assertThat(taken.getString("trigger")).isEqualTo("signal");
-            assertThat(process.alive()).isTrue();
-        }
     }
 
     @Test

@@ -47,6 +47,7 @@ class StartIT {
         tocsin.clustered()
                 .config("clusters: {main: {nodes: [n1, n2, n3]}}")
                 .flag("-Dtocsin.compiled=")
+                .flag("-Dhazelcast.partition.count=" + Integer.getInteger("hazelcast.partition.count", 271))
                 .start();
         Awaitility.await()
                 .untilAsserted(() -> assertThat(tocsin.output())
@@ -126,6 +127,7 @@ class StartIT {
     void programAloneHasTheShippedRulesAndWritesToTheDataFolder() throws IOException {
         try (var alone = new ProcessAppliance(folder.resolve("alone"), Path.of("rules"))
                 .config(Files.readString(PackagedJar.PROJECT.resolve("config/tocsin.yaml")))
+                .flag("-XX:+BytecodeVerificationRemote")
                 .start()) {
             assertThat(alone.data().resolve("tocsin.db")).exists();
             Awaitility.await()

@@ -41,7 +41,8 @@ public final class LogCapture extends AppenderBase<ILoggingEvent> implements Aut
         });
     }
 
-    private static LogCapture open(BooleanSupplier wanted) {
+    /** Captures the lines for which a condition holds on the thread that logs them. */
+    public static LogCapture open(BooleanSupplier wanted) {
         LogCapture capture = new LogCapture(wanted);
         capture.start();
         count(1);
@@ -56,7 +57,7 @@ public final class LogCapture extends AppenderBase<ILoggingEvent> implements Aut
     /** Both loggers are quiet in tests unless a capture is open. */
     private static synchronized void count(int more) {
         open += more;
-        for (String name : List.of("io.tocsin", "tocsin.alerts")) {
+        for (String name : List.of("io.tocsin", "tocsin")) {
             ((Logger) LoggerFactory.getLogger(name)).setLevel(open == 0 ? null : Level.INFO);
         }
     }
@@ -65,6 +66,7 @@ public final class LogCapture extends AppenderBase<ILoggingEvent> implements Aut
     protected void append(ILoggingEvent event) {
         // its warnings depend on the load of the machine
         if (wanted.getAsBoolean() && !event.getLoggerName().endsWith("BlockedThreadChecker")) {
+            event.prepareForDeferredProcessing();
             events.add(event);
         }
     }

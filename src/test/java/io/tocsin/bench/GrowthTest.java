@@ -7,24 +7,25 @@ import io.vertx.core.json.JsonObject;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.xml.sax.InputSource;
 
-/** Runs with the integration tests: among the unit tests, each of its full collections would stop all classes for a second. */
-@Isolated("measures the heap")
-class GrowthIT {
+class GrowthTest {
     private static final Duration SHORT = Duration.ofMillis(70);
 
     @Test
     void curvesHaveTimeMemoryAndAChart() throws Exception {
-        Growth growth = new Growth(SHORT, 1000, text -> {});
+        // a real measurement would stop all tests for a full collection
+        AtomicLong heap = new AtomicLong();
+        Growth growth = new Growth(SHORT, 1000, () -> heap.addAndGet(500_000), text -> {});
         List<GrowthCurve> curves = List.of(growth.series(), growth.alerts());
 
         assertThat(curves.stream().map(GrowthCurve::name)).containsExactly("series", "open_alerts");
         assertThat(curves.get(1).values("open_alerts")).containsExactly(0.0, 1000.0);
+        assertThat(curves.get(0).values(GrowthCurve.BYTES)).containsExactly(500.0);
         assertThat(curves.stream().flatMap(curve -> curve.rows().stream()))
                 .allSatisfy(
                         row -> assertThat(row.result().figure(GrowthCurve.CPU)).isPositive());
