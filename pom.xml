@@ -33,8 +33,8 @@
     <it.units>**/*Test.java</it.units>
     <it.forks>1</it.forks>
     <it.parallel>true</it.parallel>
-    <!-- a collection stops all classes, so the heap has its size from the start -->
-    <heap>-Xms2500m -Xmx2500m -Xmn1200m</heap>
+    <!-- a collection stops all classes, so the heap has its size from the start, and what lives long is not copied 15 times -->
+    <heap>-Xms2500m -Xmx2500m -Xmn1200m -XX:InitialTenuringThreshold=2 -XX:MaxTenuringThreshold=2</heap>
     <it.heap>${heap}</it.heap>
     <!-- members of one process exchange all partitions whenever one of them starts or stops -->
     <partitions>31</partitions>
@@ -997,8 +997,8 @@
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 9
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 9
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 6
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 6
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>

@@ -33,9 +33,12 @@ final class Browser {
 
     private static final ThreadLocal<Map<String, Tab>> IDLE = ThreadLocal.withInitial(HashMap::new);
 
-    /** Saves processor time: a page lives for a second, so optimizing its code does not pay. */
-    private static final List<String> QUICK =
-            List.of("--js-flags=--no-opt --no-maglev --single-threaded", "--in-process-gpu", "--process-per-site");
+    /** Saves processor time: a page lives for a second, so it pays neither to optimize its code much nor to collect its garbage. */
+    private static final List<String> QUICK = List.of(
+            "--js-flags=--no-opt --single-threaded --always-sparkplug --no-flush-bytecode --no-incremental-marking"
+                    + " --initial-old-space-size=512",
+            "--in-process-gpu",
+            "--process-per-site");
 
     /**
      * A page in its own browser context. Closing empties it for the next test with the same look and user, as a new one
