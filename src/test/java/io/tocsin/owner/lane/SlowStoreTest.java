@@ -106,6 +106,9 @@ class SlowStoreTest {
     /** The number of times that a lane looked for clusters to open, which it does once a tick. */
     private final AtomicInteger ticks = new AtomicInteger();
 
+    /** Without any, the thread of the lane blocks in its next tick. */
+    private final Semaphore tickPermits = new Semaphore(Integer.MAX_VALUE);
+
     private LaneSettings settings;
     private LaneVerticle.Services services;
     private String lane;
@@ -156,6 +159,7 @@ class SlowStoreTest {
         }
         if (method.getName().equals("reachable")) {
             ticks.incrementAndGet();
+            tickPermits.acquire();
         }
         if (method.getName().equals("claim")) {
             claims.acquire();
@@ -361,9 +365,8 @@ class SlowStoreTest {
 
     @Test
     void stuckLaneKeepsNoTelemetryThatWasRefused() throws Exception {
-        claims.drainPermits();
-        send();
-        await().until(claims::hasQueuedThreads);
+        tickPermits.drainPermits();
+        await().until(tickPermits::hasQueuedThreads);
         AtomicReference<Telemetry> reading = new AtomicReference<>(SampleTelemetry.memory("n2", 0, 95));
         WeakReference<Telemetry> inMemory = new WeakReference<>(reading.get());
         Future<?> refused = vertx.eventBus()
@@ -373,8 +376,11 @@ class SlowStoreTest {
         directory.lanes().get(0).disconnect(new SimpleMeterRegistry().counter("refused"));
 
         assertThatThrownBy(() -> get(refused)).hasMessageContaining("stuck in a rule");
-        Garbage.awaitFreed(inMemory);
-        claims.release(100);
+        try {
+            Garbage.awaitFreed(inMemory);
+        } finally {
+            tickPermits.release(Integer.MAX_VALUE);
+        }
     }
 
     @Test
