@@ -243,7 +243,8 @@ public final class Appliance implements AutoCloseable {
         // the wall clock as it is: members agree on a time of their own where it jumps
         LocalMember self = LocalMember.of(
                         settings.host().node(), settings.store().shared(), clock::wallInstant)
-                .withLiveProcesses(store.leases()::liveProcesses);
+                .withLiveProcesses(store.leases()::liveProcesses)
+                .withNanos(clock::nanos);
         // Vert.x' file cache would leave its folder behind when the process is killed, and nothing needs it
         VertxOptions options = new VertxOptions()
                 .setFileSystemOptions(

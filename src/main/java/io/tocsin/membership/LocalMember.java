@@ -3,6 +3,7 @@ package io.tocsin.membership;
 import io.tocsin.bus.ProductVersion;
 import java.time.Instant;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -14,9 +15,21 @@ import java.util.function.Supplier;
  * @param clock the wall clock
  * @param alive the live processes that the store knows, this one included, each run of a process under its own id;
  *     empty if unknown
+ * @param nanos the monotonic clock, by which the passing of time is told from a jump of the wall clock
  */
 public record LocalMember(
-        String name, String version, boolean sharedStore, Supplier<Instant> clock, Supplier<Set<String>> alive) {
+        String name,
+        String version,
+        boolean sharedStore,
+        Supplier<Instant> clock,
+        Supplier<Set<String>> alive,
+        LongSupplier nanos) {
+    /** A member with the monotonic clock of the system. */
+    public LocalMember(
+            String name, String version, boolean sharedStore, Supplier<Instant> clock, Supplier<Set<String>> alive) {
+        this(name, version, sharedStore, clock, alive, System::nanoTime);
+    }
+
     /** A member whose store knows no other processes. */
     public LocalMember(String name, String version, boolean sharedStore, Supplier<Instant> clock) {
         this(name, version, sharedStore, clock, Set::of);
@@ -24,7 +37,12 @@ public record LocalMember(
 
     /** The same member with the live processes that its store knows. */
     public LocalMember withLiveProcesses(Supplier<Set<String>> living) {
-        return new LocalMember(name, version, sharedStore, clock, living);
+        return new LocalMember(name, version, sharedStore, clock, living, nanos);
+    }
+
+    /** The same member with another monotonic clock, in nanoseconds since any moment. */
+    public LocalMember withNanos(LongSupplier monotonic) {
+        return new LocalMember(name, version, sharedStore, clock, alive, monotonic);
     }
 
     /** A member of the current version. */

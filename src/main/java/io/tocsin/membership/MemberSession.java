@@ -69,7 +69,7 @@ final class MemberSession {
         this.vertx = vertx;
         this.hazelcast = hazelcast;
         this.place = Membership.place(hazelcast.getCluster().getLocalMember());
-        this.agreedClock = new AgreedClock(() -> self.clock().get().toEpochMilli(), System::nanoTime);
+        this.agreedClock = new AgreedClock(() -> self.clock().get().toEpochMilli(), self.nanos());
     }
 
     /**

@@ -46,8 +46,8 @@ public final class RunningClock implements AutoCloseable {
     }
 
     /**
-     * A wait that skips time between its looks, in steps, as one timer sets the next. It skips no more than the appliance
-     * is known to wait, so that no call exceeds its time limit because the machine is slow.
+     * A wait that skips time between its looks, in steps, as one timer sets the next. A skip also brings the time limits
+     * of calls nearer, so it skips no more than the appliance is known to wait.
      */
     public ConditionFactory skipping(Duration most) {
         AtomicLong steps = new AtomicLong(most.dividedBy(STEP));

@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.clock.RunningClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -109,12 +109,13 @@ class MetricsDocTest {
                 "127.0.0.1:" + port,
                 "rehearse",
                 "false");
-        try (Appliance appliance = Appliance.start(
-                ConfigLoader.load(null, sets, Map.of(), new Overrides(Path.of("rules"), home))
-                        .settings(),
-                Clock.systemUTC())) {
-            // the nodes are counted every 15 seconds, by the time of the members, which no test sets
-            await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+        try (RunningClock time = new RunningClock();
+                Appliance appliance = Appliance.start(
+                        ConfigLoader.load(null, sets, Map.of(), new Overrides(Path.of("rules"), home))
+                                .settings(),
+                        time.clock())) {
+            // the nodes are counted every 15 seconds
+            time.skipping(Duration.ofSeconds(15)).untilAsserted(() -> {
                 String text = scrape(appliance);
                 assertThat(missing(text, documented.keySet().stream()))
                         .isSubsetOf(ONLY_IF_USED)
