@@ -3,7 +3,9 @@
 # it as they would be below /. Needs no root; starts no service; fetches each package once.
 # usage: extract.sh FOLDER PACKAGE...
 set -euo pipefail
-folder=$(mkdir -p "$1" && cd "$1" && pwd)
+# the programs fit the libraries of one release
+release=$(. /etc/os-release && echo "$ID-${VERSION_ID:-}")-$(dpkg --print-architecture)
+folder=$(mkdir -p "$1/$release" && cd "$1/$release" && pwd)
 shift
 exec 9>"$folder/lock"
 flock 9

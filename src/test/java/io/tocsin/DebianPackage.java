@@ -8,8 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Programs of other projects that tests run, from Debian's packages. They are extracted below target, not installed. */
+/** Programs of other projects that tests run, from Debian's packages. They are extracted, not installed. */
 public final class DebianPackage {
+    /** Beside the other downloads of the build, so that a clean one needs no network; Maven gives tests this property. */
+    private static final Path FOLDER =
+            Path.of(System.getProperty("localRepository", "target"), ".cache", "tocsin-packages");
+
     private DebianPackage() {}
 
     /**
@@ -19,7 +23,7 @@ public final class DebianPackage {
      * @param packages the package that contains it, and those that it needs beside it
      */
     public static Path program(String path, String... packages) {
-        List<String> command = new ArrayList<>(List.of("bash", "src/test/packages/extract.sh", "target/packages"));
+        List<String> command = new ArrayList<>(List.of("bash", "src/test/packages/extract.sh", FOLDER.toString()));
         command.addAll(List.of(packages));
         try {
             Process process = new ProcessBuilder(command)
