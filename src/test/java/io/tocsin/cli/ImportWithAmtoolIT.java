@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imported tables lead labels to the receivers that the real amtool names. */
+@Order(5)
 class ImportWithAmtoolIT {
     private final CliFixture cli = new CliFixture();
 

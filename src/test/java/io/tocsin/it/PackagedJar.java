@@ -27,6 +27,7 @@ final class PackagedJar {
      */
     static final List<String> QUICK = List.of(
             "-XX:TieredStopAtLevel=1",
+            "-XX:C1MaxInlineSize=10",
             "-XX:+UseSerialGC",
             "-XX:MetaspaceSize=256m",
             "-XX:+UnlockDiagnosticVMOptions",

@@ -19,10 +19,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code replay} with the recordings of an appliance. */
+@Order(5)
 class ReplayIT {
     /** Longer than the delay between changes that are due together, shorter than an escalation level. */
     private static final Duration SAME_MOMENT = Duration.ofMillis(400);

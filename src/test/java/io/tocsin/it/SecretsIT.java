@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The secret of a receiver appears nowhere, whatever the receiver's server answers. */
+@Order(5)
 class SecretsIT {
     private static final String MARK = "SECRETMARK";
 

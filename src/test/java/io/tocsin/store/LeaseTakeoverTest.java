@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource
+@Order(5)
 class LeaseTakeoverTest {
     private static final Duration SETTLE = SharedStoreMode.SETTLE;
 

@@ -40,9 +40,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** After any history of notifications and outcomes all outboxes have delivered the same, in order and completely. */
+@Order(5)
 class OutboxOrderTest {
     private static final int ALERTS = 3;
     private static final ChangeKind[] KINDS = {
