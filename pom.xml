@@ -989,6 +989,8 @@
             <include>**/*IT.java</include>
             <include>${it.units}</include>
           </includes>
+          <!-- the class path alone would be 40 kB of each report -->
+          <enablePropertiesElement>false</enablePropertiesElement>
           <!-- several at a time, as half of the time they wait for processes and timers -->
           <forkCount>${it.forks}</forkCount>
           <properties>

@@ -38,7 +38,12 @@ final class Browser {
             "--js-flags=--no-opt --single-threaded --always-sparkplug --no-flush-bytecode --no-incremental-marking"
                     + " --initial-old-space-size=512",
             "--in-process-gpu",
-            "--process-per-site");
+            "--process-per-site",
+            // a frame is used for the next document too; this replaces Playwright's list, whose part for such a browser
+            // follows
+            "--disable-features=RenderDocument,AvoidCorsURLLoaderRestartOnRedirect,AvoidUnnecessaryBeforeUnloadCheckSync,"
+                    + "BlockOriginHeaderModificationOnRedirect,DestroyProfileOnBrowserClose,HttpsUpgrades,MediaRouter,"
+                    + "NetworkTimeServiceQuerying,OptimizationHints,PaintHolding,ThirdPartyStoragePartitioning,Translate");
 
     /**
      * A page in its own browser context. Closing empties it for the next test with the same look and user, as a new one

@@ -6,7 +6,6 @@ import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.ProductServices;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +29,9 @@ class ReplaySpeedTest {
         Path recordings = folder.resolve("recordings");
         Duration length = FIGURES ? Duration.ofHours(1) : Duration.ofMinutes(3);
         long readings = new SyntheticRecording(4, FIGURES ? 300 : 20).record(recordings, length);
-        Path other = copied(RULES, folder.resolve("rules"));
+        // compiling all rules again takes longer than a short replay
+        Path other = folder.resolve("rules");
+        copy(FIGURES ? "" : "threshold/memory", other);
         Path memory = other.resolve("threshold/memory.drl");
         Files.writeString(memory, Files.readString(memory).replace("usagePercent > 85", "usagePercent > 90"));
 
@@ -59,19 +60,17 @@ class ReplaySpeedTest {
                 report.getJsonObject("changes"));
     }
 
-    private static Path copied(Path from, Path to) throws IOException {
-        try (var files = Files.walk(from)) {
-            files.filter(Files::isRegularFile).forEach(file -> {
-                try {
-                    Path target = to.resolve(from.relativize(file).toString());
-                    Files.createDirectories(target.getParent());
-                    Files.copy(file, target);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
+    /** Copies the shipped files whose names begin with a prefix. */
+    private static void copy(String prefix, Path to) throws IOException {
+        try (var files = Files.walk(RULES)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String name = RULES.relativize(file).toString();
+                if (name.startsWith(prefix)) {
+                    Files.createDirectories(to.resolve(name).getParent());
+                    Files.copy(file, to.resolve(name));
                 }
-            });
+            }
         }
-        return to;
     }
 
     private static JsonObject replay(Path recordings, Path rules, Path against) throws Exception {
