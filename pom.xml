@@ -28,8 +28,8 @@
     <quick>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quick>
     <!-- for each test that starts processes; flags that make them last longer need more -->
     <it.limit>10m</it.limit>
-    <!-- "mvn verify" runs all tests in one process, also these, as each process would warm up Drools, Vert.x and the databases
-         for itself; fault tests have one each -->
+    <!-- "mvn verify" runs the unit tests in the process of the integration tests, as each process would warm up Drools, Vert.x
+         and the databases for itself; fault tests have one each -->
     <it.units>**/*Test.java</it.units>
     <it.forks>1</it.forks>
     <it.parallel>true</it.parallel>
@@ -983,11 +983,11 @@
           </execution>
         </executions>
         <configuration>
-          <!-- the tests named IT start the jar as a user does, in processes of its own -->
           <trimStackTrace>false</trimStackTrace>
           <includes>
+            <!-- they need the jar, a browser or other programs, or take long -->
             <include>**/*IT.java</include>
-            <include>${it.units}</include>
+            <include>${units.later}</include>
           </includes>
           <!-- the class path alone would be 40 kB of each report -->
           <enablePropertiesElement>false</enablePropertiesElement>
@@ -1121,7 +1121,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- units.later is it.units if this build goes on to the integration tests, and else empty -->
+        <!-- units.later is what Surefire leaves to Failsafe: it.units if this build goes on to verify its results, else nothing -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.2</version>
@@ -1135,7 +1135,7 @@
             <configuration>
               <name>units.later</name>
               <value>${session.goals} skip=${skipITs} ${it.units}</value>
-              <regex>^(?:.*[\[ ](?:integration-test|verify|install|deploy)[,\]].* skip=false (.*)|.*)$</regex>
+              <regex>^(?:.*[\[ ](?:verify|install|deploy)[,\]].* skip=false (.*)|.*)$</regex>
               <replacement>$1</replacement>
             </configuration>
           </execution>
@@ -1186,6 +1186,29 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Failsafe ignores these two flags, so Surefire keeps the unit tests -->
+    <profile>
+      <id>units-skipped</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <it.units/>
+      </properties>
+    </profile>
+    <profile>
+      <id>units-chosen</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.units/>
+      </properties>
     </profile>
     <profile>
       <id>figures</id>

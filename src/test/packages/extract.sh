@@ -25,7 +25,7 @@ if [ ${#missing[@]} -gt 0 ]; then
   rm -f "$folder/cache/archives/"*.deb
   # the lists of the machine may be missing or too old for what the archive has now
   download 2>/dev/null || {
-    [ -e "$folder/updated" ] || { apt-get "${lists[@]}" -qq update >&2 && touch "$folder/updated"; }
+    apt-get "${lists[@]}" -qq update >&2
     download "${lists[@]}"
   }
   for name in "${missing[@]}"; do

@@ -158,7 +158,7 @@ class AccountsIT {
             assertThat(tocsin.run("alerts", "--token-file", mine.toString()))
                     .returns(2, PackagedJar.Result::code)
                     .satisfies(result -> assertThat(result.err()).contains("contains no valid token"));
-            assertThat(tocsin.output()).doesNotContain(ingestToken, responderToken, PASSWORD);
+            assertThat(tocsin.output()).contains("audit: me ").doesNotContain(ingestToken, responderToken, PASSWORD);
         }
     }
 

@@ -35,15 +35,7 @@ class AlertLifecycleIT {
     @BeforeEach
     void start() throws Exception {
         smtp = FakeSmtp.start(vertx);
-        editedRules = EditedRules.only(
-                        folder.resolve("rules"),
-                        "threshold/memory",
-                        "threshold/component",
-                        "escalation/ladder_critical",
-                        "routing/log",
-                        "routing/pagerduty",
-                        "routing/slack")
-                .withShortTimes();
+        editedRules = EditedRules.shipped(folder.resolve("rules")).withShortTimes();
         tocsin = new ProcessAppliance(folder, editedRules.folder())
                 .receivers(slack.url(), pagerDuty.url())
                 .set("receivers.mail.server=127.0.0.1:" + smtp.port())

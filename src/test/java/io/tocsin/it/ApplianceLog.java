@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * The log of one of the appliances in the test's process, as the console shows it. A line belongs to the appliance that has
- * started the thread which logs it.
+ * started the thread which logs it, so lines from the common pool may be missing.
  */
 final class ApplianceLog {
     private static final InheritableThreadLocal<ApplianceLog> OF_THREAD = new InheritableThreadLocal<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A running appliance whose configuration is edited while it sends. */
-@Isolated("reads the log")
+@Isolated
 class ConfigReloadInAStormTest extends ConfigReloadFixture {
     private static List<String> nodes(int from, int to) {
         return IntStream.range(from, to).mapToObj(number -> "n" + number).toList();

@@ -3,6 +3,7 @@ package io.tocsin.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.LauncherFlags;
 import io.tocsin.bench.load.WriteRequests;
 import io.tocsin.bench.load.WriteRequests.Sample;
 import java.nio.file.Path;
@@ -36,12 +37,8 @@ class HeapLimitIT {
     @ValueSource(ints = {256, 512, 1024})
     void newSeriesAreRefusedInTimeAndExistingOnesGoOn(int megabytes) {
         try (ProcessAppliance started = new ProcessAppliance(folder, PackagedJar.PROJECT.resolve("rules"))) {
-            appliance = started.flags(
-                            "-XX:+UseG1GC",
-                            "-XX:G1ReservePercent=25",
-                            "-XX:+ExplicitGCInvokesConcurrent",
-                            "-XX:+ExitOnOutOfMemoryError",
-                            "-Xmx" + megabytes + "m")
+            appliance = started.flags(LauncherFlags.of("run").toArray(String[]::new))
+                    .flag("-Xmx" + megabytes + "m")
                     .start();
             List<Duration> refusals = new ArrayList<>();
             while (refusals.size() < REFUSALS) {

@@ -158,7 +158,7 @@ class PageAccountCases {
             logInAtTheProvider(page, "ann", "{\"preferred_username\": \"ann\", \"groups\": [\"ops\"]}");
             assertThat(page.locator(".user")).hasText("ann");
             assertThat(page).hasURL(Pattern.compile("#/silences$"));
-            assertThat(tocsin.output()).doesNotContain("SECRETMARK", "id_token", "eyJ");
+            assertThat(tocsin.output()).contains("bob").doesNotContain("SECRETMARK", "id_token", "eyJ");
         }
     }
 
@@ -206,7 +206,7 @@ class PageAccountCases {
                     .isEmpty();
             assertThat(phone.complaints()).isEmpty();
             assertThat(pushService.violations()).isEmpty();
-            assertThat(tocsin.output()).doesNotContain("SECRETMARK");
+            assertThat(tocsin.output()).contains("n9/db").doesNotContain("SECRETMARK");
         }
     }
 

@@ -2,6 +2,7 @@ package io.tocsin.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.LauncherFlags;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.ProductServices;
 import io.vertx.core.json.JsonObject;
@@ -11,8 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,11 +80,9 @@ class ReplaySpeedTest {
 
     /** With the JVM options of the launcher. */
     private static JsonObject inNewProcess(Path recordings, Path rules, Path against) throws Exception {
-        Matcher options = Pattern.compile("replay\\) flags='([^']*)'").matcher(Files.readString(Path.of("tocsin")));
-        assertThat(options.find()).as("options of a replay in the launcher").isTrue();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of(options.group(1).split(" ")));
+        command.addAll(LauncherFlags.of("replay"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.tocsin.Main", "replay", "-o", "json"));
         command.addAll(List.of("--rules", rules.toString()));
         command.addAll(against == null ? List.of() : List.of("--against", against.toString()));
