@@ -23,7 +23,7 @@ final class PackagedJar {
 
     /**
      * Flags for a short run: code is compiled quickly rather than well, and large pages save a tenth of the processor time of a
-     * start on virtual machines, where page faults are slow. So does not verifying bytecode, which {@link StartIT} does once.
+     * start on virtual machines, where page faults are slow. Bytecode is not verified; {@link StartIT} turns that on for one process.
      */
     static final List<String> QUICK = List.of(
             "-XX:TieredStopAtLevel=1",
