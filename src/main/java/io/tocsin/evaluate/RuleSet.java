@@ -2,10 +2,14 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.AlphaFilter;
 import io.tocsin.evaluate.engine.CompileErrors;
+import io.tocsin.evaluate.engine.NumericComparisons;
 import io.tocsin.evaluate.engine.RuleCompiler;
 import io.tocsin.evaluate.engine.RunningRules;
+import io.tocsin.evaluate.rules.DrlText;
 import io.tocsin.evaluate.rules.LimitDrl;
 import io.tocsin.evaluate.rules.LimitGroup;
+import io.tocsin.evaluate.rules.RightSide;
+import io.tocsin.evaluate.rules.RuleAttributes;
 import io.tocsin.evaluate.rules.RuleElement;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleFolder;
@@ -42,8 +46,9 @@ import org.kie.api.runtime.rule.Match;
 
 /** The rules of a folder, checked and compiled. Thread-safe; the sessions of all monitored clusters share one. */
 public final class RuleSet implements AutoCloseable {
-    /** How a rule asks for readings that are not fresh. */
-    private static final Pattern STALE = Pattern.compile("!\\s*fresh\\b|\\bfresh\\s*(==\\s*false|!=\\s*true)\\b");
+    /** How a rule, or a function that it uses, asks for readings that are not fresh. */
+    private static final Pattern STALE =
+            Pattern.compile("!\\s*(?:(?!this\\b)\\w+\\.)?fresh\\b|\\bfresh\\s*(==\\s*false|!=\\s*true)\\b");
 
     /** Shared by all sessions, as creating it searches the whole class path for files of settings. */
     private static final KieSessionConfiguration SESSION_SETTINGS = sessionSettings();
@@ -92,7 +97,9 @@ public final class RuleSet implements AutoCloseable {
         this.texts = Map.copyOf(texts);
         this.rules = Map.copyOf(files.rules());
         this.onStaleReadings = rules.values().stream()
-                .filter(rule -> STALE.matcher(rule.text()).find())
+                .filter(rule -> rule.text().contains("fresh"))
+                .filter(rule -> STALE.matcher(new DrlText("", rule.text()).withoutAnnotations())
+                        .find())
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toUnmodifiableSet());
         this.trends = Set.copyOf(files.trends());
@@ -186,11 +193,13 @@ public final class RuleSet implements AutoCloseable {
         List<RuleProblem> problems = new ArrayList<>(unreadable);
         problems.addAll(files.errors());
         Map<String, String> drl = files.compilable();
-        RuleCompiler.Result compiled = drl.isEmpty() ? null : RuleCompiler.compile(files.withCorrectedLimits(drl));
+        RuleCompiler.Result compiled = drl.isEmpty() ? null : RuleCompiler.compile(drl);
         if (compiled != null && compiled.container() == null) {
-            problems.addAll(CompileErrors.locate(drl, files.compilableRules(), compiled.errors()));
+            problems.addAll(CompileErrors.locate(files, compiled.errors()));
         }
-        if (compiled == null && problems.isEmpty()) {
+        if (problems.isEmpty()
+                && files.compilableRules().isEmpty()
+                && files.limits().isEmpty()) {
             problems.add(
                     RuleProblem.error(".", 1, 1, "there is no rule in any file", "write one, or a row of a table"));
         }
@@ -200,6 +209,7 @@ public final class RuleSet implements AutoCloseable {
             }
             throw new RuleProblems(problems.stream().sorted().distinct().toList());
         }
+        NumericComparisons.useIn(compiled);
         return new RuleSet(compiled, texts, files, drafts);
     }
 
@@ -332,7 +342,12 @@ public final class RuleSet implements AutoCloseable {
             settings.setOption(EventProcessingOption.STREAM);
             KieBase base = compiled.container().newKieBase(settings);
             // a rule must not be removed once there is a session
-            excluded.forEach(name -> base.removeRule("rules", name));
+            Set<String> removed = new TreeSet<>(excluded);
+            // the engine would still test the constraints of a disabled rule
+            rules.values().stream()
+                    .filter(RuleAttributes::isDisabled)
+                    .forEach(rule -> removed.add(rule.ref().name()));
+            removed.forEach(name -> base.removeRule("rules", name));
             return base;
         }
     }
@@ -382,7 +397,7 @@ public final class RuleSet implements AutoCloseable {
                     RuleInfo info = rules.get(rule);
                     if (info != null) {
                         int line = info.ref().line();
-                        boolean aboutCluster = info.text().contains("Finding.ofCluster(");
+                        boolean aboutCluster = RightSide.of(info.text()).findsAboutCluster();
                         whyNots.put(rule, new WhyNot(model, RuleElement.of(info), line, aboutCluster));
                     }
                 });

@@ -249,6 +249,35 @@ public final class Rules {
         };
     }
 
+    /** A label of a reading; {@code cluster} and {@code node} are its fields where it has no such label. Empty if it has none. */
+    public static String label(Reading reading, String name) {
+        String own = reading.labels().get(name);
+        if (own != null) {
+            return own;
+        }
+        return switch (name) {
+            case "cluster" -> given(reading.cluster(), "");
+            case "node" -> given(reading.node(), "");
+            default -> "";
+        };
+    }
+
+    /** A label of a node or check; {@code node} is its field where it has no such label. Empty if it has none. */
+    public static String label(Source source, String name) {
+        return source.labels().getOrDefault(name, name.equals("node") ? given(source.node(), "") : "");
+    }
+
+    /**
+     * One number divided by another, with decimals also for whole numbers.
+     *
+     * @return NaN if the divisor is zero or a number is null, so that no limit is crossed, whether upper or lower
+     */
+    public static double ratio(Number dividend, Number divisor) {
+        return dividend == null || divisor == null || divisor.doubleValue() == 0
+                ? Double.NaN
+                : dividend.doubleValue() / divisor.doubleValue();
+    }
+
     /** Whether labels include all of another set, which may be empty. */
     public static boolean hasLabels(Map<String, String> labels, Map<String, String> some) {
         return labels.entrySet().containsAll(some.entrySet());

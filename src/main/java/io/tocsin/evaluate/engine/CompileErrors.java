@@ -1,19 +1,22 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.rules.Alternatives;
 import io.tocsin.evaluate.rules.DrlText;
 import io.tocsin.evaluate.rules.FactTypes;
+import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleSymbols;
 import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Finds the rule, line and column of compiler errors, most of which have none: rules are compiled in ever smaller groups until
@@ -22,26 +25,37 @@ import java.util.regex.Pattern;
 public final class CompileErrors {
     private static final int MOST_PER_RULE = 3;
 
-    private final Map<String, String> texts;
+    private final RuleFiles files;
     private final Map<String, RuleProblem> problems = new LinkedHashMap<>();
 
-    private CompileErrors(Map<String, String> texts) {
-        this.texts = texts;
+    private CompileErrors(RuleFiles files) {
+        this.files = files;
     }
 
     /**
-     * The errors with their places.
+     * The errors with their places. What uses a function that does not compile is not examined.
      *
-     * @param texts the texts that were compiled, by file name
-     * @param rules the rules in them
-     * @param errors the errors of all texts together
+     * @param files the files that were compiled
+     * @param errors the errors of all files together
      */
-    public static List<RuleProblem> locate(
-            Map<String, String> texts, List<RuleInfo> rules, List<RuleCompiler.Error> errors) {
-        CompileErrors located = new CompileErrors(texts);
-        located.isolate(rules);
+    public static List<RuleProblem> locate(RuleFiles files, List<RuleCompiler.Error> errors) {
+        CompileErrors located = new CompileErrors(files);
+        Map<RuleInfo, List<RuleCompiler.Error>> failed = located.isolate(files.compilableFunctions());
+        Set<String> broken =
+                failed.keySet().stream().map(one -> one.ref().name()).collect(Collectors.toSet());
+        failed.forEach((function, own) -> {
+            if (files.functionsUsedBy(function).stream()
+                    .noneMatch(used ->
+                            broken.contains(used) && !used.equals(function.ref().name()))) {
+                located.add(function, own);
+            }
+        });
+        located.isolate(files.compilableRules().stream()
+                        .filter(rule -> Collections.disjoint(files.functionsUsedBy(rule), broken))
+                        .toList())
+                .forEach(located::add);
         if (located.problems.isEmpty()) {
-            String file = texts.keySet().iterator().next();
+            String file = files.compilable().keySet().iterator().next();
             errors.forEach(error -> located.problems.putIfAbsent(
                     error.text(),
                     RuleProblem.error(
@@ -50,41 +64,31 @@ public final class CompileErrors {
         return new ArrayList<>(located.problems.values());
     }
 
-    private void isolate(List<RuleInfo> rules) {
-        if (rules.isEmpty()) {
-            return;
+    /** Those of some rules or functions that do not compile, with their errors. */
+    private Map<RuleInfo, List<RuleCompiler.Error>> isolate(List<RuleInfo> parts) {
+        Map<RuleInfo, List<RuleCompiler.Error>> failed = new LinkedHashMap<>();
+        if (parts.isEmpty()) {
+            return failed;
         }
-        RuleCompiler.Result result = RuleCompiler.compileUncached(textsWith(rules));
+        RuleCompiler.Result result = RuleCompiler.compileUncached(files.compilable(parts));
         RuleCompiler.discard(result);
-        if (result.errors().isEmpty()) {
-            return;
+        if (!result.errors().isEmpty() && parts.size() == 1) {
+            failed.put(parts.get(0), result.errors());
+        } else if (!result.errors().isEmpty()) {
+            failed.putAll(isolate(parts.subList(0, parts.size() / 2)));
+            failed.putAll(isolate(parts.subList(parts.size() / 2, parts.size())));
         }
-        if (rules.size() > 1) {
-            isolate(rules.subList(0, rules.size() / 2));
-            isolate(rules.subList(rules.size() / 2, rules.size()));
-            return;
-        }
-        result.errors().stream()
+        return failed;
+    }
+
+    private void add(RuleInfo part, List<RuleCompiler.Error> errors) {
+        errors.stream()
                 .limit(MOST_PER_RULE)
-                .map(error -> new CompileError(rules.get(0), error).problem())
+                .map(error -> new CompileError(part, error, files.callable()).problem())
                 .forEach(problem -> problems.putIfAbsent(problem.file() + ":" + problem.line(), problem));
     }
 
-    private Map<String, String> textsWith(List<RuleInfo> rules) {
-        Map<String, String> only = new TreeMap<>();
-        for (RuleInfo rule : rules) {
-            String file = rule.ref().file();
-            only.putIfAbsent(file, header(texts.get(file)));
-            only.merge(file, rule.text() + "\n", String::concat);
-        }
-        return only;
-    }
-
-    private static String header(String text) {
-        return text.substring(0, new DrlText("", text).sections().get(0).end()) + "\n";
-    }
-
-    /** An error of the compiler in one rule, translated into the words of the rule's author. */
+    /** An error of the compiler in one rule or function, translated into the words of the rule's author. */
     private static final class CompileError {
         private static final Pattern QUOTED = Pattern.compile(
                 "[\"'`]([^\"'`\\n]{2,60})[\"'`]|(?:symbol|class|method|field|part of expression)[: ]+([\\w.$]{2,60})|([\\w$]+)(?:\\([^)]*\\))? (?:cannot be resolved|is undefined)");
@@ -108,8 +112,12 @@ public final class CompileErrors {
         private final RuleCompiler.Error error;
         private final DrlText drl;
         private final int then;
+        private final boolean isFunction;
+        private final Set<String> callable;
 
-        CompileError(RuleInfo rule, RuleCompiler.Error error) {
+        CompileError(RuleInfo rule, RuleCompiler.Error error, Set<String> callable) {
+            this.isFunction = rule.text().stripLeading().startsWith("function");
+            this.callable = callable;
             this.rule = rule;
             this.error = error;
             this.drl = new DrlText(rule.ref().file(), rule.text());
@@ -124,7 +132,7 @@ public final class CompileErrors {
                 return problem(find(name), name + " is not bound", "bind it before: " + name + " : field");
             }
             Matcher parse = PARSE_ERROR.matcher(message);
-            if (parse.find()) {
+            if (!isFunction && parse.find()) {
                 return parseError(Integer.parseInt(parse.group(1)), Integer.parseInt(parse.group(2)), parse.group(3));
             }
             Matcher function = NO_FUNCTION.matcher(message);
@@ -135,6 +143,12 @@ public final class CompileErrors {
                         find(name),
                         what,
                         FactTypes.hint(name, FUNCTIONS.stream().sorted().toList()));
+            }
+            if (message.contains("Root node of expression should be a declaration")) {
+                return problem(
+                        Math.max(find("accumulate"), find("groupby")),
+                        "the function of an accumulate cannot call a function or helper",
+                        "bind the value in the pattern: accumulate(Metric($x : f(value)); $s : sum($x))");
             }
             Matcher method = NO_METHOD.matcher(message);
             if (method.find()) {
@@ -151,6 +165,9 @@ public final class CompileErrors {
                 String field = hidden.group(2);
                 String what = hidden.group(1) + "." + field + " is read by a call here";
                 return problem(placeOr(field), what, "write " + field + "()");
+            }
+            if (isFunction && message.contains("Parse error")) {
+                return problem(find("return"), "the expression or the signature is no valid Java", inRule());
             }
             int place = placeInRightSide();
             return problem(place < 0 ? findQuoted(message) : place, described(message), components(message));
@@ -185,15 +202,30 @@ public final class CompileErrors {
                     at > 0 && drl.text().charAt(at - 1) == '"' || drl.text().startsWith("\"" + name + "\"", at);
             return text
                     ? problem(at, "the field is not text, but it is compared with \"" + name + "\"", inRule())
-                    : problem(
-                            at, "there is no \"" + name + "\"", "bind it in the left side, or put a text into quotes");
+                    : problem(at, "there is no \"" + name + "\"", unknownNameHint(name));
+        }
+
+        private String unknownNameHint(String name) {
+            if (callable.contains(name)) {
+                return "call it: " + name + "()";
+            }
+            return (isFunction ? "make it a parameter" : "bind it in the left side") + ", or put a text into quotes";
         }
 
         private RuleProblem noMethod(String name, String type) {
             boolean helper = type.startsWith("Lambda") || type.startsWith("Rules");
-            Collection<String> known = helper ? RuleSymbols.helpers() : RuleSymbols.methods(type);
+            Collection<String> known = helper ? callable : RuleSymbols.methods(type);
+            String field = Alternatives.fieldOfGetter(name);
+            if (!helper && field != null && (known.contains(field) || isFieldOfFact(type, field))) {
+                return problem(placeOr(name), type + " has no getters", "write " + field + "() for " + name + "()");
+            }
             String what = helper ? "there is no helper \"" + name + "\"" : type + " has no \"" + name + "\"";
             return problem(placeOr(name), what, known.isEmpty() ? inRule() : FactTypes.hint(name, known));
+        }
+
+        private static boolean isFieldOfFact(String type, String field) {
+            return FactTypes.type(type) != null
+                    && FactTypes.fields(FactTypes.type(type)).contains(field);
         }
 
         /**
@@ -264,7 +296,7 @@ public final class CompileErrors {
         private int find(String word) {
             Matcher place = Pattern.compile("(?<![\\w$])" + Pattern.quote(word) + "(?!\\w)")
                     .matcher(drl.text());
-            return place.find(Math.max(0, drl.text().indexOf('\n'))) ? place.start() : -1;
+            return place.find(isFunction ? 0 : Math.max(0, drl.text().indexOf('\n'))) ? place.start() : -1;
         }
 
         private RuleProblem problem(int offset, String what, String hint) {
@@ -274,7 +306,7 @@ public final class CompileErrors {
         }
 
         private String inRule() {
-            return "in rule \"" + rule.ref().name() + "\"";
+            return (isFunction ? "in function \"" : "in rule \"") + rule.ref().name() + "\"";
         }
 
         /** The first line of a message without the names of generated classes and packages. */

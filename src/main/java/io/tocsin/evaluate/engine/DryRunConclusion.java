@@ -2,6 +2,8 @@ package io.tocsin.evaluate.engine;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import org.drools.core.rule.consequence.KnowledgeHelper;
 import org.drools.model.Consequence;
 import org.drools.modelcompiler.consequence.DroolsImpl;
@@ -18,27 +20,27 @@ public final class DryRunConclusion {
     private DryRunConclusion() {}
 
     /**
-     * The fact that a right side inserts; null if it inserts none or throws.
+     * The fact that a right side inserts, or a list of them if it inserts several; null if it inserts none or throws.
      *
      * @param values the values of its variables, in their order
      */
     public static Object of(Consequence consequence, Object[] values) {
-        Object[] inserted = new Object[1];
+        List<Object> inserted = new ArrayList<>();
         try {
             consequence.getBlock().execute(consequence.isUsingDrools() ? withHelper(values, inserted) : values);
-            return inserted[0];
+            return inserted.isEmpty() ? null : inserted.size() == 1 ? inserted.get(0) : List.copyOf(inserted);
         } catch (Exception | StackOverflowError thrown) {
             return null;
         }
     }
 
-    private static Object[] withHelper(Object[] values, Object[] inserted) throws ReflectiveOperationException {
+    private static Object[] withHelper(Object[] values, List<Object> inserted) throws ReflectiveOperationException {
         Object helper = Proxy.newProxyInstance(
                 DryRunConclusion.class.getClassLoader(),
                 new Class<?>[] {KnowledgeHelper.class},
                 (self, method, arguments) -> {
-                    if (method.getName().equals("insertLogical")) {
-                        inserted[0] = arguments[0];
+                    if (method.getName().equals("insertLogical") && arguments[0] != null) {
+                        inserted.add(arguments[0]);
                     }
                     return null;
                 });

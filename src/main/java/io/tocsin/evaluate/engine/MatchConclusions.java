@@ -1,5 +1,8 @@
 package io.tocsin.evaluate.engine;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.drools.core.common.ReteEvaluator;
 import org.drools.core.impl.InternalRuleBase;
@@ -32,7 +35,7 @@ public final class MatchConclusions implements RuleEventListener {
         /**
          * A match has fired.
          *
-         * @param before what this returned when the match fired the last time; null if it is the first time
+         * @param before what this returned for the same statement when the match fired the last time; null if it is the first time
          * @return withdraws the conclusion, and is run when the match ends or concludes something else; {@code before} if the
          *     conclusion is still the same
          */
@@ -67,18 +70,54 @@ public final class MatchConclusions implements RuleEventListener {
         ((RuleEventManager) session).addEventListener(new MatchConclusions(receiver, types, matched));
     }
 
-    /** Whether the engine has to insert the conclusion. */
-    private boolean conclude(InternalMatch match, Object conclusion) {
-        Runnable before = match.getCallback();
+    /**
+     * Whether the engine has to insert the conclusion.
+     *
+     * @param position how many conclusions the right side has drawn before in this firing. It has no branches, so a position
+     *     means the same statement each time
+     */
+    private boolean conclude(InternalMatch match, int position, Object conclusion) {
+        Several several = match.getCallback() instanceof Several known ? known : null;
+        if (several == null && position > 0) {
+            several = new Several(match.getCallback());
+            match.setCallback(several);
+        }
+        Runnable before = several == null ? match.getCallback() : several.get(position);
         boolean received = conclusion != null && types.contains(conclusion.getClass());
         Runnable now = received ? receiver.conclude(match, conclusion, before) : null;
         if (now != before) {
-            match.setCallback(now);
+            if (several == null) {
+                match.setCallback(now);
+            } else {
+                several.withdrawals.set(position, now);
+            }
             if (before != null) {
                 before.run();
             }
         }
         return !received || matched.contains(conclusion.getClass());
+    }
+
+    /** Withdraws the conclusions of a match that has more than one. */
+    private static final class Several implements Runnable {
+        /** By position; null for a conclusion that is a fact only. */
+        private final List<Runnable> withdrawals = new ArrayList<>(2);
+
+        Several(Runnable first) {
+            withdrawals.add(first);
+        }
+
+        Runnable get(int position) {
+            while (withdrawals.size() <= position) {
+                withdrawals.add(null);
+            }
+            return withdrawals.get(position);
+        }
+
+        @Override
+        public void run() {
+            withdrawals.stream().filter(Objects::nonNull).forEach(Runnable::run);
+        }
     }
 
     @Override
@@ -91,12 +130,12 @@ public final class MatchConclusions implements RuleEventListener {
         }
     }
 
-    private static boolean isFact(ReteEvaluator session, InternalMatch match, Object conclusion) {
+    private static boolean isFact(ReteEvaluator session, InternalMatch match, int position, Object conclusion) {
         boolean fact = true;
         if (match.isMatched()) {
             for (RuleEventListener listener : session.getRuleEventSupport().getEventListeners()) {
                 if (listener instanceof MatchConclusions conclusions) {
-                    fact = conclusions.conclude(match, conclusion);
+                    fact = conclusions.conclude(match, position, conclusion);
                 }
             }
         }
@@ -118,25 +157,45 @@ public final class MatchConclusions implements RuleEventListener {
 
     /** For a session in which no conclusion is a fact yet. */
     private static final class Helper extends DefaultKnowledgeHelper {
+        private int position;
+
         Helper(ReteEvaluator session) {
             super(session);
         }
 
         @Override
+        public void setActivation(InternalMatch match) {
+            super.setActivation(match);
+            position = 0;
+        }
+
+        @Override
         public FactHandle insertLogical(Object conclusion) {
-            return isFact(reteEvaluator, internalMatch, conclusion) ? super.insertLogical(conclusion) : null;
+            return isFact(reteEvaluator, internalMatch, position++, conclusion)
+                    ? super.insertLogical(conclusion)
+                    : null;
         }
     }
 
     /** For a session in which some conclusions are facts. */
     private static final class MaintainingHelper extends TruthMaintenanceSystemKnowledgeHelper<SimpleMode> {
+        private int position;
+
         MaintainingHelper(ReteEvaluator session) {
             super(session);
         }
 
         @Override
+        public void setActivation(InternalMatch match) {
+            super.setActivation(match);
+            position = 0;
+        }
+
+        @Override
         public FactHandle insertLogical(Object conclusion) {
-            return isFact(reteEvaluator, internalMatch, conclusion) ? super.insertLogical(conclusion) : null;
+            return isFact(reteEvaluator, internalMatch, position++, conclusion)
+                    ? super.insertLogical(conclusion)
+                    : null;
         }
     }
 }

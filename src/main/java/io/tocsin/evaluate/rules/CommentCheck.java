@@ -29,9 +29,9 @@ final class CommentCheck {
         CommentCheck check = new CommentCheck(rule);
         check.checkMeaning();
         String runbook = check.runbook();
-        if (rule.right().finding() != null) {
-            check.checkSeverity(rule.right().finding());
-            check.checkRunbook(rule.right().finding(), runbook);
+        for (RightSide conclusion : rule.right().findings()) {
+            check.checkSeverity(conclusion);
+            check.checkRunbook(conclusion, runbook);
         }
         return check.problems;
     }
@@ -84,9 +84,10 @@ final class CommentCheck {
         return "";
     }
 
-    private void checkSeverity(RightSide.Call finding) {
-        if (rule.right().first(SEVERITIES) == null
-                && rule.right().calls().stream().noneMatch(CommentCheck::isMisspeltSeverity)) {
+    private void checkSeverity(RightSide conclusion) {
+        RightSide.Call finding = conclusion.finding();
+        if (conclusion.first(SEVERITIES) == null
+                && conclusion.calls().stream().noneMatch(CommentCheck::isMisspeltSeverity)) {
             add(
                     finding.at(),
                     "the finding of " + rule.name() + " has no severity",
@@ -101,10 +102,12 @@ final class CommentCheck {
                 && Text.nearest(call.name(), List.of(SEVERITIES), 2).isPresent();
     }
 
-    private void checkRunbook(RightSide.Call finding, String runbook) {
-        RightSide.Call call = rule.right().first(".runbook");
+    private void checkRunbook(RightSide conclusion, String runbook) {
+        RightSide.Call finding = conclusion.finding();
+        RightSide.Call call = conclusion.first(".runbook");
         String named = call == null ? null : call.argument(0).literal();
-        if (runbook == null) {
+        boolean several = rule.right().findings().size() > 1;
+        if (runbook == null || several && named != null && comment.indexOf(named, comment.indexOf("Runbook:")) >= 0) {
             return;
         }
         if (named != null && !runbook.equals(named)) {
@@ -112,7 +115,7 @@ final class CommentCheck {
                     call.argument(0).at() + 1,
                     "the finding names the runbook " + named + ", the comment "
                             + (runbook.isEmpty() ? "none" : runbook),
-                    "one rule has one runbook");
+                    several ? "list the runbook of each finding after Runbook:" : "one rule has one runbook");
         } else if (named == null && !runbook.isEmpty()) {
             add(
                     finding.at(),

@@ -25,11 +25,12 @@ final class ConflictCheck {
             tables.stream().filter(other -> other != table).forEach(other -> problems.addAll(table.repeatedIn(other)));
         }
         for (RuleOutline rule : rules) {
-            RightSide.Call finding = rule.right().finding();
-            String alertType = finding == null ? null : finding.argument(0).literal();
-            if (alertType != null && checkFile(rule, alertType, finding)) {
-                checkRunbook(rule, alertType);
-                checkDuplicate(rule, alertType);
+            for (RightSide conclusion : rule.right().findings()) {
+                String alertType = conclusion.finding().argument(0).literal();
+                if (alertType != null && checkFile(rule, alertType, conclusion.finding())) {
+                    checkRunbook(rule, conclusion, alertType);
+                    checkDuplicate(rule, alertType);
+                }
             }
         }
         rules.forEach(this::checkMatchedTypes);
@@ -60,8 +61,8 @@ final class ConflictCheck {
         return false;
     }
 
-    private void checkRunbook(RuleOutline rule, String alertType) {
-        RightSide.Call call = rule.right().first(".runbook");
+    private void checkRunbook(RuleOutline rule, RightSide conclusion, String alertType) {
+        RightSide.Call call = conclusion.first(".runbook");
         String runbook = call == null ? null : call.argument(0).literal();
         String other = runbook == null ? null : runbooks.putIfAbsent(alertType, runbook);
         if (other != null && !other.equals(runbook)) {
@@ -76,7 +77,7 @@ final class ConflictCheck {
         String left =
                 rule.text().uncommented().subSequence(rule.when(), rule.then()).toString();
         RuleOutline duplicate = leftSides.putIfAbsent(alertType + left.replaceAll("\\s+", ""), rule);
-        if (duplicate != null) {
+        if (duplicate != null && duplicate != rule) {
             problems.add(rule.problem(
                     rule.section().start(),
                     rule.name() + " has the same left side and the same finding as " + duplicate.name(),

@@ -10,10 +10,12 @@ import java.util.regex.Pattern;
 
 /**
  * The text of a rule file and positions in it. {@link #code} and {@link #uncommented} are the same text with parts replaced by
- * spaces, so that an offset means the same character in all three.
+ * spaces, so that an offset means the same character in all three. The annotations of rules count as comments.
  */
 public final class DrlText {
     private static final Pattern RULE = Pattern.compile("(?m)^[ \\t]*rule\\b");
+    private static final Pattern FUNCTION = Pattern.compile("(?m)(?:^|(?<=[;}]))[ \\t]*+(function)\\s++(?=[A-Za-z_])");
+    private static final Pattern ANNOTATION = Pattern.compile("@[A-Za-z_][\\w.]*+([ \\t]*+\\()?");
     private static final Pattern WORD = Pattern.compile("[\\w$]+(?:-[\\w$]+)*|\\S");
 
     private final String file;
@@ -23,6 +25,9 @@ public final class DrlText {
     private final int[] lineStarts;
     private final List<Section> sections;
     private final TreeMap<Integer, RuleProblem> problems = new TreeMap<>();
+    private final List<Section> annotations = new ArrayList<>();
+    /** While the text is read: whether the offset lies between {@code rule} and {@code when}. */
+    private boolean inAttributes;
 
     /** A part of the file, from the first character up to the one before {@code end}. */
     public record Section(int start, int end) {}
@@ -79,8 +84,49 @@ public final class DrlText {
             }
             return maskComment(at, close < 0 ? text.length() : close + 2);
         }
+        if (c == '@' && inAttributes) {
+            return maskAnnotation(at);
+        }
+        if (c == 'r' && isWord("rule", at) && beginsLine(at)) {
+            inAttributes = true;
+        } else if (c == 'w' && isWord("when", at)) {
+            inAttributes = false;
+        }
         findUnicodeEscape(at, c);
         return at + 1;
+    }
+
+    private boolean isWord(String word, int at) {
+        int end = at + word.length();
+        return text.startsWith(word, at)
+                && (at == 0 || !Character.isJavaIdentifierPart(text.charAt(at - 1)))
+                && (end == text.length() || !Character.isJavaIdentifierPart(text.charAt(end)));
+    }
+
+    private boolean beginsLine(int at) {
+        return skipSpaces(lineStarts[line(at) - 1], at) == at;
+    }
+
+    /** The value of an annotation may be text without quotes, as in {@code @author(Pat O'Brien)}. */
+    private int maskAnnotation(int from) {
+        Matcher name = ANNOTATION.matcher(text).region(from, text.length());
+        if (!name.lookingAt()) {
+            return from + 1;
+        }
+        int to = name.end();
+        boolean quoted = false;
+        for (int depth = name.group(1) == null ? 0 : 1; depth > 0; to++) {
+            if (to >= text.length()) {
+                problems.put(from, problem(from, "the annotation is not closed", "write ) at its end"));
+                return name.end();
+            }
+            char c = text.charAt(to);
+            quoted = c == '"' ? !quoted : quoted && c != '\n';
+            to += quoted && c == '\\' ? 1 : 0;
+            depth += quoted ? 0 : c == '(' ? 1 : c == ')' ? -1 : 0;
+        }
+        annotations.add(new Section(from, to));
+        return maskComment(from, to);
     }
 
     private int maskComment(int from, int to) {
@@ -168,14 +214,54 @@ public final class DrlText {
         return sections().subList(1, sections().size());
     }
 
+    /** The annotations of a rule, each from its {@code @}. */
+    List<Section> annotations(Section rule) {
+        return annotations.stream()
+                .filter(one -> one.start() >= rule.start() && one.start() < rule.end())
+                .toList();
+    }
+
+    /** The functions. One whose body is not closed ends where the next function or rule begins. */
+    List<Section> functions() {
+        List<Section> functions = new ArrayList<>();
+        for (Section section : text.contains("function") ? sections : List.<Section>of()) {
+            List<Integer> starts = FUNCTION.matcher(code)
+                    .region(section.start(), section.end())
+                    .results()
+                    .map(found -> found.start(1))
+                    .toList();
+            for (int i = 0; i < starts.size(); i++) {
+                int next = i + 1 < starts.size() ? starts.get(i + 1) : section.end();
+                int open = code.indexOf("{", starts.get(i));
+                int end = open < 0 || open >= next ? next : Math.min(next, closing(open, next) + 1);
+                functions.add(new Section(starts.get(i), end < next && code.charAt(end) == ';' ? end + 1 : end));
+            }
+        }
+        return functions;
+    }
+
+    /** The same file with its functions blank, which leaves a header and rules. */
+    DrlText withoutFunctions() {
+        List<Section> functions = functions();
+        StringBuilder rest = new StringBuilder(text);
+        functions.forEach(function -> mask(rest, function.start(), function.end()));
+        return functions.isEmpty() ? this : new DrlText(file, rest.toString());
+    }
+
     /** The text with everything blank but one section. */
     String only(Section section) {
         return without(List.of(new Section(0, section.start()), new Section(section.end(), text.length())));
     }
 
-    /** The text with some sections blank. */
+    /** The text with its annotations blank. */
+    public String withoutAnnotations() {
+        return without(List.of());
+    }
+
+    /** The text with some sections blank, and all annotations. */
     String without(List<Section> sections) {
         StringBuilder rest = new StringBuilder(text);
+        annotations.forEach(annotation -> mask(rest, annotation.start(), annotation.end()));
         sections.forEach(section -> mask(rest, section.start(), section.end()));
         return rest.toString();
     }

@@ -29,7 +29,12 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
 
     /** The references of a rule, without actions that it tries only if they are configured. */
     static List<ExternalReference> of(RuleOutline rule) {
-        RightSide right = rule.right();
+        return rule.right().conclusions().stream()
+                .flatMap(conclusion -> of(rule, conclusion).stream())
+                .toList();
+    }
+
+    private static List<ExternalReference> of(RuleOutline rule, RightSide right) {
         List<ExternalReference> references = new ArrayList<>();
         for (RightSide.Call route : right.calls("new Route")) {
             references.add(of(Kind.ROUTE, rule, route.argument(1)));

@@ -32,14 +32,14 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
         OR
     }
 
-    static FactPattern of(DrlText text, PatternDescr tree, Role role) {
+    static FactPattern of(DrlText text, RuleFunctions functions, PatternDescr tree, Role role) {
         int line = text.offset(tree.getLine(), 1);
         int at =
                 Math.max(line, text.find(tree.getObjectType(), line, text.text().length()));
         List<Constraint> constraints = new ArrayList<>();
         for (Object constraint : tree.getDescrs()) {
             if (constraint instanceof ExprConstraintDescr expression) {
-                constraints.add(Constraint.of(text, expression, at));
+                constraints.add(Constraint.of(text, functions, expression, at));
             }
         }
         return new FactPattern(tree, role, FactTypes.type(tree.getObjectType()), at, constraints);
@@ -60,23 +60,23 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
     /**
      * A constraint of a pattern, which may be several comparisons with {@code &&} or {@code ||} between them.
      *
-     * @param written as written
+     * @param written as written, with the values of constants in place of their calls
      * @param at where it begins
      * @param code as written, with the insides of quotes blank
      * @param positional whether a semicolon follows it
      * @param comparisons its comparisons; without those whose left side is more than a field
      */
     record Constraint(String written, int at, String code, boolean positional, List<Comparison> comparisons) {
-        private static Constraint of(DrlText text, ExprConstraintDescr tree, int pattern) {
+        private static Constraint of(DrlText text, RuleFunctions functions, ExprConstraintDescr tree, int pattern) {
             String written = tree.getExpression().strip();
             int at = Math.max(pattern, text.text().indexOf(written, pattern));
             int end = Math.min(text.text().length(), at + written.length());
             return new Constraint(
-                    written,
+                    functions.inlining(text, at, end).isEmpty() ? written : functions.inlined(text, at, end),
                     at,
                     text.code().subSequence(at, end).toString(),
                     tree.getType() == ExprConstraintDescr.Type.POSITIONAL,
-                    Comparison.of(text, at, end));
+                    Comparison.of(text, functions, at, end));
         }
 
         /** Whether the fact need not fit each of its comparisons. */
@@ -91,15 +91,16 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
      * @param field the field on the left, such as {@code node}
      * @param at where it stands
      * @param operator such as {@code ==}; empty if the field stands alone
-     * @param value what the field is compared with, as written; empty if the field stands alone
+     * @param value what the field is compared with, for a constant its value; empty if the field stands alone
+     * @param written the same as written
      * @param valueAt where that stands
      */
-    record Comparison(String field, int at, String operator, String value, int valueAt) {
+    record Comparison(String field, int at, String operator, String value, String written, int valueAt) {
         private static final Pattern NUMBER = Pattern.compile("[+-]?\\d[\\d_]*(\\.\\d+)?([eE][+-]?\\d+)?[dDfFlL]?");
         private static final Pattern FIELD = Pattern.compile(
                 "\\s*(?:\\$?\\w+\\s*:=?\\s*)?(!\\s*)?([a-z]\\w*)\\s*(?:(==|!=|<=|>=|<|>|matches\\b|in\\b)\\s*)?");
 
-        private static List<Comparison> of(DrlText text, int from, int to) {
+        private static List<Comparison> of(DrlText text, RuleFunctions functions, int from, int to) {
             List<Comparison> comparisons = new ArrayList<>();
             int start = from;
             int depth = 0;
@@ -107,14 +108,14 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
                 char c = i < to ? text.code().charAt(i) : '&';
                 depth += "([{".indexOf(c) >= 0 ? 1 : ")]}".indexOf(c) >= 0 ? -1 : 0;
                 if (depth == 0 && (c == '&' || c == '|')) {
-                    add(text, start, i, comparisons);
+                    add(text, functions, start, i, comparisons);
                     start = i + 1;
                 }
             }
             return comparisons;
         }
 
-        private static void add(DrlText text, int from, int to, List<Comparison> comparisons) {
+        private static void add(DrlText text, RuleFunctions functions, int from, int to, List<Comparison> comparisons) {
             Matcher found = FIELD.matcher(text.code()).region(from, to);
             if (!found.lookingAt()) {
                 return;
@@ -126,16 +127,17 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
             if (operator.isEmpty() && value.isEmpty()) {
                 boolean binds = text.code().subSequence(from, at).toString().contains(":");
                 if (!binds || negated) {
-                    comparisons.add(new Comparison(found.group(2), at, "", "", at));
+                    comparisons.add(new Comparison(found.group(2), at, "", "", "", at));
                 }
             } else if (!operator.isEmpty() && !value.isEmpty() && !negated) {
-                comparisons.add(new Comparison(found.group(2), at, operator, value, found.end()));
+                comparisons.add(
+                        new Comparison(found.group(2), at, operator, functions.resolved(value), value, found.end()));
             }
         }
 
         /** The value, if it is one text literal, without its quotes; else null. */
         String literal() {
-            return new RightSide.Argument(value, valueAt).literal();
+            return new RightSide.Argument(value, written, valueAt).literal();
         }
 
         /** Whether the value is a number. */

@@ -13,25 +13,29 @@ import java.util.stream.Stream;
  */
 final class ForbiddenCode {
     private static final List<Ban> IN_RIGHT_SIDES = List.of(
-            new Ban("\\b(for|while|do)\\s*[({]", "no loops in a right side; count in an accumulate"),
+            new Ban(
+                    "\\b(for|while|do)\\s*[({]",
+                    "no loops in a right side; a rule fires once for each match, and an accumulate counts or collects"),
             new Ban("\\binsert\\s*\\(", "use insertLogical, which is withdrawn when the left side no longer holds"),
             new Ban(
                     "\\b(modify|update|delete|retract)\\s*[({]",
-                    "rules may not change facts; conclude with insertLogical"));
+                    "rules may not change facts, as a reading is replaced by the next one and expires by its ttl; conclude with insertLogical"));
 
     private static final List<Ban> ANYWHERE = List.of(
             new Ban(
                     "\\b(Runtime|ProcessBuilder|ProcessHandle|Thread|ClassLoader|Scanner|Timer|ServiceLoader)\\b"
                             + "|\\bSystem\\s*\\.|\\bClass\\s*\\.\\s*forName|\\bgetClass\\s*\\(",
-                    "rules only conclude; they run no programs, print and read nothing"),
+                    "rules only conclude; they run no programs, print and read nothing. Conclude a Finding to tell someone, or a Recovery to run a command"),
             new Ban(
                     "\\.\\s*now\\s*\\(|\\.\\s*random\\w*\\s*\\(|\\bnew\\s+(Random|Date)\\b"
                             + "|\\.\\s*(exec|sleep|wait|notify|notifyAll)\\s*\\(",
-                    "rules may not use the clock or random numbers: the same facts give the same conclusion"),
+                    "rules may not use the clock or random numbers: the same facts give the same conclusion; match fresh, Source(silent) or TimeOfDay"),
             new Ban(
                     "(?<![\\w$.])(java|javax|jdk|sun|com|org|io)\\s*\\.\\s*\\w+",
                     "import what is allowed: io.tocsin.model, java.util and java.time"),
-            new Ban("->|::", "no functions of your own; use the helpers of Rules, or an accumulate"));
+            new Ban(
+                    "->|::",
+                    "no lambdas or streams; use a helper, a function that returns one expression, or an accumulate"));
 
     private static final Pattern TYPE = Pattern.compile("(?<![\\w$.])(?:new\\s+)?([A-Z]\\w*)\\s*(?=\\.|\\()");
 
@@ -75,7 +79,7 @@ final class ForbiddenCode {
     private final DrlText text;
     private final String rule;
 
-    /** For a rule that messages call {@code rule "name"}. */
+    /** For a rule or function that messages call {@code rule "name"} or {@code function "name"}. */
     ForbiddenCode(DrlText text, String rule) {
         this.text = text;
         this.rule = rule;
@@ -89,6 +93,11 @@ final class ForbiddenCode {
     /** The first forbidden code in a right side; null if there is none. */
     RuleProblem inRightSide(int from, int to) {
         return first(Stream.concat(IN_RIGHT_SIDES.stream(), ANYWHERE.stream()), from, to, "the right side of " + rule);
+    }
+
+    /** The first forbidden code in a function; null if there is none. */
+    RuleProblem inFunction(int from, int to) {
+        return first(Stream.concat(IN_RIGHT_SIDES.stream(), ANYWHERE.stream()), from, to, rule);
     }
 
     private RuleProblem first(Stream<Ban> bans, int from, int to, String side) {

@@ -10,13 +10,15 @@ import org.drools.drl.ast.descr.ImportDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.QueryDescr;
 
-/** Checks what a rule file holds beside its rules: the package, and imports of allowed classes. */
+/** Checks what a rule file holds beside its rules: imports of allowed classes, and no declarations. */
 final class HeaderCheck {
     private static final String ALLOWED =
             "rules may import io.tocsin.model, java.util and java.time, and static io.tocsin.model.Rules";
     private static final Pattern TYPES =
             Pattern.compile("(io\\.tocsin\\.model|java\\.util|java\\.time)\\.([A-Z]\\w*|\\*)");
     private static final Pattern HELPERS = Pattern.compile("io\\.tocsin\\.model\\.Rules\\.\\S+");
+
+    static final String ALL_HELPERS = "io.tocsin.model.Rules.*";
 
     private final DrlText text;
     private final PackageDescr tree;
@@ -29,24 +31,22 @@ final class HeaderCheck {
 
     static List<RuleProblem> problems(RuleFile file) {
         HeaderCheck check = new HeaderCheck(file);
-        check.checkPackage();
         check.tree.getImports().forEach(check::checkImport);
         check.tree.getFunctionImports().forEach(check::checkStaticImport);
         check.checkDeclarations();
         return check.problems;
     }
 
-    private void checkPackage() {
-        if (!"rules".equals(tree.getName())) {
-            add(find("package", 0), "package is \"" + tree.getName() + "\"", "every rule file says package rules;");
-        }
+    /** Whether rules may import a type, and it exists. */
+    static boolean isAllowed(String type) {
+        return TYPES.matcher(type).matches() && (type.endsWith("*") || FactTypes.load(type) != null);
     }
 
     private void checkImport(ImportDescr imported) {
         String type = imported.getTarget();
         if (!TYPES.matcher(type).matches()) {
             add(at(imported), "import of " + type + " is not allowed", ALLOWED);
-        } else if (!type.endsWith("*") && FactTypes.load(type) == null) {
+        } else if (!isAllowed(type)) {
             add(at(imported), "there is no " + type, "the facts are " + String.join(", ", FactTypes.names()));
         }
     }
@@ -70,18 +70,20 @@ final class HeaderCheck {
         List<Object> declared = new ArrayList<>(tree.getTypeDeclarations());
         declared.addAll(tree.getEnumDeclarations());
         declared.addAll(tree.getEntryPointDeclarations());
-        declared.addAll(tree.getWindowDeclarations());
+        declarations.put("window", tree.getWindowDeclarations());
         declarations.put("declare", declared);
         declarations.forEach((word, found) -> {
             if (!found.isEmpty()) {
                 forbidden(word);
             }
         });
-        tree.getAttributes().forEach(attribute -> forbidden(attribute.getName()));
+        tree.getAttributes().stream()
+                .filter(attribute -> !RuleAttributes.isDefault(attribute))
+                .forEach(attribute -> forbidden(attribute.getName()));
     }
 
     private void forbidden(String word) {
-        add(find(word, 0), "\"" + word + "\" is not allowed", "a file has package, imports and rules");
+        add(find(word, 0), "\"" + word + "\" is not allowed", Alternatives.to(word));
     }
 
     private int at(ImportDescr imported) {

@@ -10,10 +10,15 @@ import java.util.regex.Pattern;
 import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.AndDescr;
 import org.drools.drl.ast.descr.BaseDescr;
+import org.drools.drl.ast.descr.CollectDescr;
+import org.drools.drl.ast.descr.ConditionalBranchDescr;
 import org.drools.drl.ast.descr.ConditionalElementDescr;
+import org.drools.drl.ast.descr.EntryPointDescr;
 import org.drools.drl.ast.descr.EvalDescr;
 import org.drools.drl.ast.descr.ExistsDescr;
+import org.drools.drl.ast.descr.NamedConsequenceDescr;
 import org.drools.drl.ast.descr.PatternDescr;
+import org.drools.drl.ast.descr.WindowReferenceDescr;
 
 /** Checks the patterns of a left side, each by itself. */
 final class PatternCheck {
@@ -56,13 +61,17 @@ final class PatternCheck {
     /** Looks for elements that rules do not use: {@code eval}, {@code from}, and groups in {@code exists}. */
     private void checkElement(BaseDescr element) {
         if (element instanceof PatternDescr pattern) {
-            if (pattern.getSource() instanceof AccumulateDescr accumulate) {
+            if (pattern.getObjectType() == null) {
+                add(place(pattern), "OOPath in " + rule.name(), Alternatives.to("/"));
+            } else if (pattern.getSource() instanceof AccumulateDescr accumulate) {
                 checkElement(accumulate.getInput());
             } else if (pattern.getSource() != null) {
-                add(place(pattern), "facts come from the engine only", "leave out from");
+                add(place(pattern), "facts come from the engine only", Alternatives.to(sourceWord(pattern)));
             }
+        } else if (element instanceof NamedConsequenceDescr || element instanceof ConditionalBranchDescr) {
+            add(place(element), "a named consequence in a left side", Alternatives.to("do"));
         } else if (element instanceof EvalDescr) {
-            add(place(element), "\"eval\" in a left side", "write a constraint instead of eval");
+            add(place(element), "\"eval\" in a left side", Alternatives.to("eval"));
         } else if (element instanceof AccumulateDescr accumulate) {
             checkElement(accumulate.getInput());
         } else if (element instanceof ConditionalElementDescr group) {
@@ -75,6 +84,16 @@ final class PatternCheck {
         }
     }
 
+    private static String sourceWord(PatternDescr pattern) {
+        if (pattern.getSource() instanceof CollectDescr) {
+            return "collect";
+        }
+        if (pattern.getSource() instanceof WindowReferenceDescr) {
+            return "window";
+        }
+        return pattern.getSource() instanceof EntryPointDescr ? "entry-point" : "from";
+    }
+
     private int place(BaseDescr element) {
         return text.offset(element.getLine(), element.getColumn() + 1);
     }
@@ -83,16 +102,20 @@ final class PatternCheck {
         if (pattern.tree().getSource() != null) {
             return;
         }
+        if (pattern.tree().isQuery()) {
+            add(pattern.at(), "\"" + pattern.name() + "\" is called as a query", Alternatives.to("query"));
+            return;
+        }
         if (pattern.type() == null) {
             add(
                     pattern.at(),
                     "unknown fact \"" + pattern.name() + "\"",
-                    FactTypes.hint(pattern.name(), FactTypes.names()));
+                    FactTypes.hint(pattern.name(), FactTypes.names()) + Alternatives.toFact(pattern.name()));
             return;
         }
         if (!pattern.tree().getBehaviors().isEmpty()) {
             int over = text.find("over", pattern.at(), rule.section().end());
-            add(Math.max(pattern.at(), over), "readings have no windows", "match a Trend instead");
+            add(Math.max(pattern.at(), over), "readings have no windows", Alternatives.to("over"));
         }
         ConstraintRanges ranges = new ConstraintRanges(pattern.type());
         pattern.constraints().forEach(constraint -> checkConstraint(pattern.type(), constraint, ranges));

@@ -17,24 +17,48 @@ public final class RightSide {
 
     private final List<Call> calls;
 
-    private RightSide(DrlText text, int from, int to) {
+    private RightSide(List<Call> calls) {
+        this.calls = List.copyOf(calls);
+    }
+
+    static RightSide of(DrlText text, int from, int to, RuleFunctions functions) {
         List<Call> found = new ArrayList<>();
         Matcher call = CALL.matcher(text.code()).region(from, to);
         call.useTransparentBounds(true);
         while (call.find()) {
             String name = call.group().strip().replaceAll("\\s*\\.\\s*", ".").replaceAll("\\s+", " ");
-            found.add(new Call(name, call.start(), arguments(text, call.end(), to)));
+            found.add(new Call(name, call.start(), arguments(text, call.end(), to, functions)));
         }
-        calls = List.copyOf(found);
+        return new RightSide(found);
     }
 
-    static RightSide of(DrlText text, int from, int to) {
-        return new RightSide(text, from, to);
-    }
-
-    /** The right sides of all rules in a text. */
+    /** The right sides of all rules in a text, which includes the functions that they use. */
     public static RightSide of(String drl) {
-        return new RightSide(new DrlText("", drl), 0, drl.length());
+        DrlText text = new DrlText("", drl);
+        return of(text, 0, drl.length(), new RuleFunctions(List.of(text)));
+    }
+
+    /** The calls of each {@code insertLogical} by themselves. */
+    List<RightSide> conclusions() {
+        List<RightSide> conclusions = new ArrayList<>();
+        int start = 0;
+        for (int i = 1; i <= calls.size(); i++) {
+            if (i == calls.size() || calls.get(i).name().equals("insertLogical")) {
+                conclusions.add(new RightSide(calls.subList(start, i)));
+                start = i;
+            }
+        }
+        return conclusions;
+    }
+
+    /** Those of the conclusions that are findings. */
+    List<RightSide> findings() {
+        return conclusions().stream().filter(one -> one.finding() != null).toList();
+    }
+
+    /** Whether there are findings, and each is about a whole cluster. */
+    public boolean findsAboutCluster() {
+        return !findings().isEmpty() && findings().stream().allMatch(one -> one.first("Finding.ofCluster") != null);
     }
 
     /**
@@ -46,17 +70,18 @@ public final class RightSide {
     record Call(String name, int at, List<Argument> arguments) {
         /** The argument at an index, from 0; an empty one if there are fewer. */
         Argument argument(int index) {
-            return index < arguments.size() ? arguments.get(index) : new Argument("", at);
+            return index < arguments.size() ? arguments.get(index) : new Argument("", "", at);
         }
     }
 
     /**
      * An argument of a call, or a value that a constraint compares with.
      *
-     * @param code as written, without comments
+     * @param code as written, or the value of the constant that it calls
+     * @param written as written, without comments
      * @param at where it begins
      */
-    record Argument(String code, int at) {
+    record Argument(String code, String written, int at) {
         private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"");
 
         /** The text between the quotes; null if this is no text literal. */
@@ -66,7 +91,7 @@ public final class RightSide {
         }
     }
 
-    private static List<Argument> arguments(DrlText text, int open, int to) {
+    private static List<Argument> arguments(DrlText text, int open, int to, RuleFunctions functions) {
         List<Argument> arguments = new ArrayList<>();
         int end = text.closing(open, to);
         int start = open + 1;
@@ -74,8 +99,9 @@ public final class RightSide {
             char c = text.code().charAt(i);
             if (c == ',' || i == end) {
                 int at = text.skipSpaces(start, i);
-                arguments.add(new Argument(
-                        text.uncommented().subSequence(at, i).toString().strip(), at));
+                String written =
+                        text.uncommented().subSequence(at, i).toString().strip();
+                arguments.add(new Argument(functions.resolved(written), written, at));
                 start = i + 1;
             } else if ("([{".indexOf(c) >= 0) {
                 i = text.closing(i, end);
@@ -102,7 +128,7 @@ public final class RightSide {
         return calls;
     }
 
-    /** The call that makes the finding; null if the rule concludes something else. */
+    /** The call that makes the finding of one {@linkplain #conclusions conclusion}; null if it is something else. */
     Call finding() {
         return first("Finding.of", "Finding.ofCluster");
     }
@@ -119,7 +145,11 @@ public final class RightSide {
 
     /** The recovery actions that are needed, as far as they are written as text. */
     public Set<String> actions() {
-        return recoversIfConfigured() ? Set.of() : literals(1, "new Recovery");
+        Set<String> actions = new LinkedHashSet<>();
+        conclusions().stream()
+                .filter(one -> !one.recoversIfConfigured())
+                .forEach(one -> actions.addAll(one.literals(1, "new Recovery")));
+        return actions;
     }
 
     /** Whether its recovery actions are tried only if they are configured. */

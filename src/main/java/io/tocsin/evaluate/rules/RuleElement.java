@@ -11,11 +11,14 @@ import java.util.List;
  * @param line the line of the file on which it begins
  */
 public record RuleElement(String text, int line) {
-    /** The elements of a rule; each ends with the bracket that closes it. */
+    /** The elements of a rule, with the values of constants as the compiler gets them; each ends with the bracket that closes it. */
     public static List<RuleElement> of(RuleInfo rule) {
-        DrlText text = new DrlText(rule.ref().file(), rule.text());
-        int start = text.find("when", 0, rule.text().length()) + "when".length();
-        int then = text.find("then", start, rule.text().length());
+        DrlText written = new DrlText(rule.ref().file(), rule.text());
+        String inlined = new RuleFunctions(List.of(written))
+                .inlined(written, 0, rule.text().length());
+        DrlText text = new DrlText(rule.ref().file(), inlined);
+        int start = text.find("when", 0, inlined.length()) + "when".length();
+        int then = text.find("then", start, inlined.length());
         List<RuleElement> elements = new ArrayList<>();
         for (int i = start; i < then; i++) {
             if (text.code().charAt(i) == '(') {

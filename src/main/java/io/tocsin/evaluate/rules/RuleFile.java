@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.drl.parser.DrlParser;
@@ -17,7 +18,7 @@ import org.kie.internal.builder.conf.LanguageLevelOption;
  * A rule file as parsed. A rule with a syntax error is left out, so that the other rules are checked nevertheless.
  *
  * @param name its path below the rules folder, such as {@code threshold/memory.drl}
- * @param text the whole file
+ * @param text the whole file, with its functions blank
  * @param tree the syntax tree without what has a syntax error; null if nothing can be parsed
  * @param header the section before the first rule; null if it has a syntax error
  * @param rules the rules without a syntax error
@@ -31,9 +32,8 @@ record RuleFile(
         List<RuleOutline> rules,
         List<RuleProblem> problems) {
 
-    static RuleFile parse(String name, String raw) {
-        DrlText text = new DrlText(name, RuleFolder.normal(raw));
-        return new SectionParser(text).file();
+    static RuleFile parse(DrlText written, RuleFunctions functions) {
+        return new SectionParser(written, functions).file();
     }
 
     /** The family of the rules in a file: the folder it lies in. */
@@ -44,13 +44,17 @@ record RuleFile(
 
     /** Parses a file, and section by section where it has a syntax error: after the first error the rest is rarely right. */
     private static final class SectionParser {
+        private final DrlText written;
+        private final RuleFunctions functions;
         private final DrlText text;
         private final List<DrlText.Section> sections;
         private final List<DrlText.Section> rejected = new ArrayList<>();
         private final List<RuleProblem> problems = new ArrayList<>();
 
-        SectionParser(DrlText text) {
-            this.text = text;
+        SectionParser(DrlText written, RuleFunctions functions) {
+            this.written = written;
+            this.functions = functions;
+            this.text = written.withoutFunctions();
             this.sections = text.sections();
         }
 
@@ -96,24 +100,29 @@ record RuleFile(
                 rules.stream()
                         .filter(rule -> rule.getLine() == line)
                         .findFirst()
-                        .ifPresent(rule -> outlines.add(RuleOutline.of(info(rule), text, section, rule)));
+                        .ifPresent(rule ->
+                                outlines.add(RuleOutline.of(info(rule, section), text, section, rule, functions)));
             }
             return outlines;
         }
 
-        private RuleInfo info(RuleDescr rule) {
+        /** The text of a rule ends with the functions that it uses, so that a change of them is a change of the rule. */
+        private RuleInfo info(RuleDescr rule, DrlText.Section section) {
             int from = text.offset(rule.getLine(), 1);
             int to = text.offset(Math.max(rule.getLine(), rule.getEndLine()) + 1, 1);
-            String body = text.text().substring(from, to).stripTrailing();
+            String body = text.text().substring(from, to).stripTrailing()
+                    + functions.usedBy(text, section.start(), section.end()).stream()
+                            .map(function -> "\n\n" + function.written())
+                            .collect(Collectors.joining());
             RuleRef ref = new RuleRef(rule.getName(), text.file(), rule.getLine());
             return new RuleInfo(ref, family(text.file()), comment(from), body);
         }
 
         /** The text of the comment right above a rule, without its asterisks; empty if there is none. */
         private String comment(int rule) {
-            String above = text.text().substring(0, rule).stripTrailing();
+            String above = written.text().substring(0, rule).stripTrailing();
             int start = above.indexOf("/*", above.lastIndexOf("*/", above.length() - 3) + 1);
-            while (start >= 0 && text.uncommented().charAt(start) != ' ') {
+            while (start >= 0 && written.uncommented().charAt(start) != ' ') {
                 start = above.indexOf("/*", start + 1);
             }
             if (start < 0 || !above.endsWith("*/")) {
@@ -160,7 +169,13 @@ record RuleFile(
                             message.replaceFirst("^\\[ERR \\d+] ", "").replaceFirst(PLACE.pattern(), ""))
                     : "unexpected \"" + found + "\"";
             boolean start = message.contains("'[package");
-            return text.problem(at, what, start ? "expected package, import or rule" : hint(found, at));
+            return text.problem(at, what, start ? atStart(found) : hint(found, at));
+        }
+
+        private static String atStart(String found) {
+            return found.equals("@")
+                    ? "write annotations below the name of their rule"
+                    : Alternatives.to(found, "expected package, import or rule");
         }
 
         private String hint(String found, int at) {

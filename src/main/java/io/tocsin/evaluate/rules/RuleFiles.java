@@ -5,7 +5,6 @@ import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Trend;
 import io.tocsin.routing.RouteTable;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +26,20 @@ public final class RuleFiles {
     private final Set<String> routeTables;
     private final RouteFiles routes;
     private final ConflictCheck conflicts;
+    private final RuleFunctions functions;
+    private final CompilerInput input;
 
     /** Parses and checks texts by file name. */
     public RuleFiles(Map<String, String> texts) {
         names = List.copyOf(texts.keySet());
+        Map<String, DrlText> drl = new TreeMap<>();
+        texts.forEach((name, text) -> {
+            if (!RuleFolder.isTable(name)) {
+                drl.put(name, new DrlText(name, RuleFolder.normal(text)));
+            }
+        });
+        functions = new RuleFunctions(drl.values());
+        functions.all().forEach(this::add);
         Map<String, String> routeTexts = new HashMap<>();
         texts.forEach((name, text) -> {
             if (RouteFiles.isTable(name, text)) {
@@ -38,15 +47,29 @@ public final class RuleFiles {
             } else if (RuleFolder.isTable(name)) {
                 add(new LimitTable(name, RuleFolder.normal(text)));
             } else {
-                add(RuleFile.parse(name, text));
+                add(
+                        RuleFile.parse(drl.get(name), functions),
+                        !drl.get(name).functions().isEmpty());
             }
         });
         routeTables = Set.copyOf(routeTexts.keySet());
         routes = new RouteFiles(routeTexts);
         routes.problems().forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
         routes.rules().forEach(this::add);
-        conflicts = new ConflictCheck(outlines, tables);
+        conflicts = new ConflictCheck(enabled().toList(), tables);
         reviewProblems.addAll(conflicts.problems());
+        input = new CompilerInput(files.values(), functions, errors);
+    }
+
+    private Stream<RuleOutline> enabled() {
+        return outlines.stream().filter(rule -> !RuleAttributes.isDisabled(rule.info()));
+    }
+
+    private void add(RuleFunction function) {
+        RuleProblem error = FunctionCheck.problem(function, functions);
+        if (error != null) {
+            errors.add(error);
+        }
     }
 
     private void add(LimitTable table) {
@@ -55,7 +78,7 @@ public final class RuleFiles {
         table.rules().forEach(this::add);
     }
 
-    private void add(RuleFile file) {
+    private void add(RuleFile file, boolean hasFunctions) {
         files.put(file.name(), file);
         errors.addAll(file.problems());
         if (RuleFolder.isDraft(file.text().text())) {
@@ -67,11 +90,13 @@ public final class RuleFiles {
                             "set its numbers, then delete this line")
                     .asWarning());
         }
-        boolean empty = file.text().text().isBlank();
+        boolean empty = !hasFunctions && file.text().text().isBlank();
         if (empty) {
             errors.add(RuleProblem.error(
                     file.name(), 1, 1, "the file is empty", "if its rules are not wanted, delete it and its scenario"));
-        } else if (file.text().rules().isEmpty() && file.problems().isEmpty()) {
+        } else if (!hasFunctions
+                && file.text().rules().isEmpty()
+                && file.problems().isEmpty()) {
             reviewProblems.add(RuleProblem.error(
                             file.name(), 1, 1, "contains no rule", "delete it and its scenario, or write a rule")
                     .asWarning());
@@ -86,7 +111,7 @@ public final class RuleFiles {
             add(rule.info());
             errors.addAll(RuleLint.problems(rule));
             reviewProblems.addAll(CommentCheck.problems(rule));
-            ShownLimit.of(rule).ifPresent(limit -> reviewProblems.add(limit.problem()));
+            ShownLimit.of(rule).forEach(limit -> reviewProblems.add(limit.problem()));
         }
     }
 
@@ -139,7 +164,7 @@ public final class RuleFiles {
     /** The receivers, runbooks and recovery actions that rules name. */
     public List<ExternalReference> references() {
         return Stream.of(
-                        outlines.stream().flatMap(rule -> ExternalReference.of(rule).stream()),
+                        enabled().flatMap(rule -> ExternalReference.of(rule).stream()),
                         tables.stream().flatMap(table -> table.references().stream()),
                         routes.references().stream())
                 .flatMap(references -> references)
@@ -148,7 +173,7 @@ public final class RuleFiles {
 
     /** The recovery actions that rules need, as far as they are written as text; sorted. */
     public Set<String> recoveryActions() {
-        return outlines.stream()
+        return enabled()
                 .flatMap(rule -> rule.right().actions().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -156,7 +181,7 @@ public final class RuleFiles {
     /** The receivers that rules route alerts to, as far as they are written as text; sorted. */
     public Set<String> routedReceivers() {
         return Stream.concat(
-                        outlines.stream().flatMap(rule -> rule.right().receivers().stream()),
+                        enabled().flatMap(rule -> rule.right().receivers().stream()),
                         routes().rows().stream().flatMap(row -> row.target().receivers().stream()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -203,23 +228,9 @@ public final class RuleFiles {
         return routes.table();
     }
 
-    /** The DRL to compile, by file name: the rules without an error, each at its line. */
+    /** The DRL to compile, by file name: the rules and functions without an error, see {@link CompilerInput}. */
     public Map<String, String> compilable() {
-        Map<String, String> texts = new TreeMap<>();
-        files.forEach((name, file) -> {
-            List<Integer> lines = errors.stream()
-                    .filter(fault -> fault.file().equals(name))
-                    .map(RuleProblem::line)
-                    .toList();
-            List<DrlText.Section> sections = file.text().sections();
-            List<DrlText.Section> faulty = sections.stream()
-                    .filter(section ->
-                            lines.stream().anyMatch(line -> file.text().contains(section, line)))
-                    .toList();
-            if (!faulty.contains(sections.get(0)) && faulty.size() < sections.size() - 1) {
-                texts.put(name, file.text().without(faulty));
-            }
-        });
+        Map<String, String> texts = input.all();
         if (!limits().isEmpty()) {
             texts.put(
                     LimitDrl.FILE,
@@ -228,23 +239,31 @@ public final class RuleFiles {
         return texts;
     }
 
-    /** The same DRL with each limit that a finding shows as the rule compares with it, see {@link ShownLimit}. */
-    public Map<String, String> withCorrectedLimits(Map<String, String> drl) {
-        Map<String, String> texts = new TreeMap<>(drl);
-        List<ShownLimit> limits = new ArrayList<>();
-        outlines.forEach(rule -> ShownLimit.of(rule).ifPresent(limits::add));
-        // from the end, so that earlier offsets stay right
-        limits.sort(Comparator.comparingInt(ShownLimit::at).reversed());
-        limits.forEach(limit -> texts.computeIfPresent(limit.file(), (name, text) -> limit.corrected(text)));
-        return texts;
+    /** The DRL of only some of the {@link #compilableRules} and {@link #compilableFunctions}, with all that they need. */
+    public Map<String, String> compilable(List<RuleInfo> parts) {
+        return input.only(parts.stream().map(RuleInfo::ref).collect(Collectors.toSet()));
     }
 
-    /** The rules in {@link #compilable} that stand in a file. */
+    /** The rules in {@link #compilable()} that stand in a file. */
     public List<RuleInfo> compilableRules() {
-        Map<String, String> drl = compilable();
-        return rules.values().stream()
-                .filter(rule -> !RuleFolder.isTable(rule.ref().file()))
-                .filter(rule -> drl.getOrDefault(rule.ref().file(), "").contains(rule.text()))
+        return input.rules().stream().map(RuleOutline::info).toList();
+    }
+
+    /** The functions in {@link #compilable()}, each with its own text only. */
+    public List<RuleInfo> compilableFunctions() {
+        return input.functions().stream().map(RuleFunction::info).toList();
+    }
+
+    /** The names of the functions that a rule or function calls, directly or through others. */
+    public List<String> functionsUsedBy(RuleInfo part) {
+        DrlText text = new DrlText("", part.text());
+        return functions.usedBy(text, 0, part.text().length()).stream()
+                .map(RuleFunction::name)
                 .toList();
+    }
+
+    /** The names of the helpers and functions, sorted. */
+    public Set<String> callable() {
+        return functions.withHelpers();
     }
 }

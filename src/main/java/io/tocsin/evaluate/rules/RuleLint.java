@@ -16,7 +16,9 @@ final class RuleLint {
 
     static List<RuleProblem> problems(RuleOutline rule) {
         RuleLint lint = new RuleLint(rule);
-        lint.checkAttributes();
+        lint.problems.addAll(RuleAttributes.problems(rule));
+        int start = rule.section().start();
+        lint.add(FunctionCheck.draft(rule.text(), start, start, rule.section().end(), rule.functions()));
         List<RuleProblem> inPatterns = PatternCheck.problems(rule);
         lint.problems.addAll(inPatterns);
         if (inPatterns.isEmpty()) {
@@ -32,25 +34,6 @@ final class RuleLint {
         if (problem != null) {
             problems.add(problem);
         }
-    }
-
-    /** A rule has no attributes, annotations or parent; those in the header of the file are reported there. */
-    private void checkAttributes() {
-        List<String> words = new ArrayList<>(rule.tree().getAttributes().keySet());
-        words.addAll(rule.tree().getAnnotationNames());
-        if (rule.tree().getParentName() != null) {
-            words.add("extends");
-        }
-        words.stream()
-                .sorted()
-                .map(word -> rule.text()
-                        .find(word, rule.section().start(), rule.section().end()))
-                .filter(at -> at >= 0)
-                .findFirst()
-                .ifPresent(at -> problems.add(rule.problem(
-                        at,
-                        "\"" + rule.text().word(at) + "\" is not allowed",
-                        "rules have no order, no timer and no other attribute")));
     }
 
     private void checkDurations() {

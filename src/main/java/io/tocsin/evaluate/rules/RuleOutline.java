@@ -31,6 +31,7 @@ import org.drools.drl.ast.descr.RuleDescr;
  * @param patterns the patterns of the left side in the order written, with those of groups and accumulates
  * @param variables the names that the left side binds
  * @param right the right side
+ * @param functions those of all files
  */
 record RuleOutline(
         RuleInfo info,
@@ -41,36 +42,39 @@ record RuleOutline(
         int then,
         List<FactPattern> patterns,
         TreeSet<String> variables,
-        RightSide right) {
+        RightSide right,
+        RuleFunctions functions) {
     private static final Pattern VARIABLE = Pattern.compile("([\\w$]+)\\s*:(?![:\\w]*:)");
     private static final Pattern FIELD_VARIABLE = Pattern.compile("(\\$\\w+)\\s*:\\s*([a-z]\\w*)");
 
-    static RuleOutline of(RuleInfo info, DrlText text, DrlText.Section section, RuleDescr tree) {
+    static RuleOutline of(
+            RuleInfo info, DrlText text, DrlText.Section section, RuleDescr tree, RuleFunctions functions) {
         int when = text.find("when", section.start(), section.end());
         int then = text.find("then", section.start(), section.end());
         List<FactPattern> patterns = new ArrayList<>();
-        collect(text, tree.getLhs(), Role.EACH, patterns);
+        collect(text, functions, tree.getLhs(), Role.EACH, patterns);
         TreeSet<String> variables = new TreeSet<>();
         Matcher variable = VARIABLE.matcher(text.code()).region(when + "when".length(), then);
         while (variable.find()) {
             variables.add(variable.group(1));
         }
-        RightSide right = RightSide.of(text, then, section.end());
-        return new RuleOutline(info, text, section, tree, when, then, patterns, variables, right);
+        RightSide right = RightSide.of(text, then, section.end(), functions);
+        return new RuleOutline(info, text, section, tree, when, then, patterns, variables, right, functions);
     }
 
-    private static void collect(DrlText text, BaseDescr element, Role role, List<FactPattern> patterns) {
+    private static void collect(
+            DrlText text, RuleFunctions functions, BaseDescr element, Role role, List<FactPattern> patterns) {
         if (element instanceof PatternDescr pattern) {
             if (pattern.getSource() instanceof AccumulateDescr accumulate) {
-                collect(text, accumulate.getInput(), Role.ACCUMULATED, patterns);
-            } else {
-                patterns.add(FactPattern.of(text, pattern, role));
+                collect(text, functions, accumulate.getInput(), Role.ACCUMULATED, patterns);
+            } else if (pattern.getObjectType() != null) {
+                patterns.add(FactPattern.of(text, functions, pattern, role));
             }
         } else if (element instanceof AccumulateDescr accumulate) {
-            collect(text, accumulate.getInput(), Role.ACCUMULATED, patterns);
+            collect(text, functions, accumulate.getInput(), Role.ACCUMULATED, patterns);
         } else if (element instanceof ConditionalElementDescr group) {
             Role inner = role == Role.ACCUMULATED ? role : role(group, role);
-            group.getDescrs().forEach(child -> collect(text, (BaseDescr) child, inner, patterns));
+            group.getDescrs().forEach(child -> collect(text, functions, (BaseDescr) child, inner, patterns));
         }
     }
 
@@ -87,6 +91,16 @@ record RuleOutline(
     /** {@code rule "memory is above 85 percent"}. */
     String name() {
         return "rule \"" + info.ref().name() + "\"";
+    }
+
+    /** The functions that it calls, directly or through others. */
+    List<RuleFunction> usedFunctions() {
+        return functions.usedBy(text, section.start(), section.end());
+    }
+
+    /** The left side with the values of constants in place of their calls. */
+    DrlText left() {
+        return new DrlText(text.file(), functions.inlined(text, when, then));
     }
 
     /** The types of the variables that are bound to a field; without those bound to fields of different types. */

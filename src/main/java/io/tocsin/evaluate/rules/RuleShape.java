@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * The text of a rule without its numbers. Two rules of one shape differ in limits, durations and counts, and in how messages
- * state them; never in the facts they match, the severity or the receivers. Comments and the name of the rule do not count.
+ * state them; never in the facts they match, the severity or the receivers. Comments, annotations, attributes and the name of the rule do not count.
  */
 public final class RuleShape {
     private static final Pattern TOKEN = Pattern.compile("//[^\\n]*+|/\\*(?s:.*?)\\*/"
@@ -31,14 +31,16 @@ public final class RuleShape {
         return RuleFolder.isTable(rule.ref().file()) ? rule.ref().name() : of(rule.text(), false);
     }
 
-    /** The same with the numbers; equal for two rules that differ in comments, layout and name only. */
+    /** The same with the numbers; equal for two rules that differ in comments, layout, annotations, attributes and name only. */
     public static String withNumbers(RuleInfo rule) {
         return RuleFolder.isTable(rule.ref().file()) ? rule.text() : of(rule.text(), true);
     }
 
     private static String of(String drl, boolean numbers) {
         List<String> tokens = new ArrayList<>();
-        Matcher token = TOKEN.matcher(drl);
+        DrlText text = new DrlText("", drl);
+        int when = Math.max(0, text.find("when", 0, drl.length()));
+        Matcher token = TOKEN.matcher(drl).region(when, drl.length());
         while (token.find()) {
             boolean comment = token.group().startsWith("//") || token.group().startsWith("/*");
             if (!numbers && token.group("text") != null) {
@@ -49,9 +51,6 @@ public final class RuleShape {
             } else if (!comment) {
                 tokens.add(token.group());
             }
-        }
-        if (tokens.size() > 1) {
-            tokens.remove(1);
         }
         return String.join(" ", tokens);
     }

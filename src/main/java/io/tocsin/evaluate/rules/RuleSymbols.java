@@ -41,6 +41,7 @@ public final class RuleSymbols {
             "double",
             "float",
             "boolean");
+    private static final Set<String> TEMPORAL = Set.of(Alternatives.TEMPORAL.split(" "));
     private static final TreeSet<String> STR_OPERATORS = new TreeSet<>(Set.of("startsWith", "endsWith", "length"));
     private static final TreeSet<String> HELPERS = methods(Rules.class);
 
@@ -124,10 +125,14 @@ public final class RuleSymbols {
                     : unknown(name.start(), "str has no \"" + found + "\"", FactTypes.hint(found, STR_OPERATORS));
         }
         String after = code.substring(name.end()).stripLeading();
+        if (TEMPORAL.contains(found)
+                && !isKnown(found)
+                && !after.startsWith(":")
+                && rule.functions().get(found) == null) {
+            return unknown(name.start(), "\"" + found + "\" compares the times of events", Alternatives.to("after"));
+        }
         if (after.startsWith("(")) {
-            return HELPERS.contains(found) || fields.contains(found) || KEYWORDS.contains(found)
-                    ? null
-                    : unknown(name.start(), "there is no helper \"" + found + "\"", FactTypes.hint(found, HELPERS));
+            return checkCall(found, name.start());
         }
         RuleProblem constant = unknownConstant(name);
         if (constant != null || after.startsWith(":") || isKnown(found)) {
@@ -136,11 +141,36 @@ public final class RuleSymbols {
         if (found.startsWith("$")) {
             return unbound(rule, found, constraint.at() + name.start());
         }
+        if (rule.functions().get(found) != null) {
+            return unknown(name.start(), found + " is a function", "call it: " + found + "()");
+        }
         String quotes = FactTypes.nearest(found, fields).isPresent() ? "" : "; put text in quotes";
         return unknown(
                 name.start(),
                 type.getSimpleName() + " has no field \"" + found + "\"",
                 FactTypes.hint(found, fields) + quotes);
+    }
+
+    private RuleProblem checkCall(String name, int at) {
+        RuleFunction function = rule.functions().get(name);
+        if (function != null && fields.contains(name)) {
+            return unknown(
+                    at,
+                    name + " is both a field of " + type.getSimpleName() + " and the function at "
+                            + function.ref().place(),
+                    "write the field without brackets, or give the function another name");
+        }
+        if (function != null || HELPERS.contains(name) || fields.contains(name) || KEYWORDS.contains(name)) {
+            return null;
+        }
+        String field = Alternatives.fieldOfGetter(name);
+        if (field != null && fields.contains(field)) {
+            return unknown(at, type.getSimpleName() + " has no getters", "write " + field + " for " + name + "()");
+        }
+        return unknown(
+                at,
+                "there is no helper \"" + name + "\"",
+                Alternatives.to(name, FactTypes.hint(name, rule.functions().withHelpers())));
     }
 
     /** A problem if a name is an enum of the model that does not have the constant behind it, such as WARNIN. */

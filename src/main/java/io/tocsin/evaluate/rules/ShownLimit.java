@@ -19,10 +19,17 @@ record ShownLimit(RuleOutline rule, RightSide.Argument shown, Comparison compare
             Pattern.compile("(?<![\\w.$])\\d[\\d_]*(?:\\.\\d+)?(?:[eE][+-]?\\d+)?[dDfFlL]?(?![\\w.])");
     private static final Pattern FIELD = Pattern.compile("(\\$\\w+)\\.(\\w+)\\(\\)");
 
-    /** The limit of a rule; empty if the condition has the shown number, or if it is not certain which one is meant. */
-    static Optional<ShownLimit> of(RuleOutline rule) {
-        RightSide.Call value = rule.right().first(".value");
-        RightSide.Call limit = rule.right().first(".max", ".min");
+    /** The limits that the findings of a rule show wrongly. */
+    static List<ShownLimit> of(RuleOutline rule) {
+        return rule.right().findings().stream()
+                .flatMap(finding -> of(rule, finding).stream())
+                .toList();
+    }
+
+    /** The limit of a finding; empty if the condition has the shown number, or if it is not certain which one is meant. */
+    private static Optional<ShownLimit> of(RuleOutline rule, RightSide finding) {
+        RightSide.Call value = finding.first(".value");
+        RightSide.Call limit = finding.first(".max", ".min");
         if (value == null || limit == null || keepsAnAlertOpen(rule)) {
             return Optional.empty();
         }
@@ -61,40 +68,24 @@ record ShownLimit(RuleOutline rule, RightSide.Argument shown, Comparison compare
     }
 
     private static boolean conditionHas(RuleOutline rule, double limit) {
-        return NUMBER.matcher(rule.text().code().subSequence(rule.when(), rule.then()))
-                .results()
-                .anyMatch(found -> number(found.group()) == limit);
+        return NUMBER.matcher(rule.left().code()).results().anyMatch(found -> number(found.group()) == limit);
     }
 
     private static double number(String code) {
         return Double.parseDouble(code.replace("_", "").replaceAll("[dDfFlL]$", ""));
     }
 
-    /** The file of the rule. */
-    String file() {
-        return rule.info().ref().file();
-    }
-
-    /** Where the shown limit stands. */
-    int at() {
-        return shown.at();
-    }
-
-    /** The text of the file with the limit of the condition; the offsets before it stay the same. */
-    String corrected(String text) {
-        return text.startsWith(shown.code(), at())
-                ? text.substring(0, at())
-                        + compared.value()
-                        + text.substring(at() + shown.code().length())
-                : text;
+    /** Puts the limit of the condition into the finding. */
+    TextEdit correction() {
+        return new TextEdit(shown.at(), shown.at() + shown.written().length(), compared.value());
     }
 
     RuleProblem problem() {
         return rule.problem(
-                        at(),
-                        "the finding says limit " + shown.code() + ", but the condition is " + compared.field() + " "
-                                + compared.operator() + " " + compared.value(),
-                        "write " + compared.value() + "; alerts show that until then")
+                        shown.at(),
+                        "the finding says limit " + shown.written() + ", but the condition is " + compared.field() + " "
+                                + compared.operator() + " " + compared.written(),
+                        "write " + compared.written() + "; alerts show that until then")
                 .asWarning();
     }
 }

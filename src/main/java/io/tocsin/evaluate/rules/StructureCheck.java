@@ -4,15 +4,22 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Checks the structure of one rule before it is parsed: {@code when}, {@code then}, {@code end}, brackets, and a right side
- * that is one {@code insertLogical}. The parser's errors for these mistakes name another place.
+ * of nothing but {@code insertLogical}. The parser's errors for these mistakes name another place.
  */
 final class StructureCheck {
-    private static final String ONE_CONCLUSION = "the right side is one insertLogical(…); and nothing else";
+    private static final String ONE_CONCLUSION =
+            "the right side is one insertLogical(…); or several, and nothing else; compute values in a function";
     private static final String RULE = "a rule is: rule \"name\" when … then … end";
+
+    /** A slash where no value stands before it that could be divided. */
+    private static final Pattern OO_PATH =
+            Pattern.compile("(?:^|[:(,;]|\\b(?:not|exists|and|or|from)\\b)\\s*+(\\??/\\s*+[A-Za-z_]\\w*)");
 
     private final DrlText text;
     private final int start;
@@ -46,8 +53,10 @@ final class StructureCheck {
         int right = then + "then".length();
         ForbiddenCode forbidden = new ForbiddenCode(text, name());
         return Stream.<Supplier<RuleProblem>>of(
+                        () -> enabledWithoutValue(when),
                         () -> brackets(left, then, false),
                         () -> forbidden.inLeftSide(left, then),
+                        () -> ooPath(left, then),
                         () -> forbidden.inRightSide(right, close),
                         () -> brackets(right, close, true),
                         () -> conclusion(right, close),
@@ -80,7 +89,7 @@ final class StructureCheck {
                             i, "\"" + c + "\" closes nothing", "is there one too many, or is one not opened?");
                 }
                 open.pop();
-            } else if (c == ';' && statement && !open.isEmpty()) {
+            } else if (c == ';' && statement && !open.isEmpty() && text.code().charAt(open.peek()) != '{') {
                 int line = text.line(open.peek());
                 return text.problem(i, "\";\" before the \"(\" of line " + line + " is closed", "count the brackets");
             }
@@ -93,17 +102,43 @@ final class StructureCheck {
                         "count the brackets up to line " + text.line(to));
     }
 
-    /** Whether the right side is {@code insertLogical( … );}. */
+    private RuleProblem enabledWithoutValue(int when) {
+        int at = text.find("enabled", start, when);
+        return at >= 0 && text.skipSpaces(at + "enabled".length(), when) == when
+                ? text.problem(at, "\"enabled\" has no value", Alternatives.to("enabled"))
+                : null;
+    }
+
+    private RuleProblem ooPath(int from, int to) {
+        Matcher path = OO_PATH.matcher(text.code()).region(from, to);
+        return path.find()
+                ? text.problem(path.start(1), "OOPath (" + path.group(1) + ") in " + name(), Alternatives.to("/"))
+                : null;
+    }
+
+    /** Whether the right side is {@code insertLogical( … );}, once or several times. */
     private RuleProblem conclusion(int from, int to) {
         int first = text.skipSpaces(from, to);
         if (first == to) {
             return text.problem(from, "the right side of " + name() + " is empty", ONE_CONCLUSION);
         }
+        RuleProblem problem = null;
+        while (first < to && (problem = statement(first, to)) == null) {
+            int closed = text.closing(text.skipSpaces(first + "insertLogical".length(), to), to);
+            first = text.skipSpaces(text.skipSpaces(closed + 1, to) + 1, to);
+        }
+        return problem;
+    }
+
+    private RuleProblem statement(int first, int to) {
         int open = text.skipSpaces(first + "insertLogical".length(), to);
         if (text.find("insertLogical", first, to) != first
                 || open >= to
                 || text.code().charAt(open) != '(') {
-            return text.problem(first, quoted(first) + " in the right side of " + name(), ONE_CONCLUSION);
+            return text.problem(
+                    first,
+                    quoted(first) + " in the right side of " + name(),
+                    Alternatives.to(text.word(first), ONE_CONCLUSION));
         }
         int closed = text.closing(open, to);
         int semicolon = text.skipSpaces(closed + 1, to);
@@ -114,10 +149,7 @@ final class StructureCheck {
             return text.problem(
                     closed + 1, "missing ; in " + name(), "found " + quoted(semicolon) + "; " + ONE_CONCLUSION);
         }
-        int more = text.skipSpaces(semicolon + 1, to);
-        return more == to
-                ? null
-                : text.problem(more, quoted(more) + " after insertLogical in " + name(), ONE_CONCLUSION);
+        return null;
     }
 
     private RuleProblem afterEnd(int from) {
@@ -127,7 +159,7 @@ final class StructureCheck {
                 : text.problem(
                         more,
                         quoted(more) + " after the end of " + name(),
-                        "expected the next rule, on a line of its own");
+                        Alternatives.to(text.word(more), "expected the next rule, on a line of its own"));
     }
 
     private String quoted(int at) {

@@ -34,16 +34,18 @@ final class TerminationCheck {
 
     static List<RuleProblem> problems(RuleOutline rule) {
         TerminationCheck check = new TerminationCheck(rule);
-        RightSide.Call finding = rule.right().finding();
-        String alertType = finding == null ? null : finding.argument(0).literal();
-        if (alertType != null) {
-            check.checkSupport(alertType, finding.at());
-            rule.patterns().stream()
-                    .filter(pattern -> pattern.role() != Role.NOT && alertType.equals(requiredType(pattern)))
-                    .forEach(pattern -> check.checkOwnAlert(pattern, alertType, finding.at()));
+        for (RightSide conclusion : rule.right().conclusions()) {
+            RightSide.Call finding = conclusion.finding();
+            String alertType = finding == null ? null : finding.argument(0).literal();
+            if (alertType != null) {
+                check.checkSupport(alertType, finding.at());
+                rule.patterns().stream()
+                        .filter(pattern -> pattern.role() != Role.NOT && alertType.equals(requiredType(pattern)))
+                        .forEach(pattern -> check.checkOwnAlert(pattern, conclusion, alertType, finding.at()));
+            }
+            check.checkClusterHealth(conclusion);
+            check.checkEscalation(conclusion);
         }
-        check.checkClusterHealth();
-        check.checkEscalation();
         return check.problems;
     }
 
@@ -102,8 +104,8 @@ final class TerminationCheck {
     }
 
     /** A pattern over the rule's own alert may not ask for the severity or state that the finding changes. */
-    private void checkOwnAlert(FactPattern alert, String alertType, int at) {
-        RightSide.Call severity = rule.right().first(".info", ".warning", ".critical");
+    private void checkOwnAlert(FactPattern alert, RightSide conclusion, String alertType, int at) {
+        RightSide.Call severity = conclusion.first(".info", ".warning", ".critical");
         String concluded = severity == null ? null : severity.name().substring(1);
         if (concluded != null && alert.constraints().stream().anyMatch(one -> excludes(one, concluded))) {
             add(
@@ -140,8 +142,8 @@ final class TerminationCheck {
         return allKnown && all.stream().allMatch(excludes);
     }
 
-    private void checkClusterHealth() {
-        RightSide.Call health = rule.right().first("clusterHealth", "new ClusterHealth");
+    private void checkClusterHealth(RightSide conclusion) {
+        RightSide.Call health = conclusion.first("clusterHealth", "new ClusterHealth");
         if (health != null && rule.patterns().stream().anyMatch(pattern -> pattern.type() == ClusterHealth.class)) {
             add(
                     health.at(),
@@ -151,8 +153,8 @@ final class TerminationCheck {
     }
 
     /** A rule that concludes the next level at once, whatever the level, goes through all levels in no time. */
-    private void checkEscalation() {
-        RightSide.Call escalation = rule.right().first("new Escalation");
+    private void checkEscalation(RightSide conclusion) {
+        RightSide.Call escalation = conclusion.first("new Escalation");
         if (escalation != null
                 && NEXT_LEVEL.matcher(escalation.argument(1).code()).matches()
                 && AT_ONCE.matcher(escalation.argument(2).code()).matches()

@@ -20,7 +20,7 @@ public final class RulesForJar {
         }
         RuleFiles files =
                 new RuleFiles(RuleFolder.read(rules, false).withoutDrafts().texts());
-        Map<String, String> texts = files.withCorrectedLimits(files.compilable());
+        Map<String, String> texts = files.compilable();
         if (!texts.isEmpty() && !ShippedRuleModule.contains(texts)) {
             RuleCompiler.discard(CompiledRuleCache.compile(texts, cache, CompiledRuleCache.build(jar)));
         }

@@ -40,8 +40,7 @@ class ShownLimitTest {
                         "the finding says limit 85, but the condition is usagePercent > 88",
                         "write 88; alerts show that until then",
                         true));
-        assertThat(files.withCorrectedLimits(files.compilable()).get("x.drl"))
-                .contains(".value($u.usagePercent()).max(88).holdFor(\"30s\")");
+        assertThat(files.compilable().get("x.drl")).contains(".value($u.usagePercent()).max(88).holdFor(\"30s\")");
     }
 
     @ParameterizedTest
@@ -52,18 +51,38 @@ class ShownLimitTest {
             usagePercent > 50 && usagePercent > 60 | max(85)
             usagePercent < 5                     | max(85)
             usagePercent > 88                    | max(80 + 5)
-            usagePercent > 70) Alert(alertType == "memory_usage" | max(85)
+            usagePercent > 70, $n : node) Alert(alertType == "memory_usage", node == $n | max(85)
             """)
     void limitOfTheConditionOrOneThatIsNotCertainStays(String condition, String shown) {
         RuleFiles files = files(condition, shown);
         assertThat(files.reviewProblems()).isEmpty();
-        assertThat(files.withCorrectedLimits(files.compilable())).isEqualTo(files.compilable());
+        assertThat(files.compilable().get("x.drl"))
+                .isEqualTo(RULE.replace("CONDITION", condition).replace("SHOWN", shown));
     }
 
     @Test
     void shippedRulesShowTheirLimits() {
-        RuleFiles shipped =
-                new RuleFiles(RuleFolder.read(Path.of("rules"), false).texts());
-        assertThat(shipped.withCorrectedLimits(shipped.compilable())).isEqualTo(shipped.compilable());
+        assertThat(new RuleFiles(RuleFolder.read(Path.of("rules"), false).texts()).reviewProblems())
+                .noneMatch(problem -> problem.what().contains("the finding says limit"));
+    }
+
+    @Test
+    void constantCountsAsItsNumber() {
+        String rule = RULE.replace("CONDITION", "usagePercent > high()") + "function double high() { return 88; }";
+        assertThat(new RuleFiles(Map.of("x.drl", rule.replace("SHOWN", "max(high())"))).reviewProblems())
+                .isEmpty();
+        RuleFiles files = new RuleFiles(Map.of("x.drl", rule.replace("SHOWN", "max(85)")));
+        assertThat(files.reviewProblems())
+                .singleElement()
+                .asString()
+                .contains("says limit 85, but the condition is usagePercent > high(); write high()");
+        assertThat(files.compilable().get("x.drl")).contains(".max(88.0)");
+    }
+
+    @Test
+    void eachFindingOfARuleIsCorrected() {
+        String second = "max(85)); insertLogical(Finding.of(\"y\", $u).info(\"y\").value($u.usagePercent()).max(7)";
+        assertThat(files("usagePercent > 88", second).compilable().get("x.drl"))
+                .contains(".max(88));", ".max(88).holdFor");
     }
 }

@@ -1,0 +1,58 @@
+package io.tocsin.evaluate.engine;
+
+import java.nio.charset.StandardCharsets;
+import org.drools.modelcompiler.util.EvaluationUtil;
+import org.drools.wiring.api.classloader.ProjectClassLoader;
+
+/**
+ * Compares numbers in constraints as Java does, so that NaN crosses no limit. Drools 10.2.0 takes NaN to be greater than any
+ * number in {@code >=} and {@code <=}, and -0.0 to be less than 0: {@code ratio($errors, $all) >= 0.05} would match without
+ * traffic. Compiled constraints call the static methods of {@link EvaluationUtil} by name, and {@link #useIn} directs these
+ * calls here; what this class does not declare is inherited.
+ */
+public final class NumericComparisons extends EvaluationUtil {
+    /** Both names have the same length, so that one can replace the other in a class file. */
+    private static final String THEIRS = EvaluationUtil.class.getName().replace('.', '/');
+
+    private static final String OURS = NumericComparisons.class.getName().replace('.', '/');
+
+    private NumericComparisons() {}
+
+    /** Has compiled rules compare by this class. Call it before any of their classes is loaded. */
+    public static void useIn(RuleCompiler.Result compiled) {
+        if (THEIRS.length() != OURS.length()) {
+            throw new IllegalStateException(OURS + " must be as long as " + THEIRS);
+        }
+        ProjectClassLoader loader = (ProjectClassLoader) compiled.container().getClassLoader();
+        compiled.module().getClassesMap().forEach((file, bytes) -> {
+            String content = new String(bytes, StandardCharsets.ISO_8859_1);
+            if (content.contains(THEIRS)) {
+                String name = file.substring(0, file.length() - ".class".length());
+                loader.storeClass(
+                        name.replace('/', '.'),
+                        file,
+                        content.replace(THEIRS, OURS).getBytes(StandardCharsets.ISO_8859_1));
+            }
+        });
+    }
+
+    /** {@code a > b}; false if one is null or NaN. */
+    public static boolean greaterThanNumbers(Number a, Number b) {
+        return a != null && b != null && a.doubleValue() > b.doubleValue();
+    }
+
+    /** {@code a >= b}; false if one is null or NaN. */
+    public static boolean greaterOrEqualNumbers(Number a, Number b) {
+        return a != null && b != null && a.doubleValue() >= b.doubleValue();
+    }
+
+    /** {@code a < b}; false if one is null or NaN. */
+    public static boolean lessThanNumbers(Number a, Number b) {
+        return greaterThanNumbers(b, a);
+    }
+
+    /** {@code a <= b}; false if one is null or NaN. */
+    public static boolean lessOrEqualNumbers(Number a, Number b) {
+        return greaterOrEqualNumbers(b, a);
+    }
+}
