@@ -184,3 +184,14 @@ cases:
     expect:
       alerts: [{alert_type: node_silent, node: n1, state: firing, message: "n1 has not reported since 2026-01-05T03:00:00Z"}]
       notifications: [{receiver: log}, {receiver: slack}]
+- name: a configured node that has never reported says so
+  clusters: {default: {nodes: [n1, n2, n3], quorum: 2}}
+  timeline:
+  - at: 0s
+    send: [{type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5, ttl: 1h}, {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5, ttl: 1h}]
+  - at: 61s
+    expect:
+      alerts: [{alert_type: node_silent, node: n3, severity: warning, message: n3 has never reported}]
+  - at: 7m
+    expect:
+      alerts: [{alert_type: node_silent, node: n3, severity: critical, message: n3 has never reported}]

@@ -110,3 +110,23 @@ cases:
       - {receiver: log, change: resolved, alert_type: node_failure}
       - {receiver: slack, change: resolved, alert_type: node_failure}
       - {receiver: pagerduty, change: resolved, alert_type: node_failure}
+- name: the failure that another system has reported is a cause only until the node reports again
+  timeline:
+  - at: 0s
+    send: {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5}
+  - at: 10s
+    send: {type: system_alert, alert_type: node_failure, severity: critical, message: "Node n2 has become unresponsive", context: {failed_node: n2}}
+    ack: {node: n2, by: ann}
+  - at: 2m
+    expect:
+      alerts: [{alert_type: node_failure, state: acknowledged}, {alert_type: node_silent, not_told: consequence of node_failure n2}]
+  - at: 3m
+    send: {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5, ttl: 1h}
+  - at: 4m
+    expect:
+      alerts: [{alert_type: node_silent, state: resolved}]
+      notifications: []
+  - at: 5m
+    send: {type: component_health, node: n2, component: store, status: unhealthy}
+    expect:
+      notifications: [{receiver: log, alert_type: component_unhealthy}, {receiver: slack}, {receiver: pagerduty}]

@@ -42,9 +42,9 @@ cases:
       alerts:
       - {alert_type: component_unhealthy, node: n2, state: firing}
       - {alert_type: component_unhealthy, node: n3, state: firing}
-- name: a cluster_health from outside does not fire
+- name: a cluster_health from outside that has its quorum does not fire
   timeline:
   - at: 0s
-    send: {type: cluster_health, status: unhealthy, healthy_nodes: 1, total_nodes: 3, unhealthy_nodes: [n2, n3], quorum_status: lost}
+    send: {type: cluster_health, status: degraded, healthy_nodes: 2, total_nodes: 3, unhealthy_nodes: [n3], quorum_status: available}
   - at: 10m
     expect: {alerts: [], notifications: []}

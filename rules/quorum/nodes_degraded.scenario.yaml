@@ -42,3 +42,18 @@ cases:
   - at: 10m
     expect:
       alerts: [{alert_type: component_degraded, node: n1, state: firing}]
+- name: nodes that the cluster lists as degraded count too
+  clusters: {default: {nodes: [n1, n2, n3], quorum: 2}}
+  timeline:
+  - at: 0s
+    send: [{type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5, ttl: 1h}, {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5, ttl: 1h}, {type: resource_usage, node: n3, resource_type: cpu, usage_percent: 5, ttl: 1h}]
+  - at: 1s
+    send: {type: cluster_health, status: degraded, degraded_nodes: [n1, n2], quorum_status: available, ttl: 1h}
+  - at: 62s
+    expect:
+      alerts: [{alert_type: nodes_degraded, state: firing, value: 2}]
+  - at: 70s
+    send: {type: cluster_health, status: degraded, degraded_nodes: [n1], quorum_status: available, ttl: 1h}
+  - at: 101s
+    expect:
+      alerts: [{alert_type: nodes_degraded, state: resolved}]

@@ -95,3 +95,37 @@ cases:
   - at: 12m
     expect:
       alerts: [{alert_type: HighCpu, node: n2, state: resolved}, {alert_type: node_silent, node: "prometheus-1:9090", state: resolved}]
+- name: each node in failed_node has an alert of its own
+  timeline:
+  - at: 0s
+    send: {type: system_alert, alert_type: node_failure, severity: critical, message: "Node n2 has become unresponsive", context: {failed_node: n2}}
+    ack: {node: n2, by: ann}
+    expect:
+      alerts: [{alert_type: node_failure, node: n2, subject: n2, state: acknowledged}]
+  - at: 10m
+    send: {type: system_alert, alert_type: node_failure, severity: critical, message: "Node n3 has become unresponsive", context: {failed_node: n3}}
+    expect:
+      alerts: [{alert_type: node_failure, node: n3, subject: n3, state: firing}]
+      notifications: [{receiver: log}, {receiver: slack}, {receiver: pagerduty}]
+  - at: 11m
+    send: {type: system_alert, alert_type: node_failure, severity: critical, context: {failed_node: n3}, ended: true}
+    expect:
+      alerts: [{node: n3, state: resolved}]
+  - at: 12m
+    send: {type: system_alert, alert_type: node_failure, severity: critical, ended: true}
+    expect:
+      alerts: [{node: n2, state: resolved}]
+- name: a failed node that comes back and fails again is a new alert
+  timeline:
+  - at: 0s
+    send: {type: system_alert, alert_type: node_failure, severity: critical, message: "Node n2 has become unresponsive", context: {failed_node: n2}}
+    ack: {node: n2, by: ann}
+  - at: 2m
+    send: {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5, ttl: 1h}
+  - at: 10m
+    expect:
+      alerts: [{alert_type: node_failure, state: acknowledged}]
+  - at: 11m
+    send: {type: system_alert, alert_type: node_failure, severity: critical, message: "Node n2 has become unresponsive", context: {failed_node: n2}}
+    expect:
+      alerts: [{node: n2, state: resolved}, {node: n2, state: firing}]

@@ -20,7 +20,7 @@ public final class Address {
     /** Members → anyone, publish. Array of {@code component_health} messages. */
     public static final String COMPONENT_HEALTH = "tocsin.health.component_health";
 
-    /** Members → anyone, publish. Array of {@code cluster_health} messages, derived ones included. */
+    /** Members → anyone, publish. Array of {@code cluster_health} messages: the worse of the received and the derived health. */
     public static final String CLUSTER_HEALTH = "tocsin.health.cluster_health";
 
     /** Members → anyone, publish. Array of {@code health_check} messages. */

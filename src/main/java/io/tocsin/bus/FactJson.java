@@ -4,6 +4,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.FailedNode;
 import io.tocsin.model.Head;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Facts that rules matched, as they are stored and shown. Readings, sources, topologies and trends survive a round
@@ -146,6 +148,11 @@ final class FactJson {
                 // part of the series key
                 if (json.getString("type").equals(ComponentHealth.TYPE) && free.containsKey("store_id")) {
                     rest.put("store_id", free.getValue("store_id"));
+                }
+                if (json.getString("type").equals(ExternalAlert.TYPE)) {
+                    Stream.of(FailedNode.NAME, FailedNode.REPORTED_AGAIN)
+                            .filter(free::containsKey)
+                            .forEach(name -> rest.put(name, free.getValue(name)));
                 }
                 json.put(field, rest);
             }

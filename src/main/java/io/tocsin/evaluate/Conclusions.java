@@ -5,6 +5,7 @@ import io.tocsin.evaluate.engine.StaleMatchCleaner;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Finding;
+import io.tocsin.model.Head;
 import io.tocsin.model.Origin;
 import io.tocsin.model.Standing;
 import java.util.ArrayList;
@@ -99,8 +100,20 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     /** Returns what withdraws the conclusion of a match, see {@link MatchConclusions.Receiver}. */
     private Runnable conclude(Match by, Object conclusion, Runnable before) {
         return conclusion instanceof Finding finding
-                ? findings.add(finding, by, before)
+                ? findings.add(inThisCluster(finding, by), by, before)
                 : alerts.add(conclusion, rule(), before);
+    }
+
+    /**
+     * Without a topology, the derived health does not know the name of its cluster. A finding about it gets that name as its
+     * subject here, and so is the same alert as one about the received health.
+     */
+    private Finding inThisCluster(Finding finding, Match by) {
+        boolean unnamed = finding.subject().equals(Head.DEFAULT_CLUSTER)
+                && by.getObjects().stream()
+                        .anyMatch(fact -> fact instanceof ClusterHealth health
+                                && !health.cluster().equals(cluster));
+        return unnamed ? finding.subject(cluster) : finding;
     }
 
     @Override

@@ -10,6 +10,6 @@ public enum PutResult {
     OLDER,
     /** Dropped: it begins a series, and {@link SeriesLimit} allows no more. */
     FULL,
-    /** Dropped: a cluster health from outside, while rules derive one here. */
+    /** Held back: a report of the health of a cluster, while other nodes keep reporting a worse one. */
     SUPERSEDED
 }

@@ -9,6 +9,7 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Standing;
+import io.tocsin.model.Topology;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -111,9 +112,6 @@ public final class RuleSession implements AutoCloseable {
         if (facts.forgotten(reading.key()) || facts.renamed(reading.key())) {
             return PutResult.AGAIN;
         }
-        if (reading instanceof ClusterHealth && conclusions.health() != null) {
-            return PutResult.SUPERSEDED;
-        }
         Series series = facts.series().ofNextReading(reading.key());
         if (reading instanceof ExternalAlert alert && alert.ended()) {
             return end(series, alert);
@@ -155,6 +153,15 @@ public final class RuleSession implements AutoCloseable {
     }
 
     private PutResult end(Series series, ExternalAlert alert) {
+        // an end that names no failed node is about all of them
+        List<Series> failed = facts.failedNodes().stream()
+                .filter(one -> !one.isNewerThan(alert)
+                        && ((ExternalAlert) one.reading).aboutCluster().key().equals(alert.key()))
+                .toList();
+        if (failed.stream().anyMatch(one -> one.round == round)) {
+            return PutResult.AGAIN;
+        }
+        facts.forget(failed);
         if (series == null) {
             facts.endUnknown(alert);
             return PutResult.TAKEN;
@@ -306,15 +313,13 @@ public final class RuleSession implements AutoCloseable {
      */
     public void fire() throws RuleFault {
         fireAll();
-        if (conclusions.health() != null && facts.removeReceivedHealth()) {
-            fireAll();
-        }
         round++;
     }
 
     private void fireAll() throws RuleFault {
         try {
             facts.sources().countSilentNodes();
+            facts.noteReturnedNodes();
             if (session.fireAllRules(FIRINGS_PER_SLICE) < FIRINGS_PER_SLICE) {
                 return;
             }
@@ -410,10 +415,27 @@ public final class RuleSession implements AutoCloseable {
         return conclusions.alerts();
     }
 
-    /** The health of the cluster, derived by rules or else received; null if there is neither. */
+    /**
+     * The health of the cluster as people and programs see it: the worse of the derived and the received one; null if there is
+     * neither. Beside a derived health, a report past its ttl counts only while it {@linkplain #isEvidence is evidence} for an alert.
+     */
     public ClusterHealth health() {
         ClusterHealth derived = conclusions.health();
-        return derived != null ? derived : facts.receivedHealth();
+        ClusterHealth report = facts.receivedHealth();
+        if (derived == null) {
+            return report;
+        }
+        if (report == null || !report.fresh() && !isEvidence(report.key())) {
+            return derived;
+        }
+        Topology topology = settings.topology();
+        return CombinedHealth.of(
+                derived, report, topology, topology == null ? this::knowsNode : topology.nodes()::contains);
+    }
+
+    /** Whether any alert of another system names a {@linkplain ExternalAlert#failedNode failed node}. */
+    public boolean hasFailedNodes() {
+        return !facts.failedNodes().isEmpty();
     }
 
     /** The present state of series and sources. */

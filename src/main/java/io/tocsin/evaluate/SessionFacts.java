@@ -3,14 +3,17 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.engine.AlphaFilter;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.FailedNode;
 import io.tocsin.model.Head;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +40,7 @@ final class SessionFacts {
     /** Restored series that were removed because they go on under another key. */
     private final Set<String> renamed = new HashSet<>();
 
+    private final Set<Series> failedNodes = new LinkedHashSet<>();
     private final FormerSeries formerSeries = new FormerSeries();
 
     /** By the key of a series that began lately: the restored readings that it continues. */
@@ -143,6 +147,9 @@ final class SessionFacts {
         series.markChanged(added);
         sources.connect(added, added.expiresAt - added.lastReport);
         series.add(added);
+        if (reading instanceof ExternalAlert alert && alert.failedNode() != null) {
+            failedNodes.add(added);
+        }
         readings.insert(added);
         return added;
     }
@@ -307,6 +314,7 @@ final class SessionFacts {
 
     private void remove(Series one) {
         series.remove(one);
+        failedNodes.remove(one);
         formerSeries.remove(one.key);
         if (one.expiry != null) {
             expiries.cancel(one.expiry);
@@ -323,7 +331,8 @@ final class SessionFacts {
         forget(sources.seriesOf(node));
         // what other systems say of it
         forget(series.all().stream()
-                .filter(one -> node.equals(one.reading.node()))
+                .filter(one -> node.equals(one.reading.node())
+                        || one.reading instanceof ExternalAlert alert && node.equals(alert.failedNode()))
                 .toList());
         all.forEach(sources::remove);
         recurrences.forget(node);
@@ -386,21 +395,27 @@ final class SessionFacts {
 
     /** The cluster health that came in as a reading; null if none did. */
     ClusterHealth receivedHealth() {
-        Series received = receivedHealthSeries();
+        Series received = series.get(receivedHealth);
         return received == null ? null : (ClusterHealth) received.reading;
     }
 
-    /** Removes the cluster health that came in as a reading; whether there was one. */
-    boolean removeReceivedHealth() {
-        Series received = receivedHealthSeries();
-        if (received != null) {
-            remove(received);
-        }
-        return received != null;
+    /** The series of the alerts that name a failed node. */
+    Collection<Series> failedNodes() {
+        return failedNodes;
     }
 
-    private Series receivedHealthSeries() {
-        return series.get(receivedHealth);
+    /** Notes in each alert about a failed node whether that node has been heard since. */
+    void noteReturnedNodes() {
+        for (Series one : failedNodes) {
+            ExternalAlert alert = (ExternalAlert) one.reading;
+            SourceState node = FailedNode.hasReportedAgain(alert) ? null : sources.get(alert.failedNode(), null);
+            if (node != null && node.reported && node.lastSeen > one.lastReport) {
+                one.reading = FailedNode.reportedAgain(alert, Instant.ofEpochMilli(node.lastSeen));
+                series.markChanged(one);
+                readings.update(one);
+                conclusions.markKeysOf(one.key);
+            }
+        }
     }
 
     SeriesMap series() {

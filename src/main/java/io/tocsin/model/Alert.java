@@ -188,6 +188,33 @@ public record Alert(
         return with(other, symptom, degraded, nextEscalationAt, suppression, incident);
     }
 
+    /** The same under another key and about another node; keeps its id. */
+    public Alert under(AlertKey other, String otherNode) {
+        return new Alert(
+                id,
+                other,
+                otherNode,
+                labels,
+                symptom,
+                state,
+                stale,
+                degraded,
+                level,
+                levelSince,
+                nextEscalationAt,
+                since,
+                firedAt,
+                ack,
+                resolution,
+                updatedAt,
+                revision,
+                ruleHash,
+                firedMessage,
+                firedValue,
+                suppression,
+                incident);
+    }
+
     /** The same with another due time of its next level, which is displayed but is no change of the alert. */
     public Alert planned(Instant next) {
         return with(key, symptom, degraded, next, suppression, incident);

@@ -30,6 +30,24 @@ public record Because(
         Instant lostAt) {
     public Because {
         facts = List.copyOf(facts);
+        for (Object fact : facts) {
+            if (isDerived(fact)) {
+                facts = facts.stream().map(Because::described).toList();
+                break;
+            }
+        }
+    }
+
+    private static boolean isDerived(Object fact) {
+        return fact instanceof ClusterHealth health && health.origin() == Origin.DERIVED;
+    }
+
+    /** A derived health is kept as text, because it is no reading that could be restored or waited for. */
+    private static Object described(Object fact) {
+        return isDerived(fact) && fact instanceof ClusterHealth health
+                ? "derived cluster health: " + health.status().wire() + ", " + health.healthyNodes() + " of "
+                        + health.totalNodes() + " nodes healthy"
+                : fact;
     }
 
     /** A reason from the rule set in force, whose finding holds. */
@@ -96,6 +114,9 @@ public record Because(
 
     /** The series of a fact; null if it has none. */
     public static String series(Object fact) {
-        return fact instanceof Reading reading ? reading.key() : fact instanceof Trend trend ? trend.key() : null;
+        if (fact instanceof Reading reading) {
+            return isDerived(reading) ? null : reading.key();
+        }
+        return fact instanceof Trend trend ? trend.key() : null;
     }
 }

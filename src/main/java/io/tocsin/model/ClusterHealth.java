@@ -3,7 +3,8 @@ package io.tocsin.model;
 import java.util.List;
 
 /**
- * The health of a whole monitored cluster, concluded by quorum rules or received as telemetry.
+ * The health of a whole monitored cluster, concluded by quorum rules or received as telemetry. Both are facts
+ * at the same time; only the received one is a series.
  *
  * @param head common fields
  * @param status overall status
@@ -30,7 +31,7 @@ public record ClusterHealth(
     public ClusterHealth {
         degradedNodes = degradedNodes == null ? List.of() : List.copyOf(degradedNodes);
         unhealthyNodes = unhealthyNodes == null ? List.of() : List.copyOf(unhealthyNodes);
-        head = head.keyed(TYPE);
+        head = origin == Origin.DERIVED ? head.keyed(TYPE, origin.wire()) : head.keyed(TYPE);
     }
 
     @Override

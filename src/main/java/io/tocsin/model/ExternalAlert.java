@@ -30,7 +30,22 @@ public record ExternalAlert(
 
     public ExternalAlert {
         context = context == null ? Map.of() : Values.copy(context);
-        head = head.keyed(TYPE, alertType);
+        String failed = failedNode(head, context, repeatedBy);
+        head = failed == null
+                ? head.keyed(TYPE, alertType)
+                : head.keyed(TYPE, alertType, FailedNode.NAME + "=" + failed);
+    }
+
+    private static String failedNode(Head head, Map<String, Object> context, String repeatedBy) {
+        return head.node() == null && repeatedBy == null ? FailedNode.in(context) : null;
+    }
+
+    /**
+     * The node in {@code context.failed_node}, which the alert is about; each such node has a series of its own. Null if the alert
+     * has a {@link #node}, or is {@linkplain #repeatedBy repeated} and therefore identified by its labels.
+     */
+    public String failedNode() {
+        return failedNode(head, context, repeatedBy);
     }
 
     /** An alert that was not posted to Alertmanager's API or to a webhook. */
@@ -65,10 +80,16 @@ public record ExternalAlert(
         return new ExternalAlert(head, alertType, severity, message, context, repeatedBy, ended, posting);
     }
 
+    /** The same without its {@link #failedNode}, as an alert about the whole cluster. */
+    public ExternalAlert aboutCluster() {
+        return new ExternalAlert(head.without(head.infoLabels()), alertType, severity, message, Map.of());
+    }
+
     @Override
     public String subject() {
         Map<String, String> labels = head.seriesLabels();
-        return AlertKey.subject((node() == null ? cluster() : SeriesNames.node(node()))
+        String about = node() == null ? failedNode() : node();
+        return AlertKey.subject((about == null ? cluster() : SeriesNames.node(about))
                 + (labels.isEmpty() ? "" : SeriesNames.labels(labels)));
     }
 }

@@ -56,7 +56,8 @@ public record Finding(
 
     /** A finding about one series; subject, node and labels are the reading's. The severity is warning unless set. */
     public static Finding of(String alertType, Reading reading) {
-        return start(alertType, reading.subject(), reading.node(), reading.labels());
+        String failed = reading instanceof ExternalAlert alert ? alert.failedNode() : null;
+        return start(alertType, reading.subject(), failed == null ? reading.node() : failed, reading.labels());
     }
 
     /** A finding about a node. */

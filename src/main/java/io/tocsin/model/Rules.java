@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -99,7 +100,8 @@ public final class Rules {
     }
 
     /**
-     * The nodes of collected facts, sorted, without duplicates.
+     * The nodes of collected facts, sorted, without duplicates. An alert about a {@linkplain FailedNode failed node} that has reported
+     * again is left out, here and in all helpers that count nodes.
      *
      * @param facts collections of readings, sources, alerts or names of nodes
      */
@@ -115,6 +117,23 @@ public final class Rules {
         }
         nodes.sort(null); // cheap if sorted already, as when nodes pass through here twice
         return nodes.stream().distinct().toList();
+    }
+
+    /** The nodes that collected {@link ClusterHealth} facts list as unhealthy, sorted, without duplicates. */
+    public static List<String> unhealthyIn(Collection<?> reports) {
+        return listedIn(reports, ClusterHealth::unhealthyNodes);
+    }
+
+    /** The nodes that collected {@link ClusterHealth} facts list as degraded, sorted, without duplicates. */
+    public static List<String> degradedIn(Collection<?> reports) {
+        return listedIn(reports, ClusterHealth::degradedNodes);
+    }
+
+    private static List<String> listedIn(Collection<?> reports, Function<ClusterHealth, List<String>> list) {
+        return nodesOf(reports.stream()
+                .filter(ClusterHealth.class::isInstance)
+                .flatMap(report -> list.apply((ClusterHealth) report).stream())
+                .toList());
     }
 
     /** The names of collected health checks, sorted, without duplicates. */
@@ -362,7 +381,7 @@ public final class Rules {
             return source.node();
         }
         if (fact instanceof Alert alert) {
-            return alert.node();
+            return FailedNode.hasReportedAgain(alert) ? null : alert.node();
         }
         return fact instanceof String name ? name : null;
     }

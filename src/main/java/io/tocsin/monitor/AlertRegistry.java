@@ -16,6 +16,8 @@ import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Escalation;
+import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.FailedNode;
 import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
@@ -43,6 +45,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The open alerts of one cluster. Passes signals to {@link Lifecycle} and applies its decisions: the rules see the
@@ -98,7 +101,7 @@ public final class AlertRegistry {
             ClusterSnapshot restored) {
         ConsequenceWait wait =
                 new ConsequenceWait(evidence, ended, settings.session().defaultTtl());
-        CauseFinder causes = new CauseFinder(id -> session.concluded().causes(id), this::life, wait);
+        CauseFinder causes = new CauseFinder(this::causes, this::life, wait);
         this.escalations = new EscalationPlanner(recipients);
         this.reminders = new Reminders(id -> session.concluded().routes(id));
         this.reports = new MaintenanceReports(restored.unreported());
@@ -132,6 +135,18 @@ public final class AlertRegistry {
             reminders.planned(life);
             restoredKeys.add(life.alert().key());
         }
+    }
+
+    /** The alerts that rules name as causes of one, except the failures of nodes that have reported again. */
+    private Set<String> causes(String alertId) {
+        Set<String> named = session.concluded().causes(alertId);
+        return named.isEmpty()
+                ? named
+                : named.stream().filter(id -> !hasReportedAgain(life(id))).collect(Collectors.toSet());
+    }
+
+    private static boolean hasReportedAgain(Life life) {
+        return life != null && FailedNode.hasReportedAgain(life.alert());
     }
 
     /** Sets the lifecycle that decides from now on. */
@@ -476,6 +491,9 @@ public final class AlertRegistry {
         Life life = open.get(key);
         if (life != null) {
             apply(lifecycle.decide(life, evidence.findings(life, cause, now), now), cause, now);
+            if (open.containsKey(key) && hasReportedAgain(open.get(key)) != hasReportedAgain(life)) {
+                failedNodeChanged(open.get(key));
+            }
             if (AlertEvidence.awaitsReading(life)) {
                 // a reading that confirms the alert changes nothing else of it
                 suppress(key, cause, now);
@@ -490,6 +508,17 @@ public final class AlertRegistry {
             unmute(key, now);
             open(key, standing, cause, now);
         }
+    }
+
+    /** Tells the store, the rules and the consequences of an alert that its node is back, or no longer is. No transition does that. */
+    private void failedNodeChanged(Life life) {
+        record(life, List.of(), false);
+        session.put(life.alert());
+        // they are compared with their causes in the next round, as the same reading may end them in this one
+        List.copyOf(session.concluded().consequences(life.alert().id())).stream()
+                .map(this::life)
+                .filter(Objects::nonNull)
+                .forEach(consequence -> session.put(consequence.alert()));
     }
 
     /**
@@ -509,6 +538,11 @@ public final class AlertRegistry {
         for (Standing one : evidence.standing(key)) {
             for (Object fact : one.facts()) {
                 if (continueFormer(key, LegacySubject.of(fact), fact)) {
+                    return;
+                }
+                if (fact instanceof ExternalAlert alert
+                        && alert.failedNode() != null
+                        && continueFormer(key, alert.aboutCluster().subject(), fact)) {
                     return;
                 }
                 for (Reading former : session.lookup().continuedBy(fact)) {
@@ -536,7 +570,10 @@ public final class AlertRegistry {
             return false;
         }
         restoredKeys.remove(former);
-        Life renamed = new Life(life.alert().under(key), life.tracking(), LegacySubject.withoutTrends(life, fact));
+        Alert alert = fact instanceof ExternalAlert one && one.failedNode() != null
+                ? life.alert().under(key, one.failedNode())
+                : life.alert().under(key);
+        Life renamed = new Life(alert, life.tracking(), LegacySubject.withoutTrends(life, fact));
         if (isMuted) {
             muted.remove(former);
             muted.put(key, renamed);

@@ -13,6 +13,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
+import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Event;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.LatencyMetric;
@@ -76,6 +77,8 @@ public final class ClusterMonitor implements AutoCloseable {
     private final TimingWindows timings;
     private final LateReadings late;
     private final AlertSenders senders;
+    private final HealthReports healthReports;
+    private final NodeFailures nodeFailures;
     private final NodeResolver nodeResolver;
     private final ClusterCounters counters = new ClusterCounters();
     private Recipients recipients;
@@ -138,7 +141,10 @@ public final class ClusterMonitor implements AutoCloseable {
                     session, new Lifecycle(rules.hash()), evidence, counters, settings, this::recipients, restored);
             this.recoveries = new RecoveryPlanner(settings, session, alerts);
             restored.recovered().forEach(recoveries::count);
-            this.settleLoop = new SettleLoop(settings, session, evidence, alerts, recoveries, counters);
+            this.healthReports =
+                    new HealthReports(session.lookup(), settings.session().defaultTtl());
+            this.nodeFailures = new NodeFailures(session, alerts);
+            this.settleLoop = new SettleLoop(settings, session, evidence, alerts, recoveries, nodeFailures, counters);
             this.nodeResolver = new NodeResolver(session, alerts::silences);
             restored.open().forEach(life -> nodeResolver.restore(life));
             this.commands = new CommandExecutor(this, evidence, recoveries, settleLoop);
@@ -252,7 +258,7 @@ public final class ClusterMonitor implements AutoCloseable {
         Reading present =
                 late.present(session.varyingLabels().without(nodeResolver.resolve(reading, now, this::separate)));
         Reading next = present instanceof ExternalAlert alert ? senders.present(alert, now) : present;
-        PutResult result = present == null ? PutResult.OLDER : next == null ? PutResult.TAKEN : take(next);
+        PutResult result = present == null ? PutResult.OLDER : next == null ? PutResult.TAKEN : takePresent(next);
         if (present != null && result == PutResult.OLDER) {
             late.dropped(present);
         } else if (present != null) {
@@ -262,6 +268,15 @@ public final class ClusterMonitor implements AutoCloseable {
             refused.add(reading);
         }
         counters.count(result);
+    }
+
+    /** Takes a message of the present; a report on the cluster or on a failed node is compared with the one before. */
+    private PutResult takePresent(Reading message) {
+        if (message instanceof ExternalAlert alert) {
+            return take(nodeFailures.present(alert, now));
+        }
+        Reading next = message instanceof ClusterHealth report ? healthReports.present(report, now) : message;
+        return next == null ? PutResult.SUPERSEDED : take(next);
     }
 
     /** The readings of the last batch that were not taken because they begin series beyond the limit. */
@@ -399,7 +414,11 @@ public final class ClusterMonitor implements AutoCloseable {
                 alerts.step().derived(reading);
                 put(reading);
             }
-            late.due(due).forEach(reading -> counters.count(take(reading)));
+            late.due(due).forEach(reading -> counters.count(takePresent(reading)));
+            ClusterHealth report = healthReports.due(now);
+            if (report != null) {
+                take(report);
+            }
             if (expiryEnabled) {
                 senders.due(now).forEach(this::take);
             }
@@ -491,6 +510,7 @@ public final class ClusterMonitor implements AutoCloseable {
                 Deadlines.earliest(Deadlines.earliest(alerts.nextDeadline(), recoveries.nextDeadline()), nextExpiry());
         next = Deadlines.earliest(next, expiryEnabled ? senders.nextDue() : null);
         next = Deadlines.earliest(next, session.nextRouteHours());
+        next = Deadlines.earliest(next, healthReports.nextDue());
         return Deadlines.earliest(next, Deadlines.earliest(timings.next(), late.nextDue()));
     }
 

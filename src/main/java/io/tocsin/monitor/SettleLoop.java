@@ -38,7 +38,11 @@ final class SettleLoop {
     private final AlertRegistry alerts;
     private final RecoveryPlanner recoveries;
     private final ClusterCounters counters;
+    private final NodeFailures nodeFailures;
+
+    /** As {@link RuleSession#health} was after the last run. */
     private ClusterHealth health;
+
     private int unexplainedFaults;
 
     SettleLoop(
@@ -47,12 +51,14 @@ final class SettleLoop {
             AlertEvidence evidence,
             AlertRegistry alerts,
             RecoveryPlanner recoveries,
+            NodeFailures nodeFailures,
             ClusterCounters counters) {
         this.settings = settings;
         this.session = session;
         this.evidence = evidence;
         this.alerts = alerts;
         this.recoveries = recoveries;
+        this.nodeFailures = nodeFailures;
         this.counters = counters;
     }
 
@@ -89,6 +95,9 @@ final class SettleLoop {
                 continue;
             }
             alerts.continueFormer(changedKeys);
+            if (nodeFailures.handOver(changedKeys, now)) {
+                continue;
+            }
             for (AlertKey key : changedKeys) {
                 // time passed, or a rule was quarantined while readings came in: if they are fresh, they are evidence
                 boolean evident = cause == Cause.EXPIRY || cause != trigger && trigger == Cause.READING;
@@ -117,12 +126,20 @@ final class SettleLoop {
         recoveries.review(alertId, now);
     }
 
+    /** Publishes the health when it changes, and with each report that is taken; then it has the time and labels of the report. */
     private void publishHealth(Instant now) {
-        ClusterHealth derived = session.conclusions().health();
-        if (derived != null && !derived.equals(health)) {
-            alerts.step().derived(derived.with(Head.of(settings.cluster(), null, now, null)));
+        ClusterHealth present = session.health();
+        if (present != null && !present.equals(health)) {
+            boolean reported = present.receivedAt() != null
+                    && present.fresh()
+                    && (health == null || !present.head().equals(health.head()));
+            if (reported) {
+                alerts.step().derived(present);
+            } else if (health == null || !health.with(present.head()).equals(present)) {
+                alerts.step().derived(present.with(Head.of(settings.cluster(), null, now, null)));
+            }
         }
-        health = derived;
+        health = present;
     }
 
     /** Reports the rules that are excluded from the start because they did not return before, each with the reason. */

@@ -261,7 +261,10 @@ final class StepBuilder {
                 && alert.symptom().limit() != null) {
             derived.add(new MetricAlert(
                     Head.of(alert.cluster(), alert.node(), now, null).labelled(alert.labels()),
-                    alert.alertType(),
+                    alert.alertType().equals(MetricAlert.TYPE)
+                                    && alert.symptom().context().get("metric_name") instanceof String name
+                            ? name
+                            : alert.alertType(),
                     alert.symptom().value(),
                     alert.symptom().limit(),
                     alert.symptom().limitType(),

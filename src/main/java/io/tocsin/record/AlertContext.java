@@ -46,7 +46,8 @@ final class AlertContext {
         boolean ended = Boolean.TRUE.equals(context.remove(ENDED));
         Posting posting = Posting.decode(context.remove(POSTING));
         return new ExternalAlert(
-                alert.head(),
+                // the key was made without these fields
+                alert.head().without(alert.head().infoLabels()),
                 alert.alertType(),
                 alert.severity(),
                 alert.message(),

@@ -5,15 +5,12 @@ import static io.tocsin.monitor.SampleTelemetry.disk;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.evaluate.PutResult;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.CheckResult;
-import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
-import io.tocsin.model.Origin;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SeenSource;
@@ -291,26 +288,5 @@ class SilentNodesTest extends SharedRulesFixture {
         }
         fixture.put(201, SampleTelemetry.component("n1", "db", 201, HealthStatus.HEALTHY));
         assertThat(fixture.monitor().session().health().status()).isEqualTo(HealthStatus.HEALTHY);
-    }
-
-    @Test
-    void derivedClusterHealthSupersedesAReceivedOne() {
-        useTopology(new Topology("default", List.of("n1", "n2"), 1));
-        ClusterHealth received = new ClusterHealth(
-                Head.of("default", null, MonitorFixture.at(1), null),
-                HealthStatus.UNHEALTHY,
-                0,
-                2,
-                List.of(),
-                List.of("n1", "n2"),
-                null,
-                Origin.RECEIVED);
-        fixture.put(1, memory("n1", 1, 50), memory("n2", 1, 50), received);
-        assertThat(fixture.monitor().session().health().status()).isEqualTo(HealthStatus.HEALTHY);
-        assertThat(fixture.monitor().session().health().origin()).isEqualTo(Origin.DERIVED);
-        fixture.put(2, received);
-        assertThat(fixture.monitor().counters().puts(PutResult.SUPERSEDED)).isPositive();
-        assertThat(fixture.monitor().session().readings()).noneMatch(ClusterHealth.class::isInstance);
-        assertThat(fixture.derived).anyMatch(ClusterHealth.class::isInstance);
     }
 }

@@ -59,7 +59,8 @@ final class HealthLog {
                     Text.clean(health.cluster()));
         }
         String healthyNodes = healthyNodes(health);
-        if (before == null || !healthyNodes.equals(healthyNodes(before))) {
+        boolean counted = health.healthyNodes() != null && health.totalNodes() != null;
+        if (counted && (before == null || !healthyNodes.equals(healthyNodes(before)))) {
             changedCounts.put(health.cluster(), healthyNodes);
         }
     }

@@ -69,24 +69,33 @@ final class Publisher {
     /** Publishes and logs what the rules of a committed step derived. */
     void derived(List<Telemetry> messages) {
         health.derived(messages);
-        telemetry(messages);
+        messages.forEach(this::queue);
     }
 
     HealthLog health() {
         return health;
     }
 
-    /** Queues telemetry for the next {@link #flush}. */
+    /**
+     * Queues received telemetry for the next {@link #flush}. A report of the health of a cluster is left out: it comes with the
+     * step, combined with the derived health.
+     */
     void telemetry(List<? extends Telemetry> messages) {
         for (Telemetry message : messages) {
-            String address = ADDRESSES.get(message.type());
-            if (address != null && hasSubscribers.test(address)) {
-                JsonArray array = waiting.computeIfAbsent(address, a -> new JsonArray());
-                if (array.size() < MAX_WAITING) {
-                    array.add(TelemetryJson.encode(message));
-                } else {
-                    dropped.increment();
-                }
+            if (!(message instanceof ClusterHealth)) {
+                queue(message);
+            }
+        }
+    }
+
+    private void queue(Telemetry message) {
+        String address = ADDRESSES.get(message.type());
+        if (address != null && hasSubscribers.test(address)) {
+            JsonArray array = waiting.computeIfAbsent(address, a -> new JsonArray());
+            if (array.size() < MAX_WAITING) {
+                array.add(TelemetryJson.encode(message));
+            } else {
+                dropped.increment();
             }
         }
     }

@@ -7,6 +7,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.Limit;
+import io.tocsin.model.Origin;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Severity;
@@ -173,7 +174,7 @@ public final class LaneQueries {
                     .putNull("status");
         }
         return TelemetryJson.encode(
-                health.timestamp() != null
+                health.origin() != Origin.DERIVED
                         ? health
                         : health.with(Head.of(monitor.cluster(), null, monitor.now(), null)));
     }
