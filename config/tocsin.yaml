@@ -234,6 +234,12 @@ collect:
     #   status: 204             # with http: expected status; 100 to 599; default: any of   TOCSIN__COLLECT__PROBES__NAME__STATUS
                                 # 200 to 299
     #   body: ok|ready          # with http: regular expression that the body contains      TOCSIN__COLLECT__PROBES__NAME__BODY
+    #   tls:                    # with https or tcp: PEM files; servers are always verified. A tcp probe uses TLS if
+                                # this is set, also to just true. See docs/sources.md#certificates
+    #     ca: secrets/ca.pem    # authorities; default: those that Java trusts              TOCSIN__COLLECT__PROBES__NAME__TLS__CA
+    #     cert: secrets/tocsin.crt # certificate of this client                             TOCSIN__COLLECT__PROBES__NAME__TLS__CERT
+    #     key: secrets/tocsin.key # its private key                                         TOCSIN__COLLECT__PROBES__NAME__TLS__KEY
+    #     server_name: web      # name in the server's certificate; default: the host       TOCSIN__COLLECT__PROBES__NAME__TLS__SERVER_NAME
     #   headers: {X-Tenant: shop} # of the request; each value is a secret, and NAME_file   TOCSIN__COLLECT__PROBES__NAME__HEADERS__X_TENANT
                                 # names a file that contains it
 

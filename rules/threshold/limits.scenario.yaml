@@ -56,6 +56,25 @@ cases:
       - {alert_type: certificate_days_left_low, subject: "web-1/certificate_days_left{host=mail}", severity: critical, state: firing}
       - {alert_type: replication_lag_seconds_high, node: db-1, severity: warning, state: firing}
       - {alert_type: backup_age_hours_high, node: db-1, severity: critical, state: firing}
+- name: a short-lived certificate fires once its renewal is overdue, also after its end
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: web-1, name: certificate_lifetime_left_percent, value: 30, labels: {check: blog}, ttl: 1h}
+    - {type: metric, node: web-1, name: certificate_lifetime_left_percent, value: 19, labels: {check: shop}, ttl: 1h}
+    - {type: metric, node: web-1, name: certificate_lifetime_left_percent, value: 9, labels: {check: mail}, ttl: 1h}
+  - at: 61s
+    expect:
+      alerts:
+      - {subject: "web-1/certificate_lifetime_left_percent{check=shop}", severity: warning, state: firing}
+      - {subject: "web-1/certificate_lifetime_left_percent{check=mail}", severity: critical, state: firing}
+  - at: 2m
+    send:
+    - {type: metric, node: web-1, name: certificate_lifetime_left_percent, value: 99, labels: {check: shop}, ttl: 1h}
+    - {type: metric, node: web-1, name: certificate_lifetime_left_percent, value: -1, labels: {check: mail}, ttl: 1h}
+  - at: 2m1s
+    expect:
+      alerts: [{alert_type: certificate_lifetime_left_percent_low, subject: "web-1/certificate_lifetime_left_percent{check=shop}", state: resolved}]
 - name: a batch node has its own row with a higher limit
   timeline:
   - at: 0s

@@ -58,7 +58,7 @@ class ArchitectureTest {
             clock      |                                                 | io.vertx.core..                                                     | clock and timers are one argument, whatever they are for
             port       | model bus clock                                 | io.vertx.core..                                                     | callers and servers of a port know it, and it knows neither
             files      |                                                 |                                                                     | whole files are written alike everywhere, whatever they are for
-            connect    | model                                           | io.vertx.core.. io.netty.buffer io.netty.channel io.netty.channel.embedded io.netty.handler.codec io.netty.handler.codec.http io.netty.handler.codec.http.websocketx | reaches hosts for receivers and probes and knows neither
+            connect    | model                                           | io.vertx.core.. javax.security.auth.x500 io.netty.buffer io.netty.channel io.netty.channel.embedded io.netty.handler.codec io.netty.handler.codec.http io.netty.handler.codec.http.websocketx | reaches hosts for receivers and probes and knows neither
             membership | model bus                                       | io.vertx.core.. io.vertx.spi.cluster.. io.vertx.micrometer.. com.hazelcast.. io.micrometer.. | the only package that uses Hazelcast, so that the others run without it
             execute    |                                                 |                                                                     | commands have the same limits whatever they are for
             recover    | model bus port connect execute                  | io.vertx.. io.micrometer..                                          | runs what a monitor has decided and decides nothing
@@ -252,6 +252,8 @@ class ArchitectureTest {
         holds(noClasses()
                 .that()
                 .doNotHaveSimpleName("TlsFiles")
+                .and()
+                .doNotHaveSimpleName("CertificatePath")
                 .should()
                 .dependOnClassesThat()
                 .haveFullyQualifiedName("java.util.Date")

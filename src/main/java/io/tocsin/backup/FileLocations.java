@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +37,8 @@ public final class FileLocations {
     private static final String ACCOUNTS = "accounts.";
     private static final Set<String> CERTIFICATES =
             Set.of("accounts.oidc.ca", "http.tls.cert", "http.tls.key", "store.tls_root_cert");
+    private static final Pattern CLIENT_CERTIFICATES =
+            Pattern.compile("collect\\.(probes|scrape)\\..+\\.tls\\.(ca|cert|key)");
 
     private final Map<String, LoadedConfig.Value> values;
     private final Path data;
@@ -155,7 +158,9 @@ public final class FileLocations {
 
     private Stream<String> named() {
         return values.keySet().stream()
-                .filter(key -> key.endsWith(FILE_KEY) || CERTIFICATES.contains(key))
+                .filter(key -> key.endsWith(FILE_KEY)
+                        || CERTIFICATES.contains(key)
+                        || CLIENT_CERTIFICATES.matcher(key).matches())
                 .filter(key -> !value(key).isEmpty())
                 .sorted();
     }

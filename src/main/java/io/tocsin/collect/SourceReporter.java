@@ -87,13 +87,18 @@ public final class SourceReporter {
         return health(HealthStatus.HEALTHY, Map.of());
     }
 
-    /** Sends the last messages of a source that has stopped, also behind a sample that is still being evaluated. */
-    public void sendLast(List<Telemetry> messages) {
-        if (!messages.isEmpty()) {
-            vertx.eventBus()
-                    .request(Address.INTAKE, new TelemetryBatch(messages), LOCAL)
-                    .onFailure(fault -> dropped(messages.size(), reason(fault)));
+    /**
+     * Sends the messages that end some series, also behind a sample that is still being evaluated. True once they are evaluated;
+     * never fails.
+     */
+    public Future<Boolean> sendLast(List<Telemetry> messages) {
+        if (messages.isEmpty()) {
+            return Future.succeededFuture(true);
         }
+        return vertx.eventBus()
+                .request(Address.INTAKE, new TelemetryBatch(messages), LOCAL)
+                .map(reply -> reply.body() == null)
+                .recover(fault -> dropped(messages.size(), reason(fault)));
     }
 
     /** Sends a sample. True once it is evaluated, false if it was dropped; never fails. */

@@ -68,6 +68,9 @@ public final class ConfigSchema {
         }
         if (!key.keys().isEmpty()) {
             ObjectNode section = section(key.documented());
+            if (key.type() == ValueType.FLAG) {
+                section.withArray("type").add("boolean");
+            }
             return key.has(LIST) ? typed("array", "null").set("items", section) : section;
         }
         if (key.type() == ValueType.MAP || key.type() == ValueType.HEADERS) {

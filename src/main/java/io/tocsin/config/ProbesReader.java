@@ -2,6 +2,7 @@ package io.tocsin.config;
 
 import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.collect.probe.ProbeSettings.Target;
+import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import java.net.URI;
@@ -54,12 +55,16 @@ final class ProbesReader {
                         entry.problem(key, "is allowed only in a probe with " + target + ":");
                     }
                 });
+        if (entry.has("tls") && !entry.has("http") && !entry.has("tcp")) {
+            entry.problem("tls", "is allowed only in a probe with http: or tcp:");
+        }
+        ClientTlsSettings tls = tls(entry);
         // in the order of TARGETS
         List<Target> all = Arrays.asList(
-                http(entry),
+                http(entry, tls),
                 Optional.ofNullable(entry.text("tcp"))
                         .flatMap(Addresses::hostPort)
-                        .map(at -> new ProbeSettings.Tcp(at.host(), at.port()))
+                        .map(at -> new ProbeSettings.Tcp(at.host(), at.port(), tls))
                         .orElse(null),
                 new ProbeSettings.Dns(entry.text("dns"), entry.text("expect")),
                 new ProbeSettings.Command(entry.list("command")),
@@ -67,7 +72,17 @@ final class ProbesReader {
         return chosen.isEmpty() ? null : all.get(TARGETS.indexOf(chosen.get(0)));
     }
 
-    private static Target http(ConfigSection entry) {
+    /** Null unless the probe asks for TLS: with {@code true}, or with settings. */
+    private static ClientTlsSettings tls(ConfigSection entry) {
+        if (entry.has("tls") && entry.node("tls") instanceof YamlNode.Scalar) {
+            return Boolean.TRUE.equals(entry.value("tls")) ? ClientTlsSettings.DEFAULT : null;
+        }
+        ClientTlsSettings settings = ClientTlsReader.read(entry);
+        // also if all keys below it are commented out
+        return entry.node("tls") == null ? null : settings;
+    }
+
+    private static Target http(ConfigSection entry, ClientTlsSettings tls) {
         Secret text = entry.secret("http");
         int status = entry.byDefault("status", 0).value("status");
         String body = entry.text("body");
@@ -80,7 +95,14 @@ final class ProbesReader {
         } else if (url != null && ProbeSettings.Http.hasLogin(url) && headers.containsKey("Authorization")) {
             entry.problem("http", "contains a user name, and headers.Authorization is set; set one of them");
         }
-        ProbeSettings.Http http = url == null ? null : new ProbeSettings.Http(url, status, body, headers);
+        ProbeSettings.Http http = url == null ? null : new ProbeSettings.Http(url, status, body, headers, tls);
+        if (http != null && entry.has("tls") && http.usesTls() != (tls != null)) {
+            entry.problem(
+                    "tls",
+                    http.usesTls()
+                            ? "cannot be switched off for an https:// address; to trust its certificate, set tls.ca"
+                            : "has no effect on an http:// address; write https://");
+        }
         entry.show("http", http == null ? null : shown(http.url()));
         return http;
     }

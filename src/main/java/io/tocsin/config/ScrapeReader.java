@@ -2,6 +2,7 @@ package io.tocsin.config;
 
 import io.tocsin.collect.scrape.HttpDiscoverySettings;
 import io.tocsin.collect.scrape.ScrapeSettings;
+import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tokens;
@@ -65,10 +66,7 @@ final class ScrapeReader {
 
     /** Checks the keys of a log-in, and makes it one of the headers. */
     private static RecordBuilder request(ConfigSection entry) {
-        ConfigSection tls = entry.section("tls");
-        if (tls.has("cert") != tls.has("key")) {
-            tls.problem(tls.has("key") ? "cert" : "key", "is missing; a certificate needs both cert and key");
-        }
+        ClientTlsSettings tls = ClientTlsReader.read(entry);
         Map<String, Secret> headers = entry.value("headers");
         String user = entry.text("username");
         Secret password = entry.secret("password");
@@ -87,6 +85,6 @@ final class ScrapeReader {
         } else if (token != null) {
             headers.put("Authorization", Secret.of("Bearer " + token.reveal()));
         }
-        return entry.with("headers", headers);
+        return entry.with("headers", headers).with("tls", tls);
     }
 }

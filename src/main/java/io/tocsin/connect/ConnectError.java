@@ -56,6 +56,6 @@ public final class ConnectError {
         if (cause instanceof ConnectException && message.contains("refused")) {
             return "the connection was refused";
         }
-        return cause.getClass().getSimpleName() + ": " + Text.cut(message, 200);
+        return TlsError.words(cause).orElseGet(() -> cause.getClass().getSimpleName() + ": " + Text.cut(message, 200));
     }
 }

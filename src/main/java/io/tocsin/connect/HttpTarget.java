@@ -14,8 +14,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.SocketTimeoutException;
@@ -68,6 +66,11 @@ public final class HttpTarget {
 
     /** The same for a host with a certificate of its own authority, or that asks for one. */
     public HttpTarget(Connector connector, URI url, Duration limit, ClientTlsSettings trust) {
+        this(connector, url, limit, ClientTls.of(trust), null);
+    }
+
+    /** The same with files that are read already. */
+    public HttpTarget(Connector connector, URI url, Duration limit, ClientTls trust) {
         this(connector, url, limit, trust, null);
     }
 
@@ -77,11 +80,11 @@ public final class HttpTarget {
      * @param idle how long it may be idle between two of them; longer than {@link #SAFELY_IDLE} only if a request may be repeated
      */
     public static HttpTarget reusing(Connector connector, URI url, Duration limit, Duration idle) {
-        return new HttpTarget(connector, url, limit, ClientTlsSettings.DEFAULT, idle);
+        return new HttpTarget(connector, url, limit, ClientTls.of(ClientTlsSettings.DEFAULT), idle);
     }
 
     /** @param maxIdle how long the connection may go on after a response; null if it ends with it */
-    private HttpTarget(Connector connector, URI url, Duration limit, ClientTlsSettings trust, Duration maxIdle) {
+    private HttpTarget(Connector connector, URI url, Duration limit, ClientTls trust, Duration maxIdle) {
         this.connector = connector;
         this.url = url;
         this.tls = "https".equalsIgnoreCase(url.getScheme());
@@ -89,21 +92,14 @@ public final class HttpTarget {
         this.port = ProxySettings.port(url);
         this.proxy = connector.proxies().toReach(url).orElse(null);
         this.limit = limit;
-        this.certified = trust.serverName() == null ? host : trust.serverName();
+        this.certified = trust.certifiedName(host);
         HttpClientOptions options = new HttpClientOptions()
                 .setKeepAlive(maxIdle != null)
                 .setMaxInitialLineLength(HEADER_BYTES)
                 .setMaxHeaderSize(HEADER_BYTES)
                 .setConnectTimeout((int) Math.min(Integer.MAX_VALUE, Math.max(1, limit.toMillis())))
                 .setVerifyHost(true);
-        if (trust.ca() != null) {
-            options.setTrustOptions(new PemTrustOptions().addCertPath(trust.ca().toString()));
-        }
-        if (trust.cert() != null) {
-            options.setKeyCertOptions(new PemKeyCertOptions()
-                    .setCertPath(trust.cert().toString())
-                    .setKeyPath(trust.key().toString()));
-        }
+        trust.configure(options);
         this.client = connector.vertx().createHttpClient(options);
         this.idle = new IdleConnections(connector.vertx(), maxIdle == null ? SAFELY_IDLE : maxIdle);
     }
@@ -119,6 +115,10 @@ public final class HttpTarget {
      * @param connected whether there was a connection
      */
     public Connection connection(Throwable cause, boolean connected) {
+        if (TlsError.expired(cause).isPresent()) {
+            // also through a proxy, this certificate is the host's own
+            return Connection.ACCEPTED;
+        }
         // the time limit may have been over during the TLS handshake
         boolean unclear = proxy != null || tls && !connected && ConnectError.isLate(cause);
         return unclear ? Connection.UNKNOWN : ConnectError.connection(cause, connected);

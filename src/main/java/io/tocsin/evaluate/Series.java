@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.ReadingFact;
+import io.tocsin.model.CertificateMetrics;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
@@ -19,7 +20,7 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
         NONE,
         /** The machine answers, but nothing was heard. */
         ANSWERS,
-        /** A plugin has run, and does not say whether it reached the node: that is heard unless a check hears nothing from it. */
+        /** A plugin or a certificate does not say whether the node was reached: it is heard unless a check hears nothing from it. */
         PRESUMED,
         /** The node was heard. */
         HEARD;
@@ -37,7 +38,9 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
             }
             if (reading instanceof Metric metric) {
                 // a plugin has performance data also if it fails, such as the loss of all packets
-                return metric.labels().containsKey("check") && metric.labels().containsKey("label") ? PRESUMED : HEARD;
+                boolean ofPlugin =
+                        metric.labels().containsKey("check") && metric.labels().containsKey("label");
+                return ofPlugin || CertificateMetrics.isOfProbe(metric) ? PRESUMED : HEARD;
             }
             // the health that a probe derives from such a check
             return reading instanceof ComponentHealth component

@@ -22,6 +22,7 @@
 #   skippable  true: a start goes on without this key, or a part of it, if it has a mistake
 #   reload     true: a reload puts it, and all below it, in force; not within an entry
 # A section has:
+#   type       flag: true or false may stand instead of its keys
 #   keys       its keys
 #   include    groups of "shared" whose keys follow its own
 #   entry      an example of a name, if users choose names below it and each entry has the keys
@@ -34,17 +35,18 @@ shared:
     headers:
       {type: headers, example: {X-Tenant: shop}, about: "of the request; each value is a secret, and NAME_file names a file
        that contains it"}
+  tls_client:
+    ca: {type: pem, example: secrets/ca.pem, otherwise: those that Java trusts, about: authorities}
+    cert: {type: pem, example: secrets/tocsin.crt, about: certificate of this client}
+    key: {type: pem, example: secrets/tocsin.key, about: its private key}
+    server_name: {example: web, otherwise: the host, about: name in the server's certificate}
   login:
     username: {example: tocsin, about: for basic authentication}
     password: {secret: true, about: of username}
     token: {secret: true, about: "a bearer token, instead of username"}
     tls:
       about: PEM files; servers are always verified
-      keys:
-        ca: {type: pem, example: secrets/ca.pem, otherwise: those that Java trusts, about: authorities}
-        cert: {type: pem, example: secrets/tocsin.crt, about: certificate of this client}
-        key: {type: pem, example: secrets/tocsin.key, about: its private key}
-        server_name: {example: web, otherwise: the host, about: name in the server's certificate}
+      include: [tls_client]
   message:
     allowed:
       {list: true, example: [db, web], about: "the values of a label that its target has, as in channel: \"#{{label.team}}\"; see
@@ -347,6 +349,11 @@ configuration:
           http: {secret: true, example: "http://n1:2113/health/live", about: "a GET; http://user:p%40ss@n1/ logs in"}
           status: {type: number, min: 100, max: 599, example: 204, otherwise: any of 200 to 299, about: "with http: expected status"}
           body: {type: regex, example: ok|ready, about: "with http: regular expression that the body contains"}
+          tls:
+            type: flag
+            about: "with https or tcp: PEM files; servers are always verified. A tcp probe uses TLS if this is set, also to
+              just true. See docs/sources.md#certificates"
+            include: [tls_client]
       scrape:
         about: Prometheus endpoints that this process scrapes, by the name of the job; see docs/prometheus.md#scrape-exporters.
         entry: node

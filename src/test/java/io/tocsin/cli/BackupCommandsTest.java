@@ -129,6 +129,28 @@ class BackupCommandsTest {
     }
 
     @Test
+    void tlsFilesOfProbesAndScrapeJobsAreRestored() throws IOException {
+        store("saved");
+        List<Path> files =
+                List.of(write("secrets/ca.pem", "a"), write("secrets/c.crt", "b"), write("secrets/c.key", "c"));
+        write("tocsin.yaml", """
+                rules: {path: %s/rules}
+                collect:
+                  probes:
+                    shop: {node: n1, component: shop, tcp: "n1:443", tls: {ca: %2$s}}
+                  scrape:
+                    node: {targets: [n1], tls: {ca: %2$s, cert: %3$s, key: %4$s}}
+                """.formatted(home, files.get(0), files.get(1), files.get(2)));
+        assertThat(run("backup", backup)).returns(0, Result::code);
+
+        for (Path file : files) {
+            Files.delete(file);
+        }
+        assertThat(run("restore", backup)).returns(0, Result::code);
+        assertThat(files).map(Files::readString).containsExactly("a", "b", "c");
+    }
+
+    @Test
     void mappingsInForceAreSavedFromTheDefaultFolderAndRestoredBesideTheConfiguration() throws IOException {
         store("saved");
         Files.delete(home.resolve("exporters/shop.yaml"));

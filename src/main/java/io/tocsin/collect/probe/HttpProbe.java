@@ -1,9 +1,11 @@
 package io.tocsin.collect.probe;
 
+import io.tocsin.connect.ClientTls;
 import io.tocsin.connect.ConnectError;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.connect.SecretFilter;
+import io.tocsin.connect.TlsError;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLSession;
 
 /**
  * An HTTP GET on a new connection, so that the time includes what a new client experiences. Redirects are not followed.
@@ -29,7 +32,12 @@ final class HttpProbe implements Probe {
     private final ProbeSettings.Http settings;
     private final Duration timeout;
     private final Pattern wanted;
-    private final HttpTarget target;
+    private final Connector connector;
+    private final ProbeTls tls;
+
+    /** That of the running or last check. */
+    private HttpTarget target;
+
     private final Map<String, String> headers = new LinkedHashMap<>();
     private final SecretFilter filter;
     private final String shown;
@@ -40,7 +48,9 @@ final class HttpProbe implements Probe {
         this.timeout = timeout;
         this.wanted = settings.body() == null ? null : Pattern.compile(settings.body());
         this.shown = shown(settings.url());
-        this.target = new HttpTarget(connector, settings.url(), timeout);
+        this.connector = connector;
+        this.tls = settings.usesTls() ? new ProbeTls(vertx, settings.tls()) : null;
+        this.target = tls == null ? new HttpTarget(connector, settings.url(), timeout) : null;
         this.filter = new SecretFilter(settings.secrets());
         settings.headers().forEach((name, value) -> headers.put(name, value.reveal()));
     }
@@ -52,12 +62,30 @@ final class HttpProbe implements Probe {
 
     @Override
     public Future<ProbeResult> check() {
+        return tls == null ? get(Promise.promise()) : tls.current().compose(this::getWithTls);
+    }
+
+    /** Uses a new client, as the last one would resume its TLS session and never see a renewed or expired certificate. */
+    private Future<ProbeResult> getWithTls(ClientTls trust) {
+        target = new HttpTarget(connector, settings.url(), timeout, trust);
+        Promise<HttpClientRequest> sent = Promise.promise();
+        Future<SSLSession> session =
+                sent.future().map(request -> request.connection().sslSession());
+        // the request fails too, as when the server refuses the client's certificate, so a log line would only repeat
+        // that
+        sent.future().onSuccess(request -> request.connection().exceptionHandler(reported -> {}));
+        return get(sent)
+                .map(result -> session.succeeded() ? result.with(trust.path(session.result())) : result)
+                .onComplete(done -> close());
+    }
+
+    /** @param sent completed once there is a connection */
+    private Future<ProbeResult> get(Promise<HttpClientRequest> sent) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("url", shown);
         if (target.proxy() != null) {
             details.put("proxy", target.proxy());
         }
-        Promise<HttpClientRequest> sent = Promise.promise();
         return target.request(HttpMethod.GET, headers)
                 .onComplete(sent)
                 // the body is read in the same step as the head: a later step could find the response already over
@@ -71,7 +99,9 @@ final class HttpProbe implements Probe {
 
     @Override
     public void close() {
-        target.close();
+        if (target != null) {
+            target.close();
+        }
     }
 
     private Future<Buffer> read(HttpClientResponse response, Map<String, Object> details) {
@@ -125,8 +155,10 @@ final class HttpProbe implements Probe {
         ProbeResult result = ConnectError.isLate(cause)
                 ? ProbeResult.timeout(details, shown + ": " + ConnectError.late(timeout))
                 : ProbeResult.fail(
-                        details, shown + ": " + filter.quote(ConnectError.words(cause), 300) + ", expected a response");
-        return result.with(target.connection(cause, connected));
+                        details,
+                        shown + ": " + filter.quote(ConnectError.words(cause), 300)
+                                + (TlsError.is(cause) ? "" : ", expected a response"));
+        return result.with(target.connection(cause, connected)).with(TlsError.expired(cause));
     }
 
     private boolean expected(int status) {

@@ -1,11 +1,14 @@
 package io.tocsin.collect.probe;
 
+import io.tocsin.connect.CertificatePath;
+import io.tocsin.connect.CertificateValidity;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
 import io.tocsin.model.HealthCheck;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The result of one check.
@@ -14,18 +17,24 @@ import java.util.Map;
  * @param details what was found, for people
  * @param error what was expected and what was found; null if it passed
  * @param values what a plugin has measured; empty for other probes
+ * @param certificate the one that expires first on the path to a trusted authority; null if there is no such path
  */
-record ProbeResult(CheckResult result, Map<String, Object> details, String error, List<PerformanceValue> values) {
+record ProbeResult(
+        CheckResult result,
+        Map<String, Object> details,
+        String error,
+        List<PerformanceValue> values,
+        CertificateValidity certificate) {
     static ProbeResult pass(Map<String, Object> details) {
-        return new ProbeResult(CheckResult.PASS, details, null, List.of());
+        return new ProbeResult(CheckResult.PASS, details, null, List.of(), null);
     }
 
     static ProbeResult fail(Map<String, Object> details, String error) {
-        return new ProbeResult(CheckResult.FAIL, details, error, List.of());
+        return new ProbeResult(CheckResult.FAIL, details, error, List.of(), null);
     }
 
     static ProbeResult timeout(Map<String, Object> details, String error) {
-        return new ProbeResult(CheckResult.TIMEOUT, details, error, List.of());
+        return new ProbeResult(CheckResult.TIMEOUT, details, error, List.of(), null);
     }
 
     /**
@@ -40,10 +49,16 @@ record ProbeResult(CheckResult result, Map<String, Object> details, String error
         } else {
             more.put(HealthCheck.ANSWERED_BY_NODE, true);
         }
-        return new ProbeResult(result, more, error, values);
+        return new ProbeResult(result, more, error, values, certificate);
+    }
+
+    /** The same with the certificates of the server, if they are known. */
+    ProbeResult with(Optional<CertificatePath> path) {
+        return path.map(known -> new ProbeResult(result, details, error, values, known.firstToExpire()))
+                .orElse(this);
     }
 
     ProbeResult with(List<PerformanceValue> values) {
-        return new ProbeResult(result, details, error, values);
+        return new ProbeResult(result, details, error, values, certificate);
     }
 }

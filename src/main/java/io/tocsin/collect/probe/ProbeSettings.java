@@ -1,6 +1,7 @@
 package io.tocsin.collect.probe;
 
 import io.tocsin.connect.BasicLogin;
+import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.UrlAuthority;
 import io.tocsin.model.Secret;
 import java.net.URI;
@@ -30,6 +31,14 @@ import java.util.TreeMap;
 public record ProbeSettings(
         String name, String cluster, String node, String component, Target target, Duration every, Duration timeout) {
 
+    /** The host and port whose certificate is reported; null for a probe without TLS. */
+    String tlsServer() {
+        if (target instanceof Http http && http.usesTls()) {
+            return http.url().getRawAuthority();
+        }
+        return target instanceof Tcp tcp && tcp.tls() != null ? tcp.host() + ":" + tcp.port() : null;
+    }
+
     /** What a probe checks. A new kind of probe starts here and in {@link ProbeVerticle}. */
     public sealed interface Target {}
 
@@ -40,8 +49,10 @@ public record ProbeSettings(
      * @param status the expected status, 0 for any of 200 to 299
      * @param body a regular expression that the body must match somewhere; null for none
      * @param headers headers of the request, each value a secret; names ignore case
+     * @param tls how an {@code https} server is verified; null stands for {@link ClientTlsSettings#DEFAULT}
      */
-    public record Http(URI url, int status, String body, Map<String, Secret> headers) implements Target {
+    public record Http(URI url, int status, String body, Map<String, Secret> headers, ClientTlsSettings tls)
+            implements Target {
         private static final String AUTHORIZATION = "Authorization";
 
         public Http {
@@ -53,6 +64,12 @@ public record ProbeSettings(
             }
             headers = Collections.unmodifiableMap(all);
             url = BasicLogin.remove(url);
+            tls = tls == null ? ClientTlsSettings.DEFAULT : tls;
+        }
+
+        /** With the authorities that Java trusts. */
+        public Http(URI url, int status, String body, Map<String, Secret> headers) {
+            this(url, status, body, headers, null);
         }
 
         /** Without headers. */
@@ -72,6 +89,11 @@ public record ProbeSettings(
             } catch (URISyntaxException e) {
                 return Optional.empty();
             }
+        }
+
+        /** Whether the URL is an {@code https} one. */
+        public boolean usesTls() {
+            return "https".equalsIgnoreCase(url.getScheme());
         }
 
         /** Whether a user name is in a URL. */
@@ -107,8 +129,17 @@ public record ProbeSettings(
         }
     }
 
-    /** A TCP connection to a port. */
-    public record Tcp(String host, int port) implements Target {}
+    /**
+     * A TCP connection to a port.
+     *
+     * @param tls how the server is verified in a TLS handshake; null for no handshake
+     */
+    public record Tcp(String host, int port, ClientTlsSettings tls) implements Target {
+        /** Without TLS. */
+        public Tcp(String host, int port) {
+            this(host, port, null);
+        }
+    }
 
     /** A DNS lookup; {@code expect} is an address that must be among the results, null for any. */
     public record Dns(String name, String expect) implements Target {}

@@ -8,6 +8,7 @@ import io.tocsin.connect.Connector;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs one probe at its interval and reports the result as a {@code health_check}, and its component's health as a
- * {@code component_health} (see {@link ComponentHealthState}); the result of a plugin as {@link NagiosPlugin} says. Source
+ * {@code component_health} (see {@link ComponentHealthState}); the result of a plugin as {@link NagiosPlugin} says; a certificate as {@link CertificateReadings} says. Source
  * {@code probe:<name>}.
  */
 public final class ProbeVerticle extends VerticleBase {
@@ -44,6 +45,9 @@ public final class ProbeVerticle extends VerticleBase {
     private Probe probe;
     private PollLoop pollLoop;
     private SourceReporter reporter;
+
+    /** The metric of the last certificate; null until the cluster knows that the other one is gone. */
+    private String certificateMetric;
 
     /**
      * For one probe.
@@ -131,9 +135,20 @@ public final class ProbeVerticle extends VerticleBase {
         Instant now = collector.now();
         List<Reading> gone = new ArrayList<>();
         for (Telemetry last : reporter.latest()) {
-            if (last instanceof Reading reading && !(last instanceof ComponentHealth ? componentGoesOn : checkGoesOn)) {
+            boolean ofCertificate = last instanceof Metric && !plugin;
+            if (last instanceof Reading reading
+                    && !ofCertificate
+                    && !(last instanceof ComponentHealth ? componentGoesOn : checkGoesOn)) {
                 gone.add(reading);
             }
+        }
+        // these are not among the latest readings while the server is down
+        String server = settings.tlsServer();
+        if (server != null
+                && ofNode.stream()
+                        .noneMatch(other -> other.name().equals(settings.name()) && server.equals(other.tlsServer()))) {
+            gone.addAll(CertificateReadings.series(
+                    settings.name(), Head.of(settings.cluster(), settings.node(), now, ttl)));
         }
         if (others.stream().noneMatch(other -> other.name().equals(settings.name()))) {
             gone.add(reporter.ownHealth());
@@ -171,9 +186,39 @@ public final class ProbeVerticle extends VerticleBase {
         if (settings.target() instanceof ProbeSettings.Http || settings.target() instanceof ProbeSettings.Tcp) {
             details.put(HealthCheck.OBSERVER, collector.node());
         }
-        return List.of(
+        if (answer.certificate() != null) {
+            details.putAll(CertificateReadings.details(answer.certificate()));
+        }
+        List<Telemetry> found = new ArrayList<>(List.of(
                 new HealthCheck(head, settings.name(), answer.result(), tookMs, details, answer.error()),
-                components.update(settings, answer, tookMs, ttl, now));
+                components.update(settings, answer, tookMs, ttl, now)));
+        if (answer.certificate() != null) {
+            Metric left = CertificateReadings.left(answer.certificate(), settings.name(), head);
+            found.add(left);
+            endOtherCertificateMetric(left);
+        }
+        return found;
+    }
+
+    /**
+     * Ends the alert on a former certificate of the other kind, whose series gets no more readings. That certificate may have been
+     * seen before a restart, so the first reading counts as a change.
+     */
+    private void endOtherCertificateMetric(Metric present) {
+        if (present.name().equals(certificateMetric)) {
+            return;
+        }
+        certificateMetric = present.name();
+        String reason = "probe " + settings.name() + " reports " + present.name() + " for the present certificate";
+        List<Telemetry> gone = CertificateReadings.series(settings.name(), present.head()).stream()
+                .filter(other -> !other.name().equals(present.name()))
+                .<Telemetry>map(other -> SystemState.gone(other, reason, present.receivedAt()))
+                .toList();
+        reporter.sendLast(gone).onSuccess(evaluated -> {
+            if (!evaluated) {
+                certificateMetric = null;
+            }
+        });
     }
 
     private static double millisSince(long nanos) {

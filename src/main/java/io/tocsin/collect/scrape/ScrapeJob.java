@@ -1,18 +1,13 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.bus.LogFamily;
-import io.tocsin.connect.ClientTlsSettings;
+import io.tocsin.connect.ClientTlsFiles;
 import io.tocsin.model.Text;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,11 +37,12 @@ final class ScrapeJob {
     /** How many messages that a target is gone wait for their evaluation. */
     private int unconfirmed;
 
-    private List<FileTime> certificates;
+    private final ClientTlsFiles certificates;
 
     /** @param problem takes what is wrong with its discovery for an alert; null if nothing is */
     ScrapeJob(ScrapeSettings settings, TargetDiscovery.Scope scope, TargetMemory memory, Consumer<String> problem) {
         this.settings = settings;
+        this.certificates = new ClientTlsFiles(settings.tls());
         this.memory = memory;
         this.workers = scope.workers();
         this.stored = restore(settings.job(), memory.stored().get(settings.job()));
@@ -58,6 +54,7 @@ final class ScrapeJob {
     /** Goes on in the place of a job of the same name with other settings: its targets are gone unless they are found again. */
     ScrapeJob(ScrapeSettings settings, TargetDiscovery.Scope scope, ScrapeJob former, Consumer<String> problem) {
         this.settings = settings;
+        this.certificates = new ClientTlsFiles(settings.tls());
         this.memory = former.memory;
         this.workers = scope.workers();
         this.stored = former.stored;
@@ -205,25 +202,13 @@ final class ScrapeJob {
 
     /** Calls {@code changed} if the files with certificates were replaced since the last call. */
     void checkCertificates(Runnable changed) {
-        if (settings.tls().ca() == null && settings.tls().cert() == null) {
+        if (certificates.isEmpty()) {
             return;
         }
-        workers.executeBlocking(() -> modified(settings.tls()), false).onSuccess(times -> {
-            boolean replaced = certificates != null && !times.equals(certificates);
-            certificates = times;
+        workers.executeBlocking(certificates::replaced, false).onSuccess(replaced -> {
             if (replaced) {
                 changed.run();
             }
         });
-    }
-
-    private static List<FileTime> modified(ClientTlsSettings tls) throws IOException {
-        List<FileTime> times = new ArrayList<>();
-        for (Path file : Arrays.asList(tls.ca(), tls.cert(), tls.key())) {
-            if (file != null) {
-                times.add(Files.getLastModifiedTime(file));
-            }
-        }
-        return times;
     }
 }
