@@ -7,6 +7,7 @@ import io.tocsin.cli.replay.Replay;
 import io.tocsin.cli.rules.RuleCheck;
 import io.tocsin.cli.scenario.TestRun;
 import io.tocsin.notify.MessagePreview;
+import io.tocsin.notify.log.LogOutput;
 
 /** The entry point: runs a command line with the services of the product. */
 public final class Main {
@@ -14,6 +15,7 @@ public final class Main {
 
     /** Runs one command and exits with its code. */
     public static void main(String[] args) {
+        LogOutput.keepOutOfOutput();
         System.exit(Cli.run(args, Terminal.system(), services()));
     }
 

@@ -19,17 +19,19 @@ final class NumberedRuleText {
     /**
      * Returns the lines.
      *
-     * @param text the rule, from {@code rule} to {@code end}
+     * @param text the rule, from {@code rule} to {@code end}, and the functions that it uses, which stand elsewhere and get no numbers
      * @param first the number of its first line in the file
      * @param marked the line numbers to mark
      */
     List<String> lines(String text, int first, Set<Integer> marked) {
         List<String> lines = new ArrayList<>();
         int number = first;
+        boolean inRule = true;
         for (String line : text.lines().toList()) {
             String plain = Text.clean(line.replace("\t", "    "));
             boolean mark = marked.contains(number);
-            String place = String.format(Locale.ROOT, "%4d  ", number);
+            inRule &= !line.startsWith("function ");
+            String place = inRule ? String.format(Locale.ROOT, "%4d  ", number) : " ".repeat(6);
             lines.add("  " + (mark ? ansi.cyan("▸") + ansi.bold(place + plain) : " " + ansi.faint(place + plain)));
             number++;
         }

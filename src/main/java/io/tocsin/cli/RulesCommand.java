@@ -2,8 +2,8 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.evaluate.RuleReview;
+import io.tocsin.evaluate.rules.RuleAttributes;
 import io.tocsin.model.RuleInfo;
-import io.tocsin.model.RuleRef;
 import io.tocsin.model.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,11 +42,17 @@ final class RulesCommand extends CommandGroup {
             return Text.clean(folder.toString());
         }
 
-        static ObjectNode document(RuleRef rule) {
+        static ObjectNode document(RuleInfo rule) {
             return Json.object()
-                    .put("name", rule.name())
-                    .put("file", rule.file())
-                    .put("line", rule.line());
+                    .put("name", rule.ref().name())
+                    .put("file", rule.ref().file())
+                    .put("line", rule.ref().line())
+                    .put("enabled", !RuleAttributes.isDisabled(rule));
+        }
+
+        /** What follows the name of a rule that is disabled; else empty. */
+        String disabledMark(RuleInfo rule) {
+            return RuleAttributes.isDisabled(rule) ? "  " + reply.ansi().amber("(disabled)") : "";
         }
     }
 
@@ -55,23 +61,24 @@ final class RulesCommand extends CommandGroup {
     static final class ListRules extends RulesSubcommand {
         @Override
         int run() {
-            List<RuleRef> rules = review().rules().stream().map(RuleInfo::ref).toList();
+            List<RuleInfo> rules = review().rules();
             reply.print(
                     () -> Json.array(
                             rules.stream().map(RulesSubcommand::document).toList()),
-                    rules.stream().map(RuleRef::name).toList(),
+                    rules.stream().map(rule -> rule.ref().name()).toList(),
                     () -> print(rules));
             return rules.isEmpty() ? Exit.NEGATIVE : 0;
         }
 
-        private void print(List<RuleRef> rules) {
+        private void print(List<RuleInfo> rules) {
             int width = rules.stream()
-                    .mapToInt(rule -> Columns.of(rule.place()))
+                    .mapToInt(rule -> Columns.of(rule.ref().place()))
                     .max()
                     .orElse(0);
-            for (RuleRef rule : rules) {
-                String place = Columns.pad(Text.clean(rule.place()), width);
-                reply.styled(reply.ansi().faint(place) + "  " + Text.clean(rule.name()));
+            for (RuleInfo rule : rules) {
+                String place = Columns.pad(Text.clean(rule.ref().place()), width);
+                reply.styled(
+                        reply.ansi().faint(place) + "  " + Text.clean(rule.ref().name()) + disabledMark(rule));
             }
         }
     }
@@ -97,7 +104,7 @@ final class RulesCommand extends CommandGroup {
             RuleReview review = review();
             RuleInfo found = find(review.rules());
             reply.print(
-                    () -> document(found.ref())
+                    () -> document(found)
                             .put("doc", found.doc())
                             .put("text", found.text())
                             .put("drl", review.drl(found)),
@@ -107,7 +114,7 @@ final class RulesCommand extends CommandGroup {
 
         private void print(RuleInfo found, String text) {
             if (!output.quiet()) {
-                reply.styled(reply.ansi().bold(Text.clean(found.ref().name())));
+                reply.styled(reply.ansi().bold(Text.clean(found.ref().name())) + disabledMark(found));
                 reply.styled(reply.ansi()
                         .faint(folder() + "/" + Text.clean(found.ref().place())));
                 found.doc().lines().forEach(line -> reply.line("  " + line));

@@ -23,6 +23,7 @@ import java.util.Set;
  * @param drl the rules that a row of a table stands for, by the name of the row
  * @param files the names of the files
  * @param routeTables the names of those that are tables of routes
+ * @param functionFiles the names of those that have functions and no rule
  * @param references the receivers and runbooks that rules name
  */
 public record RuleReview(
@@ -31,6 +32,7 @@ public record RuleReview(
         Map<String, String> drl,
         List<String> files,
         Set<String> routeTables,
+        Set<String> functionFiles,
         List<ExternalReference> references) {
 
     /**
@@ -40,7 +42,7 @@ public record RuleReview(
      */
     public static RuleReview of(Path folder, boolean alone) {
         RuleFolder read = RuleFolder.read(folder, alone);
-        RuleFiles files = new RuleFiles(read.texts());
+        RuleFiles files = new RuleFiles(read);
         List<RuleProblem> problems = new ArrayList<>(files.reviewProblems());
         if (read.problems().isEmpty() && files.errors().isEmpty() && ShippedRuleModule.contains(files.compilable())) {
             return of(files, problems);
@@ -78,6 +80,7 @@ public record RuleReview(
                 Map.copyOf(files.drl()),
                 files.names(),
                 files.routeTables(),
+                files.functionFiles(),
                 files.references());
     }
 }

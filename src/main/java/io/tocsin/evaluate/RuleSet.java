@@ -158,7 +158,7 @@ public final class RuleSet implements AutoCloseable {
      */
     public static RuleSet load(Path folder) throws RuleProblems {
         RuleFolder read = RuleFolder.read(folder, false);
-        return of(read.texts(), new RuleFiles(read.texts()), read.problems());
+        return of(read.texts(), new RuleFiles(read), read.problems());
     }
 
     /**
@@ -168,8 +168,8 @@ public final class RuleSet implements AutoCloseable {
      */
     public static RuleSet loadWithoutDrafts(Path folder) throws RuleProblems {
         RuleFolder read = RuleFolder.read(folder, false);
-        Map<String, String> texts = read.withoutDrafts().texts();
-        return of(texts, new RuleFiles(texts), read.problems(), read.drafts());
+        RuleFolder inForce = read.withoutDrafts();
+        return of(inForce.texts(), new RuleFiles(inForce), read.problems(), read.drafts());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.tocsin.reload;
 import io.tocsin.bus.LogBlock;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.Text;
 import java.nio.file.Path;
@@ -83,6 +84,15 @@ final class ReloadLog {
         addDrafts(block, attempt);
         addProblems(block, attempt.warnings(folder));
         LOG.info(LogFamily.SUCCESS, "{}", block);
+    }
+
+    /** Names the files in the folder that look like rules and are not read. */
+    void ignoredFiles(RuleSet rules) {
+        rules.reviewProblems().stream()
+                .filter(one -> !RuleFolder.isRules(one.file()))
+                .limit(MAX_PROBLEMS)
+                .forEach(one -> LOG.warn(
+                        "{} {}; {}", Text.clean(folder.resolve(one.file()).toString()), one.what(), one.hint()));
     }
 
     private static void addDrafts(LogBlock block, ReloadAttempt attempt) {

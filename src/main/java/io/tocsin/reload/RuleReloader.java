@@ -70,6 +70,7 @@ final class RuleReloader extends Reloader {
         this.vertx = vertx;
         this.worker = worker;
         problems = ProblemReports.start(vertx, ports.commands.caller());
+        log.ignoredFiles(activeRules.current());
         if (refusedAtStart.isEmpty()) {
             problems.report(SUBJECT, inForce());
         } else {

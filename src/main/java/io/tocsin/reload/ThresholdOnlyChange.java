@@ -1,6 +1,7 @@
 package io.tocsin.reload;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleAttributes;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleShape;
 import io.tocsin.model.RuleInfo;
@@ -21,6 +22,8 @@ import java.util.stream.Collectors;
  *   <li>or the scenario also fails under the rules in force.
  * </ul>
  *
+ * <p>Disabling a rule counts like a changed number. Enabling one does not, as it may have been edited meanwhile.
+ *
  * <p>A scenario is beside the rules whose file has the same name up to the extension, its stem.
  */
 final class ThresholdOnlyChange {
@@ -34,15 +37,31 @@ final class ThresholdOnlyChange {
     /** The stems whose rules differ only in numbers. */
     private final Set<String> changedNumbers;
 
+    /** The stems with a rule that is disabled. */
+    private final Set<String> disabled;
+
     ThresholdOnlyChange(RuleSet before, RuleSet after) {
+        disabled = after.rules().stream()
+                .filter(RuleAttributes::isDisabled)
+                .map(rule -> stem(rule.ref().file()))
+                .collect(Collectors.toSet());
         shapesBefore = byStem(before, RuleShape::of);
-        shapes = byStem(after, RuleShape::of);
-        Map<String, List<String>> numbersBefore = byStem(before, RuleShape::withNumbers);
-        changedNumbers = byStem(after, RuleShape::withNumbers).entrySet().stream()
+        shapes = byStem(after, rule -> RuleShape.of(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
+        Map<String, List<String>> numbersBefore = byStem(before, ThresholdOnlyChange::withNumbers);
+        changedNumbers = byStem(after, ThresholdOnlyChange::withNumbers).entrySet().stream()
                 .filter(file -> !file.getValue().equals(numbersBefore.get(file.getKey())))
                 .map(Map.Entry::getKey)
                 .filter(this::sameShape)
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean isEnabledAgain(RuleInfo rule, RuleSet before) {
+        RuleInfo old = before.rule(rule.ref().name());
+        return old != null && RuleAttributes.isDisabled(old) && !RuleAttributes.isDisabled(rule);
+    }
+
+    private static String withNumbers(RuleInfo rule) {
+        return RuleShape.withNumbers(rule) + (RuleAttributes.isDisabled(rule) ? " disabled" : "");
     }
 
     private static Map<String, List<String>> byStem(RuleSet rules, Function<RuleInfo, String> text) {
@@ -95,6 +114,15 @@ final class ThresholdOnlyChange {
     private RuleProblem asWarning(RuleProblem problem, boolean failedCase) {
         if (!failedCase) {
             return problem.asWarning();
+        }
+        if (disabled.contains(stem(problem.file()))) {
+            return new RuleProblem(
+                    problem.file(),
+                    problem.line(),
+                    problem.column(),
+                    "fails while a rule of its file is disabled: " + problem.what(),
+                    "change it too if the rule stays disabled",
+                    true);
         }
         boolean expectsOldNumber = !changedNumbers.isEmpty() && explainedByNumbers(problem.file());
         return new RuleProblem(

@@ -29,7 +29,7 @@ const SHAPES = {
 /** Words that share the icon of another. */
 const ALIASES = {
   fail: 'unhealthy', lost: 'unhealthy', pass: 'healthy', available: 'healthy', ok: 'healthy', active: 'healthy',
-  timeout: 'degraded', quarantined: 'unhealthy', retry: 'pending',
+  timeout: 'degraded', quarantined: 'unhealthy', retry: 'pending', disabled: 'skipped',
 };
 
 const TONES = {

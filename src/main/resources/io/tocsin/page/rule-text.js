@@ -6,7 +6,7 @@ import { html, nothing } from './lib/lit-html.js';
 import { linkTo } from './router.js';
 
 /** Texts, comments and keywords of the rule language. */
-const TOKENS = /("(?:[^"\\]|\\.)*"|\/\/.*$|\b(?:rule|when|then|end|not|exists|forall|accumulate|over|from)\b)/;
+const TOKENS = /("(?:[^"\\]|\\.)*"|\/\/.*$|\b(?:rule|when|then|end|not|exists|forall|accumulate|over|from|function|return|enabled)\b)/;
 
 /**
  * The text of a rule.
@@ -15,8 +15,11 @@ const TOKENS = /("(?:[^"\\]|\\.)*"|\/\/.*$|\b(?:rule|when|then|end|not|exists|fo
  * @param {Set<number>} matched indexes of the lines to highlight
  */
 export function ruleText(text, firstLine, matched = new Set()) {
-  return html`<div class="rule-text" tabindex="0" role="region" aria-label="Rule text">${text.split('\n').map((line, i) => html`
-    <div class=${matched.has(i) ? 'line matched' : 'line'}><span class="number">${matched.has(i) ? '▸ ' : ''}${firstLine + i}</span><code>${highlight(line)}${
+  const lines = text.split('\n');
+  // the functions that follow a rule stand elsewhere, so they get no numbers
+  const functions = lines.findIndex((line) => line.startsWith('function '));
+  return html`<div class="rule-text" tabindex="0" role="region" aria-label="Rule text">${lines.map((line, i) => html`
+    <div class=${matched.has(i) ? 'line matched' : 'line'}><span class="number">${matched.has(i) ? '▸ ' : ''}${functions >= 0 && i >= functions ? '' : firstLine + i}</span><code>${highlight(line)}${
       matched.has(i) ? html`<span class="visually-hidden"> (matched)</span>` : nothing}</code></div>`)}</div>`;
 }
 

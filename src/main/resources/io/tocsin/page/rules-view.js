@@ -40,6 +40,11 @@ function alertsFired(rule) {
   return data.by_rule[rule.name] ?? 0;
 }
 
+/** The API keeps the state `active` for a rule that says `enabled false`. */
+function shownState(rule) {
+  return rule.enabled === false ? 'disabled' : rule.state;
+}
+
 /** The view. */
 export function view() {
   const response = cachedGet('/api/v1/rules', REFRESH_MS);
@@ -49,7 +54,7 @@ export function view() {
 
 function ruleList(ruleSet) {
   const search = route.query.get('q') ?? '';
-  const rules = ruleSet.rules.filter((rule) => `${rule.name} ${rule.file} ${rule.state}`.toLowerCase().includes(search.toLowerCase()));
+  const rules = ruleSet.rules.filter((rule) => `${rule.name} ${rule.file} ${shownState(rule)}`.toLowerCase().includes(search.toLowerCase()));
   const families = [...new Set([...Object.keys(FAMILIES), ...rules.map((rule) => rule.family)])];
   return html`<div class="title-line"><h1>Rules</h1><span class="small">${pluralize(ruleSet.rules.length, 'rule')}</span>
       <a href="#/routes">Who would hear of an alert?</a>
@@ -107,7 +112,7 @@ function familyTable(family, rules) {
     <div class="scroll" tabindex="0" role="region" aria-labelledby="family-${family}"><table class="rule-table responsive">
     <thead><tr><th>Rule</th><th>State</th><th class="right">Alerts in 24 h</th><th class="right">Last matched</th></tr></thead>
     <tbody>${rules.map((rule) => html`<tr><td class="title"><a href=${linkTo('rules', rule.name)}>${rule.name}</a><div class="small">${rule.file}:${rule.line}</div></td>
-      <td>${iconLabel(rule.state)}</td><td class="right" data-label="alerts in 24 h">${alertsFired(rule) === null ? '–' : formatCount(alertsFired(rule))}</td>
+      <td>${iconLabel(shownState(rule))}</td><td class="right" data-label="alerts in 24 h">${alertsFired(rule) === null ? '–' : formatCount(alertsFired(rule))}</td>
       <td class="right nowrap" data-label="last matched">${rule.last_fired ? html`<time datetime=${rule.last_fired} title=${formatTime(rule.last_fired, serverNow())}>${formatDuration(serverNow() - Date.parse(rule.last_fired))} ago</time>` : '–'}</td></tr>`)}</tbody></table></div></section>`;
 }
 
@@ -121,7 +126,7 @@ function ruleDetails(ruleSet) {
   return html`<div class="stack"><header class="panel pad view-header ${listed && listed.state !== 'active' ? toneClass(listed.state) : ''}">
       <p class="breadcrumbs"><a href="#/rules">Rules</a> › ${rule.family}</p><h1>${rule.name}</h1>
       <dl class="properties">
-        ${property('State', iconLabel(listed?.state ?? 'unknown'))}
+        ${property('State', iconLabel(listed ? shownState(listed) : 'unknown'))}
         ${property('File', html`<code>${rule.file}:${rule.line}</code>`)}
         ${alertsFired(rule) === null ? nothing : property('Fired', `${pluralize(alertsFired(rule), 'alert')} in 24 h`)}
         ${listed?.last_fired ? property('Last matched', formatTime(listed.last_fired, serverNow())) : nothing}

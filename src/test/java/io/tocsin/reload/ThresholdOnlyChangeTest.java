@@ -84,6 +84,34 @@ class ThresholdOnlyChangeTest {
                         .toList();
     }
 
+    private List<RuleProblem> classify(Map<String, String> before, Map<String, String> after) throws RuleProblems {
+        return new ThresholdOnlyChange(rules(before), rules(after))
+                .classify(failing(List.of("memory")), some -> failing(List.of()));
+    }
+
+    @Test
+    void changedConstantOfAnotherFileIsAChangedNumber() throws Exception {
+        String memory = MEMORY.replace("> 85", "> high()").replace("(85)", "(high())");
+        String constant = "function double high() { return 85; }";
+        Map<String, String> before = Map.of("memory.drl", memory, "shared.drl", constant);
+        assertThat(classify(before, Map.of("memory.drl", memory, "shared.drl", constant.replace("85", "90"))))
+                .singleElement()
+                .matches(one -> one.warning() && one.what().startsWith("expects the old number"));
+        assertThat(classify(before, Map.of("memory.drl", memory, "shared.drl", constant.replace("85", "85 * 2"))))
+                .singleElement()
+                .matches(one -> !one.warning());
+    }
+
+    @Test
+    void disablingIsAcceptedDespiteFailedScenariosButEnablingIsNot() throws Exception {
+        Map<String, String> enabled = Map.of("memory.drl", MEMORY);
+        Map<String, String> disabled = Map.of("memory.drl", MEMORY.replace("when", "@by(me) enabled false\nwhen"));
+        assertThat(classify(enabled, disabled))
+                .singleElement()
+                .matches(one -> one.warning() && one.what().contains("is disabled"));
+        assertThat(classify(disabled, enabled)).singleElement().matches(one -> !one.warning());
+    }
+
     @Test
     void changedNumberIsAcceptedDespiteFailedScenarios() throws Exception {
         String edited = MEMORY.replace("85", "92").replace("30s", "2m").replace("rule \"", "// at night\nrule \"");

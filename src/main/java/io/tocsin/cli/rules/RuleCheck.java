@@ -21,6 +21,7 @@ public final class RuleCheck {
         Map<String, ScenarioCheck> scenarios = new TreeMap<>();
         review.problems().stream()
                 .filter(problem -> !problem.warning() && review.files().contains(problem.file()))
+                .filter(problem -> !review.functionFiles().contains(problem.file()))
                 .forEach(problem -> scenarios.put(problem.file(), new ScenarioCheck(folder, problem.file())));
         review.rules().stream()
                 .filter(rule -> !review.routeTables().contains(rule.ref().file()))

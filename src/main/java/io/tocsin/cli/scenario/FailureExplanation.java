@@ -1,5 +1,6 @@
 package io.tocsin.cli.scenario;
 
+import io.tocsin.evaluate.rules.RuleAttributes;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
@@ -166,6 +167,9 @@ final class FailureExplanation {
         String fault = simulator.faults().get(rule.ref().name());
         if (fault != null) {
             return title(rule) + " is disabled, as it failed: " + FactText.value(fault);
+        }
+        if (RuleAttributes.isDisabled(rule)) {
+            return title(rule) + " is disabled by enabled false";
         }
         long times = fired(rule);
         if (times == 0) {

@@ -1,6 +1,7 @@
 package io.tocsin.cli.scenario;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleAttributes;
 import io.tocsin.model.RuleInfo;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ record RuleCoverage(int rules, List<RuleInfo> silent) {
         Set<String> fired = new HashSet<>();
         results.forEach(result -> fired.addAll(result.fired().keySet()));
         List<RuleInfo> counted = rules.rules().stream()
+                .filter(rule -> !RuleAttributes.isDisabled(rule))
                 .filter(rule -> all || tested(rule.ref().file(), selection))
                 .toList();
         return new RuleCoverage(

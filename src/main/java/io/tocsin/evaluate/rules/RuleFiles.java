@@ -29,6 +29,12 @@ public final class RuleFiles {
     private final RuleFunctions functions;
     private final CompilerInput input;
 
+    /** Parses and checks the files of a folder. */
+    public RuleFiles(RuleFolder folder) {
+        this(folder.texts());
+        reviewProblems.addAll(folder.warnings());
+    }
+
     /** Parses and checks texts by file name. */
     public RuleFiles(Map<String, String> texts) {
         names = List.copyOf(texts.keySet());
@@ -69,6 +75,8 @@ public final class RuleFiles {
         RuleProblem error = FunctionCheck.problem(function, functions);
         if (error != null) {
             errors.add(error);
+        } else {
+            reviewProblems.addAll(SurpriseCheck.warnings(function, functions));
         }
     }
 
@@ -111,6 +119,7 @@ public final class RuleFiles {
             add(rule.info());
             errors.addAll(RuleLint.problems(rule));
             reviewProblems.addAll(CommentCheck.problems(rule));
+            reviewProblems.addAll(SurpriseCheck.warnings(rule));
             ShownLimit.of(rule).forEach(limit -> reviewProblems.add(limit.problem()));
         }
     }
@@ -221,6 +230,15 @@ public final class RuleFiles {
     /** The names of the files that are tables of routes. */
     public Set<String> routeTables() {
         return routeTables;
+    }
+
+    /** The names of the files that have functions and no rule. */
+    public Set<String> functionFiles() {
+        return functions.all().stream()
+                .map(RuleFunction::text)
+                .filter(text -> text.rules().isEmpty())
+                .map(DrlText::file)
+                .collect(Collectors.toSet());
     }
 
     /** The rows of all tables of routes. */

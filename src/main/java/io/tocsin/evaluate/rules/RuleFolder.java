@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
  *
  * @param texts each text by its name below the folder, with {@code \n} as line end and without a byte order mark
  * @param problems the files that are too large, have another encoding or cannot be read
+ * @param warnings the files that look like rules and are not read, such as spreadsheets
  */
-public record RuleFolder(Map<String, String> texts, List<RuleProblem> problems) {
+public record RuleFolder(Map<String, String> texts, List<RuleProblem> problems, List<RuleProblem> warnings) {
     @Limit("bytes of a file with rules")
     private static final long LARGEST_FILE = 1 << 20;
 
@@ -34,7 +35,10 @@ public record RuleFolder(Map<String, String> texts, List<RuleProblem> problems) 
      */
     public static RuleFolder read(Path folder, boolean alone) {
         RuleFolderListing listing = RuleFolderListing.of(folder, alone, ".drl", ".csv");
-        RuleFolder read = new RuleFolder(new TreeMap<>(), new ArrayList<>(listing.problems()));
+        RuleFolder read = new RuleFolder(
+                new TreeMap<>(),
+                new ArrayList<>(listing.problems()),
+                UnreadFiles.warnings(folder, alone, listing.files().keySet()));
         listing.files().forEach(read::add);
         if (read.texts.isEmpty() && read.problems.isEmpty()) {
             read.problems.add(
@@ -55,7 +59,7 @@ public record RuleFolder(Map<String, String> texts, List<RuleProblem> problems) 
     public RuleFolder withoutDrafts() {
         Map<String, String> rest = new TreeMap<>(texts);
         rest.values().removeIf(RuleFolder::isDraft);
-        return new RuleFolder(rest, problems);
+        return new RuleFolder(rest, problems, warnings);
     }
 
     /** The names of the drafts. */

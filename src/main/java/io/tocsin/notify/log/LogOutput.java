@@ -54,6 +54,14 @@ public final class LogOutput {
         }
     }
 
+    /**
+     * Sends the log to standard error until {@link #configure} says otherwise, so that no line of a library gets into the
+     * output of a command. Call it before anything is logged; it does not start Logback.
+     */
+    public static void keepOutOfOutput() {
+        System.setProperty(LogSetup.TARGET, System.getProperty(LogSetup.TARGET, "System.err"));
+    }
+
     /** Suppresses the log of all threads in a group, and of threads that they start. */
     public static void mute(ThreadGroup group) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();

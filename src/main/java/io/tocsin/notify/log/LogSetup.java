@@ -50,6 +50,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             Map.entry("org.drools.compiler.kie.builder.impl.KieProject", Level.OFF),
             // a hint on the speed of conditions that compare two facts
             Map.entry("org.drools.model.codegen.execmodel.generator.drlxparse.ConstraintParser", Level.ERROR),
+            // says that forms such as value > 1 && < 5 will go in a language level that Tocsin does not use
+            Map.entry("org.drools.drl.parser.lang.ParserHelper", Level.ERROR),
             Map.entry("org.kie", Level.WARN),
             Map.entry("org.flywaydb", Level.WARN),
             // the store logs once that a connection broke

@@ -2,6 +2,7 @@ package io.tocsin.owner.query;
 
 import io.tocsin.bus.TelemetryJson;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleAttributes;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ClusterHealth;
@@ -216,6 +217,7 @@ public final class LaneQueries {
                     .put("file", rule.ref().file())
                     .put("line", rule.ref().line())
                     .put("state", error == null ? "active" : "quarantined")
+                    .put("enabled", !RuleAttributes.isDisabled(rule))
                     .put("fired", fired)
                     .put(
                             "last_fired",

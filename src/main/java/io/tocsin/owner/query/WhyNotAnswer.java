@@ -3,6 +3,7 @@ package io.tocsin.owner.query;
 import static io.tocsin.model.Rules.time;
 
 import io.tocsin.bus.AlertJson;
+import io.tocsin.evaluate.rules.RuleAttributes;
 import io.tocsin.evaluate.why.ConstraintCheck;
 import io.tocsin.evaluate.why.ConstraintResult;
 import io.tocsin.evaluate.why.Explanation;
@@ -35,11 +36,13 @@ final class WhyNotAnswer {
     private final WhyNotRequest request;
     private final Explanation explanation;
     private final WhyNotPhrases phrases;
+    private final boolean enabled;
 
     WhyNotAnswer(WhyNotRequest request, Explanation explanation) {
         this.request = request;
         this.explanation = explanation;
         this.phrases = new WhyNotPhrases(request);
+        this.enabled = !RuleAttributes.isDisabled(request.rule());
     }
 
     JsonObject json() {
@@ -50,11 +53,11 @@ final class WhyNotAnswer {
         }
         String first = null;
         for (MatchTrace attempt : explanation.attempts()) {
-            WhyNotOutcome outcome = WhyNotOutcome.of(request, attempt);
-            outcome.suppressed().forEach(suppressed::add);
-            String phrase = phrases.attempt(attempt, outcome);
+            List<WhyNotOutcome> outcomes = WhyNotOutcome.ofEach(request, attempt);
+            outcomes.forEach(outcome -> outcome.suppressed().forEach(suppressed::add));
+            String phrase = phrase(attempt, outcomes);
             first = first == null ? phrase : first;
-            attempts.add(attempt(attempt, outcome, phrase));
+            attempts.add(attempt(attempt, outcomes.get(0), phrase));
         }
         return new JsonObject()
                 .put("rule", rule())
@@ -63,14 +66,30 @@ final class WhyNotAnswer {
                 .put("cluster", request.cluster())
                 .put("node", request.node())
                 .put("at", request.at().toString())
-                .put("holds", explanation.holds())
-                .put("says", phrases.summary(explanation, first))
+                .put("enabled", enabled)
+                .put("holds", enabled && explanation.holds())
+                .put(
+                        "says",
+                        (enabled ? "" : "the rule is disabled by enabled false; ")
+                                + phrases.summary(explanation, first))
                 .put("about_nodes", explanation.aboutNode())
                 .put("node_known", request.nodeKnown())
                 .put("suppressed_by", suppressed)
                 .put("attempts", attempts)
                 .put("omitted", explanation.omitted())
                 .put("complete", request.complete(explanation));
+    }
+
+    private String phrase(MatchTrace attempt, List<WhyNotOutcome> outcomes) {
+        if (!attempt.holds()) {
+            return phrases.attempt(attempt, outcomes.get(0));
+        }
+        return !enabled
+                ? "it would hold if it were enabled"
+                : outcomes.stream()
+                        .map(outcome -> phrases.attempt(attempt, outcome))
+                        .distinct()
+                        .collect(Collectors.joining("; "));
     }
 
     private JsonObject rule() {
@@ -85,7 +104,7 @@ final class WhyNotAnswer {
         attempt.steps().forEach(step -> steps.add(step(step)));
         return new JsonObject()
                 .put("about", attempt.about() == null ? null : ValueText.text(attempt.about()))
-                .put("holds", attempt.holds())
+                .put("holds", enabled && attempt.holds())
                 .put("says", phrase)
                 .put("would_say", outcome.conclusion())
                 .put("key", outcome.key() == null ? null : outcome.key().toString())

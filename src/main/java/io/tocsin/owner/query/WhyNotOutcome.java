@@ -37,7 +37,17 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
     private static final Pattern ALERT_TYPE =
             Pattern.compile("Finding\\s*\\.\\s*of(?:Cluster)?\\s*\\(\\s*\"([^\"]+)\"");
 
-    static WhyNotOutcome of(WhyNotRequest request, MatchTrace attempt) {
+    /** One outcome for each conclusion of the rule, and at least one. */
+    static List<WhyNotOutcome> ofEach(WhyNotRequest request, MatchTrace attempt) {
+        if (attempt.conclusion() instanceof List<?> several && !several.isEmpty()) {
+            return several.stream()
+                    .map(one -> of(request, new MatchTrace(attempt.about(), attempt.steps(), attempt.holds(), one)))
+                    .toList();
+        }
+        return List.of(of(request, attempt));
+    }
+
+    private static WhyNotOutcome of(WhyNotRequest request, MatchTrace attempt) {
         if (attempt.conclusion() instanceof Finding finding) {
             return of(request, finding, attempt.holds());
         }

@@ -116,6 +116,38 @@ class WhyNotAnswerTest {
     }
 
     @Test
+    void constantsSeveralConclusionsAndDisabledRulesAreExplained() throws Exception {
+        String rule = """
+                rule "%s"
+                when
+                    $m : Metric(name == queue(), value > deep())
+                then
+                    insertLogical(Finding.of("a", $m).warning("a"));
+                    insertLogical(new Route("none", "nobody"));
+                end
+                """;
+        String drl = "import io.tocsin.model.*;\nfunction double deep() { return 100; }\n"
+                + "function String queue() { return \"depth\"; }\n"
+                + rule.formatted("on") + rule.formatted("off").replace("when", "enabled false when");
+        try (RuleSet rules = RuleSet.of(Map.of("x.drl", drl))) {
+            assertThat(ask(rules, "on", 70).getString("says")).startsWith("value > 100.0: is 70, 30 short");
+            assertThat(ask(rules, "on", 170).getString("says"))
+                    .startsWith("it holds; no alert is open yet; it holds and notifies nobody, but");
+            JsonObject disabled = ask(rules, "off", 170);
+            assertThat(disabled.getString("says"))
+                    .isEqualTo("the rule is disabled by enabled false; it would hold if it were enabled");
+            assertThat(List.of(disabled.getBoolean("holds"), disabled.getBoolean("enabled")))
+                    .containsOnly(false);
+        }
+    }
+
+    private static JsonObject ask(RuleSet rules, String rule, double depth) {
+        List<Object> facts = List.of(new Metric(head("n1"), "depth", depth));
+        WhyNotRequest request = request(rules, rule, "n1", facts, List.of("n1"), Map.of(), null);
+        return new WhyNotAnswer(request, rules.whyNot(rule).explain(facts, "n1")).json();
+    }
+
+    @Test
     void openAlertOfARowIsFound() {
         AlertKey key = new AlertKey("main", "queue_depth_high", "n1");
         Life life = AlertBuilder.of(key, RandomFacts.NOW).life();
@@ -334,10 +366,21 @@ class WhyNotAnswerTest {
 
     private static WhyNotRequest request(
             String rule, String node, List<Object> facts, List<String> nodes, Map<AlertKey, Life> lives, String fault) {
+        return request(RULES, rule, node, facts, nodes, lives, fault);
+    }
+
+    private static WhyNotRequest request(
+            RuleSet rules,
+            String rule,
+            String node,
+            List<Object> facts,
+            List<String> nodes,
+            Map<AlertKey, Life> lives,
+            String fault) {
         return new WhyNotRequest(
-                RULES.rule(rule),
-                RULES.drl(rule),
-                RULES.hash(),
+                rules.rule(rule),
+                rules.drl(rule),
+                rules.hash(),
                 "main",
                 node,
                 RandomFacts.NOW,
