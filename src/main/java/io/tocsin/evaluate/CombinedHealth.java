@@ -49,9 +49,13 @@ final class CombinedHealth {
 
     private static int total(ClusterHealth derived, ClusterHealth report, Predicate<String> counted) {
         int own = Rules.given(derived.totalNodes(), 0);
-        return report.totalNodes() != null
-                ? Math.max(own, report.totalNodes())
-                : own + (int) listed(report).stream().filter(counted.negate()).count();
+        if (report.totalNodes() != null) {
+            return Math.max(own, report.totalNodes());
+        }
+        Set<String> others = new HashSet<>(listed(report));
+        listed(derived).forEach(others::remove);
+        others.removeIf(counted);
+        return own + others.size();
     }
 
     /** A report may count nodes that it does not name, and may count its degraded nodes as healthy, as ExESDB does. */

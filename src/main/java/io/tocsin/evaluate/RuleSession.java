@@ -420,7 +420,7 @@ public final class RuleSession implements AutoCloseable {
      * neither. Beside a derived health, a report past its ttl counts only while it {@linkplain #isEvidence is evidence} for an alert.
      */
     public ClusterHealth health() {
-        ClusterHealth derived = conclusions.health();
+        ClusterHealth derived = withUnknownFailedNodes(conclusions.health());
         ClusterHealth report = facts.receivedHealth();
         if (derived == null) {
             return report;
@@ -431,6 +431,22 @@ public final class RuleSession implements AutoCloseable {
         Topology topology = settings.topology();
         return CombinedHealth.of(
                 derived, report, topology, topology == null ? this::knowsNode : topology.nodes()::contains);
+    }
+
+    /** Without a topology the rules count the nodes that have reported; a failed node that never did is one more. */
+    private ClusterHealth withUnknownFailedNodes(ClusterHealth derived) {
+        if (derived == null || derived.totalNodes() == null || settings.topology() != null || !hasFailedNodes()) {
+            return derived;
+        }
+        long unknown = facts.failedNodes().stream()
+                .map(one -> ((ExternalAlert) one.reading).failedNode())
+                .filter(node -> !knowsNode(node) && derived.unhealthyNodes().contains(node))
+                .distinct()
+                .count();
+        return unknown == 0
+                ? derived
+                : Rules.clusterHealth(
+                        derived.totalNodes() + unknown, derived.unhealthyNodes(), derived.degradedNodes());
     }
 
     /** Whether any alert of another system names a {@linkplain ExternalAlert#failedNode failed node}. */

@@ -35,7 +35,9 @@ final class NodeFailures {
 
     /** What a message makes of its series. If it is about a further failure, the series and its alerts end first. */
     ExternalAlert present(ExternalAlert message, Instant now) {
+        // a message that has the note already is the copy of a former owner
         if (message.ended()
+                || FailedNode.hasReportedAgain(message)
                 || !(session.lookup().reading(message.key()) instanceof ExternalAlert earlier)
                 || !FailedNode.hasReportedAgain(earlier)) {
             return message;

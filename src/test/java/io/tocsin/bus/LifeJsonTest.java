@@ -8,6 +8,7 @@ import io.tocsin.model.Because;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.DebugTrace;
+import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
@@ -181,6 +182,16 @@ class LifeJsonTest {
     void reasonsSurviveARoundTrip() {
         List<Because> reasons = List.of(because(), because(new Source("n1", null, NOW, true, 3)));
         assertThat(JSON.because(JSON.because(reasons))).isEqualTo(reasons);
+    }
+
+    @Test
+    void largeAlertKeepsItsFailedNode() {
+        Map<String, Object> context = Map.of("failed_node", "n2", "reported_again", "then", "log", "x".repeat(9000));
+        ExternalAlert alert =
+                new ExternalAlert(Head.of("main", null, NOW, null), "node_failure", Severity.CRITICAL, "gone", context);
+        ExternalAlert back = (ExternalAlert) facts(alert).get(0);
+        assertThat(back.key()).isEqualTo(alert.key());
+        assertThat(back.context()).containsOnlyKeys("failed_node", "reported_again", "omitted");
     }
 
     @Test

@@ -49,6 +49,8 @@ class ForeignApplicationTest {
                         folder.resolve("rules"),
                         "threshold/memory",
                         "threshold/component",
+                        "threshold/metric_alert",
+                        "quorum/cluster_health",
                         "escalation/ladder_critical")
                 .withShortTimes();
         Map<String, String> sets = Map.of(
@@ -164,6 +166,40 @@ class ForeignApplicationTest {
                 .map(one -> one.getInteger("revision"))
                 .toList();
         assertThat(revisions).as("in order, each once").isSorted();
+    }
+
+    @Test
+    void otherApplicationHearsTheWorseHealthAndTheNameOfACrossedLimit() {
+        List<JsonArray> health = subscribe("tocsin.health.cluster_health");
+        List<JsonArray> limits = subscribe("tocsin.metrics.metric_alert");
+        send(SampleMessages.component("node1", "store", "unhealthy").put("cluster", "events"));
+        await().untilAsserted(() -> {
+            send(ExesdbGuideTest.message("cluster_health").put("cluster", "events"));
+            send(ExesdbGuideTest.message("metric_alert")
+                    .put("cluster", "events")
+                    .put("node", "node3")
+                    .put("current_value", 1));
+            assertThat(ofEvents(limits)).isNotEmpty();
+            assertThat(ofEvents(health))
+                    .anySatisfy(one ->
+                            assertThat(one.getJsonArray("unhealthy_nodes")).containsExactly("node1", "node4"));
+        });
+        assertThat(ofEvents(health)).noneMatch(one -> one.getString("status").equals("healthy"));
+
+        send(ExesdbGuideTest.message("metric_alert").put("cluster", "events"));
+        await().untilAsserted(() -> assertThat(ofEvents(limits))
+                .filteredOn(one -> one.getString("node").equals("node1"))
+                .as("the message, and the one that its alert derives")
+                .extracting(one -> one.getString("metric_name"))
+                .containsExactly("memory_usage", "memory_usage"));
+    }
+
+    private static List<JsonObject> ofEvents(List<JsonArray> arrays) {
+        return arrays.stream()
+                .flatMap(JsonArray::stream)
+                .map(JsonObject.class::cast)
+                .filter(one -> one.getString("cluster").equals("events"))
+                .toList();
     }
 
     @Test

@@ -9,11 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
+import io.tocsin.record.PackedTelemetry;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,30 @@ class NodeFailuresTest extends SharedRulesFixture {
     }
 
     @Test
+    void failedNodeThatNeverReportedIsOneMoreNodeOfTheCluster() {
+        acknowledgedFailure();
+        fixture.put(2, memory("n1", 2, 5));
+        assertThat(fixture.monitor().session().health())
+                .extracting(ClusterHealth::status, ClusterHealth::healthyNodes, ClusterHealth::totalNodes)
+                .containsExactly(HealthStatus.DEGRADED, 1, 2);
+    }
+
+    @Test
+    void seriesKeepsItsKeyInARecording() {
+        ExternalAlert once = failure("n2", 0);
+        ExternalAlert repeated = new ExternalAlert(
+                Head.of("default", null, at(0), null),
+                FAILURE,
+                Severity.CRITICAL,
+                "gone",
+                once.context(),
+                "prometheus",
+                false);
+        assertThat(PackedTelemetry.read(PackedTelemetry.of(List.of(once, repeated))))
+                .containsExactly(once, repeated);
+    }
+
+    @Test
     void consequenceThatStillStandsIsNotifiedWhenTheNodeReports() {
         acknowledgedFailure();
         fixture.put(10, component("n2", "store", 10, HealthStatus.UNHEALTHY));
@@ -95,12 +122,15 @@ class NodeFailuresTest extends SharedRulesFixture {
     }
 
     @Test
-    void repetitionsWhileTheNodeReportsAreOneAlert() {
+    void repetitionsWhileTheNodeReportsAreOneAlertAlsoAfterATakeover() {
         String id = acknowledgedFailure();
         for (int second = 10; second < 600; second += 20) {
             fixture.put(second, component("n2", "store", second, HealthStatus.UNHEALTHY));
             fixture.put(second + 10, failure("n2", second + 10));
         }
+        List<Telemetry> replicated = List.copyOf(fixture.monitor().session().readings());
+        fixture.restart(601);
+        fixture.put(601, replicated);
         assertThat(fixture.alert(FAILURE))
                 .extracting(Alert::id, Alert::state)
                 .containsExactly(id, AlertState.ACKNOWLEDGED);

@@ -52,6 +52,11 @@ final class NodeMatrix {
                 matrix.node(source.node()).source = source;
             }
         }
+        if (matrix.health != null) {
+            // the cluster may list nodes that have never reported here
+            matrix.health.unhealthyNodes().forEach(matrix::node);
+            matrix.health.degradedNodes().forEach(matrix::node);
+        }
         monitor.session().lookup().each(matrix::add);
         JsonArray nodes = new JsonArray();
         matrix.nodes.forEach((name, node) -> nodes.add(matrix.json(name, node)));
