@@ -30,19 +30,23 @@ public record Because(
         Instant lostAt) {
     public Because {
         facts = List.copyOf(facts);
+    }
+
+    /** The same with a derived {@link ClusterHealth} as text, because that is no reading that could be restored or waited for. */
+    public Because withDerivedAsText() {
         for (Object fact : facts) {
             if (isDerived(fact)) {
-                facts = facts.stream().map(Because::described).toList();
-                break;
+                List<Object> described = facts.stream().map(Because::described).toList();
+                return new Because(rule, severity, message, holdFor, quietFor, described, omitted, ruleHash, lostAt);
             }
         }
+        return this;
     }
 
     private static boolean isDerived(Object fact) {
         return fact instanceof ClusterHealth health && health.origin() == Origin.DERIVED;
     }
 
-    /** A derived health is kept as text, because it is no reading that could be restored or waited for. */
     private static Object described(Object fact) {
         return isDerived(fact) && fact instanceof ClusterHealth health
                 ? "derived cluster health: " + health.status().wire() + ", " + health.healthyNodes() + " of "

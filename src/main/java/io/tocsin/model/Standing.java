@@ -18,6 +18,13 @@ public record Standing(Finding finding, RuleRef rule, List<Object> facts, int om
     /** The same as a reason that is stored with the alert. */
     public Because because() {
         return new Because(
-                rule, finding.severity(), finding.message(), finding.holdFor(), finding.quietFor(), facts, omitted);
+                        rule,
+                        finding.severity(),
+                        finding.message(),
+                        finding.holdFor(),
+                        finding.quietFor(),
+                        facts,
+                        omitted)
+                .withDerivedAsText();
     }
 }

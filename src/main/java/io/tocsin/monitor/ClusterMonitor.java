@@ -107,7 +107,7 @@ public final class ClusterMonitor implements AutoCloseable {
             ClusterSnapshot stored,
             Predicate<Life> rulesChanged,
             Instant now) {
-        ClusterSnapshot restored = MovedInstants.notInFuture(stored, now);
+        ClusterSnapshot restored = MovedInstants.notInFuture(withDerivedAsText(stored), now);
         this.settings = settings;
         this.recipients = settings.recipients();
         this.outputs = new OutputSettings(
@@ -157,6 +157,26 @@ public final class ClusterMonitor implements AutoCloseable {
             session.close();
             throw fault;
         }
+    }
+
+    /** Earlier versions stored a derived health among the reasons of an alert as if it were a reading. */
+    private static ClusterSnapshot withDerivedAsText(ClusterSnapshot stored) {
+        List<Life> open = stored.open().stream()
+                .map(life -> new Life(
+                        life.alert(),
+                        life.tracking(),
+                        life.because().stream().map(Because::withDerivedAsText).toList()))
+                .toList();
+        return new ClusterSnapshot(
+                stored.epoch(),
+                open,
+                stored.lives(),
+                stored.sources(),
+                stored.fired(),
+                stored.muted(),
+                stored.recovered(),
+                stored.lifeFloor(),
+                stored.unreported());
     }
 
     private void reassess(List<Life> restored, Predicate<Life> rulesChanged) {

@@ -161,7 +161,8 @@ final class LaneMeters {
                 counter(
                         "tocsin_readings_total",
                         "Readings that reached a lane: taken, repeated (again),"
-                                + " late or outdated (older, superseded), or refused for lack of memory (full)",
+                                + " late or outdated (older), held back for a worse health report (superseded),"
+                                + " or refused for lack of memory (full)",
                         Tags.of("outcome", value));
             case "transitions" ->
                 counter("tocsin_alert_transitions_total", "Changes of alerts by kind", Tags.of("kind", value));
