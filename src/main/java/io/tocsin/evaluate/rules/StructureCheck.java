@@ -89,7 +89,7 @@ final class StructureCheck {
                             i, "\"" + c + "\" closes nothing", "is there one too many, or is one not opened?");
                 }
                 open.pop();
-            } else if (c == ';' && statement && !open.isEmpty() && text.code().charAt(open.peek()) != '{') {
+            } else if (c == ';' && statement && !open.isEmpty() && text.code().charAt(open.peekLast()) != '{') {
                 int line = text.line(open.peek());
                 return text.problem(i, "\";\" before the \"(\" of line " + line + " is closed", "count the brackets");
             }
