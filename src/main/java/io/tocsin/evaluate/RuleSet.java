@@ -246,8 +246,14 @@ public final class RuleSet implements AutoCloseable {
                 .toList();
     }
 
-    /** A rule by its name; null if there is none. */
+    /** A rule in force by its name; null if there is none or it is disabled, which is the same for its alerts. */
     public RuleInfo rule(String name) {
+        RuleInfo rule = rules.get(name);
+        return rule == null || RuleAttributes.isDisabled(rule) ? null : rule;
+    }
+
+    /** A rule by its name, also a disabled one; null if there is none. */
+    public RuleInfo written(String name) {
         return rules.get(name);
     }
 

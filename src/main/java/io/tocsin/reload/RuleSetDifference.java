@@ -17,7 +17,7 @@ record RuleSetDifference(List<String> added, List<String> changed, List<String> 
         List<String> added = new ArrayList<>();
         List<String> changed = new ArrayList<>();
         for (RuleInfo rule : after.rules()) {
-            RuleInfo old = before.rule(rule.ref().name());
+            RuleInfo old = before.written(rule.ref().name());
             if (old == null) {
                 added.add(rule.ref().name());
             } else if (!old.text().equals(rule.text())) {
@@ -26,7 +26,7 @@ record RuleSetDifference(List<String> added, List<String> changed, List<String> 
         }
         List<String> removed = before.rules().stream()
                 .map(rule -> rule.ref().name())
-                .filter(name -> after.rule(name) == null)
+                .filter(name -> after.written(name) == null)
                 .toList();
         return new RuleSetDifference(added, changed, removed);
     }

@@ -56,7 +56,7 @@ final class ThresholdOnlyChange {
     }
 
     private static boolean isEnabledAgain(RuleInfo rule, RuleSet before) {
-        RuleInfo old = before.rule(rule.ref().name());
+        RuleInfo old = before.written(rule.ref().name());
         return old != null && RuleAttributes.isDisabled(old) && !RuleAttributes.isDisabled(rule);
     }
 

@@ -31,7 +31,7 @@ class FunctionsAndConclusionsTest {
             end
             rule "share is high"
             when
-                $m : Metric(name == "share", share(value) > 5)
+                $m : Metric(name == "share", fresh, share(value) > 5)
             then
                 insertLogical(Finding.of("share", $m).warning("high"));
             end
@@ -127,14 +127,18 @@ class FunctionsAndConclusionsTest {
         String disabled = RULES.replace("\"share is high\"", "\"share is high\" enabled false");
         try (RuleSet edited =
                 RuleSet.of(Map.of("shared.drl", FUNCTIONS.replace("return 100;", "return 200;"), "x.drl", disabled))) {
-            fixture.reload(10, edited);
+            fixture.advance(90);
+            fixture.put(90, metric("n1", "depth", 90, 120));
+            assertThat(fixture.alert("share").stale()).isTrue();
+            fixture.reload(100, edited);
             assertThat(fixture.alerts()).extracting(Alert::subject).containsExactly("n2/depth");
             for (String type : new String[] {"deep", "share"}) {
                 assertThat(fixture.transitions(type))
                         .last()
                         .satisfies(end -> assertThat(end.detail()).isEqualTo("policy changed"));
             }
-            fixture.reload(20, rules);
+            fixture.reload(110, rules);
+            fixture.put(110, metric("n1", "share", 110, 1));
             assertThat(fixture.alerts()).hasSize(3);
         }
     }

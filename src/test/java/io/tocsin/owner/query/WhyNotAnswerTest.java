@@ -378,7 +378,7 @@ class WhyNotAnswerTest {
             Map<AlertKey, Life> lives,
             String fault) {
         return new WhyNotRequest(
-                rules.rule(rule),
+                rules.written(rule),
                 rules.drl(rule),
                 rules.hash(),
                 "main",
