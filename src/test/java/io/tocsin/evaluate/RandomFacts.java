@@ -5,6 +5,7 @@ import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.CheckResult;
+import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
@@ -14,7 +15,9 @@ import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
+import io.tocsin.model.Origin;
 import io.tocsin.model.Percentile;
+import io.tocsin.model.QuorumStatus;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Severity;
@@ -73,7 +76,27 @@ public final class RandomFacts {
         if (random.nextInt(5) == 0) {
             facts.addAll(outage());
         }
+        if (random.nextInt(4) == 0) {
+            facts.add(report());
+        }
         return facts;
+    }
+
+    /** What the cluster says of its health, perhaps an hour ago. */
+    private ClusterHealth report() {
+        boolean fresh = random.nextBoolean();
+        Head head = Head.of("main", null, fresh ? NOW : NOW.minusSeconds(3600), null)
+                .fresh(fresh);
+        int unhealthy = random.nextInt(3);
+        return new ClusterHealth(
+                head,
+                of(HealthStatus.values()),
+                null,
+                null,
+                NODES.subList(unhealthy, unhealthy + random.nextInt(4 - unhealthy)),
+                NODES.subList(0, unhealthy),
+                of(QuorumStatus.values()),
+                Origin.RECEIVED);
     }
 
     /** Some of the checks and alerts by which an outage of n1 and n2 behind one switch is seen. */

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Because;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
+import io.tocsin.model.Life;
 import io.tocsin.model.Origin;
 import io.tocsin.model.QuorumStatus;
+import io.tocsin.model.Rules;
 import io.tocsin.model.Topology;
+import io.tocsin.store.ClusterSnapshot;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -183,6 +187,33 @@ class HealthReportsTest extends SharedRulesFixture {
                 .extracting(ClusterHealth::status, ClusterHealth::healthyNodes, ClusterHealth::degradedNodes)
                 .containsExactly(HealthStatus.UNHEALTHY, 0, List.of("n1"));
         assertThat(fixture.alert(QUORUM).state()).isEqualTo(AlertState.FIRING);
+    }
+
+    @Test
+    void alertThatAnEarlierVersionStoredWithADerivedHealthIsRestored() {
+        fixture.put(0, lost(0));
+        Life life = fixture.life(fixture.alert(QUORUM).id());
+        Because reason = life.because().get(0);
+        List<Object> derived = List.of(Rules.clusterHealth(3, List.of("n2", "n3"), List.of()));
+        Because former =
+                new Because(reason.rule(), reason.severity(), "lost", reason.holdFor(), reason.quietFor(), derived, 0);
+        ClusterSnapshot stored = fixture.stored();
+        ClusterSnapshot earlier = new ClusterSnapshot(
+                stored.epoch(),
+                List.of(new Life(life.alert(), life.tracking(), List.of(former, former))),
+                stored.lives(),
+                stored.sources(),
+                stored.fired(),
+                stored.muted(),
+                stored.recovered(),
+                stored.lifeFloor(),
+                stored.unreported());
+
+        try (ClusterMonitor restored =
+                new ClusterMonitor(rules, fixture.monitor().settings(), earlier, at(10))) {
+            assertThat(restored.openAlerts()).hasSize(1);
+            assertThat(restored.session().readings()).isEmpty();
+        }
     }
 
     @Test

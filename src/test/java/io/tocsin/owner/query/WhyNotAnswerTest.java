@@ -205,9 +205,9 @@ class WhyNotAnswerTest {
         assertThat(summary("node is down when most of its observers say so"))
                 .isEqualTo("counts 0 of 3 HealthCheck: $bad * 2 > $m: is 0, 3 short of 3");
         assertThat(summary("quorum is lost"))
-                .isEqualTo(
-                        "lacksQuorum(nodes, quorum, $silent, $unhealthy, $failed): nodes is [n1, n2, n3], quorum is 2,"
-                                + " $silent is empty, $unhealthy is empty, $failed is empty");
+                .isEqualTo("lacksQuorum(nodes, quorum, $silent, $unhealthy, $failed, unhealthyIn($reports)):"
+                        + " nodes is [n1, n2, n3], quorum is 2,"
+                        + " $silent is empty, $unhealthy is empty, $failed is empty, $reports is empty");
         assertThat(summary("health check fails")).startsWith("result == CheckResult.FAIL: is pass");
         assertThat(summary("memory alert stays until 80 percent")).isEqualTo("usagePercent > 80: is 71.2, 8.8 short");
     }
