@@ -229,3 +229,18 @@ cases:
     send: {type: cluster_health, status: unhealthy}
   - at: 10m
     expect: {alerts: [], notifications: []}
+- name: two nodes that keep reporting opposite views are one alert that does not flap
+  timeline:
+  - at: 20m
+    every:
+      from: 0s
+      until: 20m
+      step: 30s
+      send:
+      - {type: cluster_health, node: n1, status: unhealthy, quorum_status: lost}
+      - {type: cluster_health, node: n2, status: degraded, quorum_status: available}
+    expect:
+      alerts: [{alert_type: quorum_lost, state: firing, suppression: null}]
+  - at: 22m
+    expect:
+      alerts: [{alert_type: quorum_lost, state: resolved}]
