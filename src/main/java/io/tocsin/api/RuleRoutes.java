@@ -12,6 +12,7 @@ import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class RuleRoutes {
 
     List<HttpRoute> routes() {
         return List.of(
-                HttpRoute.get("/api/v1/rules", Access.VIEWER, this::rules),
+                HttpRoute.get("/api/v1/rules", Access.VIEWER, this::rules).parameters("inputs"),
                 HttpRoute.get("/api/v1/rules/:rule", Access.VIEWER, this::rule),
                 HttpRoute.post("/-/reload", Access.ADMIN, this::reload)
                         .parameters("force")
@@ -50,13 +51,33 @@ final class RuleRoutes {
     }
 
     private void rules(RoutingContext ctx) {
+        Future<JsonObject> inputs = RequestParameters.of(ctx).flag("inputs", false)
+                ? queries.ask(Query.ruleInputs()).otherwiseEmpty()
+                : null;
         Future<JsonObject> lastReload = reloads.last().otherwiseEmpty();
         Future<JsonObject> ofConfiguration = reloads.lastOfConfiguration().otherwiseEmpty();
         Responses.send(
                 ctx,
                 queries.ask(Query.rules())
+                        .compose(rules -> inputs == null
+                                ? Future.succeededFuture(rules)
+                                : inputs.map(found -> withInputs(rules, found)))
                         .compose(rules -> lastReload.map(last -> rules.put("last_reload", last)))
                         .compose(rules -> ofConfiguration.map(last -> rules.put("last_configuration_reload", last))));
+    }
+
+    /** @param found null if there was no answer in time; it is also of no use if the rules have changed meanwhile */
+    private static JsonObject withInputs(JsonObject rules, JsonObject found) {
+        if (found == null || !rules.getString("rule_hash").equals(found.remove("rule_hash"))) {
+            return rules.putNull("input_search");
+        }
+        JsonObject byRule = (JsonObject) found.remove("by_rule");
+        JsonObject none = JsonObject.of("input_state", "none", "inputs", new JsonArray());
+        for (Object one : rules.getJsonArray("rules")) {
+            JsonObject rule = (JsonObject) one;
+            rule.mergeIn(byRule.getJsonObject(rule.getString("name"), none));
+        }
+        return rules.put("input_search", found);
     }
 
     private void rule(RoutingContext ctx) {

@@ -1,5 +1,7 @@
 package io.tocsin.cli;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.evaluate.RuleReview;
 import io.tocsin.evaluate.rules.RuleAttributes;
@@ -14,12 +16,35 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code rules}. It reads files and needs no running member. */
+/** The command {@code rules}. It asks a running member; its subcommands read files. */
 @Command(
         name = "rules",
-        description = "List rules, show one, or compare them with the shipped ones.",
+        description = {
+            "List the rules in force, and whether their input has been seen.",
+            "The subcommands read the files and need no running member."
+        },
         subcommands = {RulesCommand.ListRules.class, RulesCommand.Show.class, RulesDiffCommand.class})
-final class RulesCommand extends CommandGroup {
+final class RulesCommand extends RemoteCommand {
+    private static final String RULES = "/api/v1/rules";
+
+    @Override
+    int run() throws JsonProcessingException {
+        JsonNode document = inForce();
+        reply.print(document, Json.texts(document.path("rules"), "name"), new RuleInputText(reply, document)::print);
+        return 0;
+    }
+
+    private JsonNode inForce() throws JsonProcessingException {
+        ApiClient.Response response;
+        try {
+            response = api().request(RULES + "?inputs=true");
+        } catch (Exit unreachable) {
+            throw Exit.failure(List.of(unreachable.getMessage(), "./tocsin rules list shows the rules in the files"));
+        }
+        // a member of an earlier version refuses the parameter; any other error is reported by the second request
+        return response.status() == 200 ? Json.parse(response.body()) : api().get(RULES);
+    }
+
     /** Common options of both subcommands. */
     abstract static class RulesSubcommand extends Subcommand {
 

@@ -89,6 +89,16 @@ public final class SeriesMap {
         return keys;
     }
 
+    /** Adds the newest reading of each series to a list, and to a second one if the series has a warm and fresh trend. */
+    public void listReadings(List<Reading> all, List<Reading> withTrend) {
+        for (Series one : series.values()) {
+            all.add(one.reading);
+            if (one.trend != null && one.trend.isFresh()) {
+                withTrend.add(one.reading);
+            }
+        }
+    }
+
     Collection<Series> all() {
         return series.values();
     }

@@ -68,6 +68,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private MonitorSettings settings;
     private final long epoch;
+    private final Instant startedAt;
     private final RuleSession session;
     private final AlertEvidence evidence;
     private final AlertRegistry alerts;
@@ -115,6 +116,7 @@ public final class ClusterMonitor implements AutoCloseable {
         this.timings = new TimingWindows(settings.timingWindow());
         this.epoch = restored.epoch();
         this.now = now;
+        this.startedAt = now;
         this.sourcesStoredAt = now;
         this.session =
                 new RuleSession(rules, settings.session(), settings.stuck().keySet(), now);
@@ -743,6 +745,11 @@ public final class ClusterMonitor implements AutoCloseable {
     /** The rule session, to read from. */
     public RuleSession session() {
         return session;
+    }
+
+    /** When this monitor was created; readings from before are known only in part. */
+    public Instant startedAt() {
+        return startedAt;
     }
 
     public ClusterCounters counters() {

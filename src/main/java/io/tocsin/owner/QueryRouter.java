@@ -8,6 +8,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.Text;
 import io.tocsin.owner.lane.ClusterDirectory;
 import io.tocsin.owner.query.LaneQueries;
+import io.tocsin.owner.query.RuleInputReport;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.Refusals;
@@ -31,7 +32,7 @@ final class QueryRouter implements Queries {
     /** Short, since a page waits for it even if a member is suspended. */
     private static final DeliveryOptions TIMEOUT = new DeliveryOptions().setSendTimeout(1500);
 
-    /** Longer than the owner may take to evaluate a rule, shorter than the API waits. */
+    /** Longer than the owner may take to evaluate a rule or to search its series, shorter than the API waits. */
     private static final DeliveryOptions WHY_NOT_TIMEOUT = new DeliveryOptions().setSendTimeout(4500);
 
     private final Vertx vertx;
@@ -146,7 +147,8 @@ final class QueryRouter implements Queries {
     }
 
     private Future<List<JsonObject>> requestMember(String member, JsonObject query) {
-        DeliveryOptions timeout = "why-not".equals(query.getString("what")) ? WHY_NOT_TIMEOUT : TIMEOUT;
+        DeliveryOptions timeout =
+                Set.of("why-not", "rule-inputs").contains(query.getString("what")) ? WHY_NOT_TIMEOUT : TIMEOUT;
         return vertx.eventBus()
                 .<JsonArray>request(Address.MEMBER_QUERY + member, query, timeout)
                 .map(reply -> reply.body().stream().map(JsonObject.class::cast).toList());
@@ -189,6 +191,9 @@ final class QueryRouter implements Queries {
                 switch (query.getString("what")) {
                     case "clusters" ->
                         new JsonArray(List.copyOf(clusters(answers).values()));
+                    case "rule-inputs" ->
+                        RuleInputReport.merge(
+                                answers, ownership.self() == null ? List.of() : ownership.members(), directory.known());
                     case "tally" -> LaneQueries.sumOpenAlerts(answers);
                     case "figures", "incident", "silenced", "receivers" -> joined(answers);
                     default -> RuleCounters.merge(answers);

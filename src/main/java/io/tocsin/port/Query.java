@@ -37,6 +37,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
         return of(JsonObject.class, "rules");
     }
 
+    /** {@code {rule_hash, since, unanswered_members, unsearched_clusters, by_rule}}: which inputs of each rule were seen. */
+    public static Query<JsonObject> ruleInputs() {
+        return of(JsonObject.class, "rule-inputs");
+    }
+
     /** The numbers of open alerts by severity and by state. */
     public static Query<JsonObject> tally() {
         return of(JsonObject.class, "tally");

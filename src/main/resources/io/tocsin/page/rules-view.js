@@ -1,5 +1,5 @@
 /**
- * The active rules by family, with their state and how often they fired; and one rule with its text and scenarios.
+ * The active rules by family, with their state, whether their input was seen and how often they fired; and one rule with its text and scenarios.
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
@@ -30,6 +30,14 @@ const FAMILIES = {
 
 const RELOAD_RESULTS = { taken: 'Applied', unchanged: 'Unchanged', refused: 'Rejected', failed: 'Failed' };
 
+/** The icon and the words for each input_state of a rule. */
+const INPUT_STATES = {
+  seen: ['ok', 'Seen'], partly: ['degraded', 'Partly seen'], apart: ['degraded', 'Seen apart'], unseen: ['warning', 'Not seen'], unknown: ['unknown', 'Unknown'],
+};
+
+/** A table may have thousands of rows with the same mistake. */
+const MOST_IN_NOTICE = 20;
+
 /** Families whose rules conclude something else than alerts. */
 const WITHOUT_ALERTS = new Set(['cause', 'recovery', 'escalation', 'routing']);
 
@@ -47,14 +55,14 @@ function shownState(rule) {
 
 /** The view. */
 export function view() {
-  const response = cachedGet('/api/v1/rules', REFRESH_MS);
+  const response = cachedGet('/api/v1/rules?inputs=true', REFRESH_MS);
   if (!response.data) return html`<h1>Rules</h1><p class="muted">${loadingText(response)}</p>`;
   return route.id ? ruleDetails(response.data) : ruleList(response.data);
 }
 
 function ruleList(ruleSet) {
   const search = route.query.get('q') ?? '';
-  const rules = ruleSet.rules.filter((rule) => `${rule.name} ${rule.file} ${shownState(rule)}`.toLowerCase().includes(search.toLowerCase()));
+  const rules = ruleSet.rules.filter((rule) => `${rule.name} ${rule.file} ${shownState(rule)} ${INPUT_STATES[rule.input_state]?.[1] ?? ''}`.toLowerCase().includes(search.toLowerCase()));
   const families = [...new Set([...Object.keys(FAMILIES), ...rules.map((rule) => rule.family)])];
   return html`<div class="title-line"><h1>Rules</h1><span class="small">${pluralize(ruleSet.rules.length, 'rule')}</span>
       <a href="#/routes">Who would hear of an alert?</a>
@@ -64,18 +72,21 @@ function ruleList(ruleSet) {
     ${refusalNotice(ruleSet.last_reload)}
     ${configurationNotices(ruleSet.last_configuration_reload)}
     ${quarantineNotice(ruleSet.rules.filter((rule) => rule.state !== 'active'))}
+    ${inputNotices(rules.filter(lacksInput))}
+    ${warningNotice(ruleSet.warnings)}
     ${families.map((family) => familyTable(family, rules.filter((rule) => rule.family === family)))}
     ${rules.length ? nothing : html`<p class="muted">No matching rules.</p>`}</div>`;
 }
 
 /** The rule set's hash, whether every member has the same one, and the last reload. */
-function ruleSetStatus({ rule_hash: hash, members = [], last_reload: reload, last_configuration_reload: configuration }) {
+function ruleSetStatus({ rule_hash: hash, members = [], last_reload: reload, last_configuration_reload: configuration, input_search: search }) {
   return html`<section class="panel pad" aria-labelledby="rule-set-title"><h2 id="rule-set-title" class="visually-hidden">Rule set</h2><dl class="properties flat">
     ${property('Rule set', html`<code>${hash}</code>`)}
     ${members.map((member) => property(member.name, member.rule_hash === hash
     ? iconLabel('ok', 'In sync') : iconLabel('degraded', html`Out of sync <code>${member.rule_hash ?? 'none'}</code>`)))}
     ${lastReload('Last reload', reload)}${lastReload('Configuration', configuration)}
-  </dl></section>`;
+    ${search ? property('Inputs known since', formatTime(search.since, serverNow())) : nothing}
+  </dl>${unknownInputs(search)}</section>`;
 }
 
 function lastReload(title, reload) {
@@ -106,13 +117,78 @@ function quarantineNotice(rules) {
     ${rules.map((rule) => html`<br><a href=${linkTo('rules', rule.name)}>${rule.name}</a>: ${rule.last_error ?? 'no error recorded'}`)}</p></section>`;
 }
 
+function unknownInputs(search) {
+  if (search === null) return html`<p class="small">It is unknown at the moment which inputs were seen.</p>`;
+  const places = [...(search?.unanswered_members ?? []).map((name) => `member ${name}`), ...(search?.unsearched_clusters ?? []).map((name) => `cluster ${name}`)];
+  return places.length ? html`<p class="small">Unknown inputs may arrive at ${places.join(', ')}, which could not be searched.</p>` : nothing;
+}
+
+function lacksInput(rule) {
+  return rule.enabled !== false && ['partly', 'apart', 'unseen'].includes(rule.input_state);
+}
+
+/** Many shipped rules wait for things that nobody monitors here, so they are named only if a similar name was seen. */
+function inputNotices(rules) {
+  const own = rules.filter((rule) => !rule.shipped);
+  const close = rules.filter((rule) => rule.shipped && rule.inputs.some((input) => input.similar));
+  const entry = (rule) => html`<a href=${linkTo('rules', rule.name)}>${rule.name}</a>
+    ${rule.inputs.filter((input) => !input.seen || rule.input_state === 'apart').map((input) => html`<div>${inputText(input)}</div>`)}${apartText(rule)}`;
+  return html`${notice(`${formatCount(own.length)} of your own rules ${own.length === 1 ? 'lacks' : 'lack'} input`, own, entry)}
+    ${notice('Shipped rules ask for a name that is close to one you send', close, entry)}`;
+}
+
+function inputText(input) {
+  if (!input.seen) {
+    return html`<code>${input.input}</code> is not seen${input.negated ? ', so its “not” always holds' : ''}${input.hint ? `; ${input.hint}` : ''}`;
+  }
+  const when = input.fresh || !input.last_seen ? '' : `, last ${formatDuration(serverNow() - Date.parse(input.last_seen))} ago`;
+  return html`<code>${input.input}</code> is seen${input.series ? `: ${formatCount(input.series)} series in ${input.clusters.join(', ')}${when}` : ''}`;
+}
+
+function apartText(rule) {
+  return rule.input_state === 'apart' ? html`<div>No cluster has all of them, and a rule sees one cluster at a time.</div>` : nothing;
+}
+
+function warningNotice(warnings = []) {
+  return notice(`${pluralize(warnings.length, 'warning')} about the rules in force`, warnings,
+    (warning) => html`<code>${warning.file}:${warning.line}</code> ${warning.what}${warning.hint ? `; ${warning.hint}` : ''}`);
+}
+
+function notice(title, items, entry) {
+  if (!items.length) return nothing;
+  return html`<section class="panel pad rule-notice">${icon('warning')}<div><b>${title}</b>
+    <ul>${items.slice(0, MOST_IN_NOTICE).map((item) => html`<li>${entry(item)}</li>`)}</ul>
+    ${items.length > MOST_IN_NOTICE ? html`<p class="small"><code>./tocsin rules</code> lists ${formatCount(items.length - MOST_IN_NOTICE)} more.</p>` : nothing}</div></section>`;
+}
+
+/** The warnings from the first line of a rule up to the next rule of its file. */
+function warningsAbout(rule, { rules, warnings = [] }) {
+  const next = rules.find((other) => other.file === rule.file && other.line > rule.line)?.line ?? Infinity;
+  return warnings.filter((warning) => warning.file === rule.file && warning.line >= rule.line && warning.line < next);
+}
+
+function inputLabel(rule) {
+  if (!INPUT_STATES[rule.input_state]) return '–';
+  const [word, text] = INPUT_STATES[rule.input_state];
+  const stale = rule.input_state === 'seen' && rule.inputs.find((input) => input.last_seen && !input.fresh);
+  if (stale) return iconLabel('pending', `Seen ${formatDuration(serverNow() - Date.parse(stale.last_seen))} ago`);
+  return iconLabel(rule.input_state !== 'seen' && (rule.shipped || rule.enabled === false) ? 'unknown' : word, text);
+}
+
+function inputList(rule) {
+  if (!rule.inputs?.length) return nothing;
+  return html`<section class="panel pad rule-inputs" aria-labelledby="inputs-title"><h2 id="inputs-title">Inputs</h2>
+    <ul>${rule.inputs.map((input) => html`<li>${inputText(input)}</li>`)}</ul>${apartText(rule)}</section>`;
+}
+
 function familyTable(family, rules) {
   if (!rules.length) return nothing;
   return html`<section class="panel pad" aria-labelledby="family-${family}"><h2 id="family-${family}">${capitalize(family)} <span class="small">${FAMILIES[family] ?? ''}</span></h2>
     <div class="scroll" tabindex="0" role="region" aria-labelledby="family-${family}"><table class="rule-table responsive">
-    <thead><tr><th>Rule</th><th>State</th><th class="right">Alerts in 24 h</th><th class="right">Last matched</th></tr></thead>
+    <thead><tr><th>Rule</th><th>State</th><th>Input</th><th class="right">Alerts in 24 h</th><th class="right">Last matched</th></tr></thead>
     <tbody>${rules.map((rule) => html`<tr><td class="title"><a href=${linkTo('rules', rule.name)}>${rule.name}</a><div class="small">${rule.file}:${rule.line}</div></td>
-      <td>${iconLabel(shownState(rule))}</td><td class="right" data-label="alerts in 24 h">${alertsFired(rule) === null ? '–' : formatCount(alertsFired(rule))}</td>
+      <td>${iconLabel(shownState(rule))}</td><td class=${INPUT_STATES[rule.input_state] ? '' : 'muted'}>${inputLabel(rule)}</td>
+      <td class="right" data-label="alerts in 24 h">${alertsFired(rule) === null ? '–' : formatCount(alertsFired(rule))}</td>
       <td class="right nowrap" data-label="last matched">${rule.last_fired ? html`<time datetime=${rule.last_fired} title=${formatTime(rule.last_fired, serverNow())}>${formatDuration(serverNow() - Date.parse(rule.last_fired))} ago</time>` : '–'}</td></tr>`)}</tbody></table></div></section>`;
 }
 
@@ -127,11 +203,13 @@ function ruleDetails(ruleSet) {
       <p class="breadcrumbs"><a href="#/rules">Rules</a> › ${rule.family}</p><h1>${rule.name}</h1>
       <dl class="properties">
         ${property('State', iconLabel(listed ? shownState(listed) : 'unknown'))}
+        ${INPUT_STATES[rule.input_state] ? property('Input', inputLabel(rule)) : nothing}
         ${property('File', html`<code>${rule.file}:${rule.line}</code>`)}
         ${alertsFired(rule) === null ? nothing : property('Fired', `${pluralize(alertsFired(rule), 'alert')} in 24 h`)}
         ${listed?.last_fired ? property('Last matched', formatTime(listed.last_fired, serverNow())) : nothing}
         ${property('Alerts', html`<a href=${linkTo('now', '', { q: exactSearch('rule', rule.name) })}>Show open alerts</a>`)}
         ${listed?.last_error ? property('Error', html`<span class="tone-crit">${listed.last_error}</span>`) : nothing}</dl></header>
+    ${warningNotice(warningsAbout(rule, ruleSet))}${inputList(rule)}
     <div class="columns wide-first">
       <section class="panel pad" aria-labelledby="definition-title"><h2 id="definition-title">Definition</h2>${rule.doc ? html`<p class="doc">${rule.doc}</p>` : nothing}
         ${rule.drl ? ruleText(rule.drl, rule.line) : html`<p class="muted">${loadingText(response, 'The rule text is not available here. See the file.')}</p>`}</section>

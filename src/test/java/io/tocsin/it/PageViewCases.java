@@ -290,6 +290,28 @@ class PageViewCases {
         }
     }
 
+    @Test
+    void rulesViewNamesOwnRulesWithoutInputAndWarnings() {
+        String rule = """
+                {"name": "%s", "family": "threshold", "file": "a.drl", "line": %d, "state": "active", "shipped": %b,
+                 "input_state": "unseen", "inputs": [{"input": "<b>%1$s</b>", "seen": false, "hint": "did you mean x?"}]}""";
+        JsonObject answer =
+                new JsonObject("""
+                {"rule_hash": "4abfda386784", "rules": [%s, %s],
+                 "warnings": [{"file": "a.drl", "line": 12, "what": "<i>odd</i>", "hint": "mend it"}],
+                 "input_search": {"since": "2026-03-01T12:00:00Z", "unanswered_members": ["m2"], "unsearched_clusters": []}}
+                """.formatted(rule.formatted("theirs", 1, true), rule.formatted("mine", 10, false)));
+        try (FakeAppliance own =
+                        FakeIncidents.tell(new FakeAppliance().start(0)).answers("/api/v1/rules", ctx -> answer);
+                Browser.Tab tab = Browser.open(own.url() + "/#/rules")) {
+            assertThat(tab.page().locator(".rule-notice li")).hasText(new String[] {
+                "mine <b>mine</b> is not seen; did you mean x?", "a.drl:12 <i>odd</i>; mend it"
+            });
+            assertThat(tab.page().locator(".rule-table").getByText("Not seen")).hasCount(2);
+            assertThat(tab.page().getByText("may arrive at member m2")).isVisible();
+        }
+    }
+
     /** The address is that of a link in a notification. */
     @Test
     void alertShowsLinksAPredictedValueAndThatItHasNoQuietTime() {

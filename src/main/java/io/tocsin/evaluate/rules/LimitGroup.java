@@ -96,6 +96,10 @@ public final class LimitGroup {
         return row != null && !row.node().fits(other);
     }
 
+    List<LimitRow> rows() {
+        return rows.all();
+    }
+
     /** The names of the rows as rules. */
     public List<String> rules() {
         return rows.all().stream().map(row -> row.rule().name()).toList();

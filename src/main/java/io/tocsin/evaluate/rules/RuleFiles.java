@@ -158,6 +158,11 @@ public final class RuleFiles {
         return names;
     }
 
+    /** The rules of all DRL files that can be parsed. */
+    List<RuleOutline> outlines() {
+        return outlines;
+    }
+
     /** The rules that can be parsed and the rows of tables, by name. */
     public Map<String, RuleInfo> rules() {
         return rules;

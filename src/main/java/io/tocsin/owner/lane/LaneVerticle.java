@@ -13,6 +13,7 @@ import io.tocsin.owner.query.ChartLimit;
 import io.tocsin.owner.query.LaneQueries;
 import io.tocsin.owner.query.RecentHistory;
 import io.tocsin.owner.query.RouteTestService;
+import io.tocsin.owner.query.RuleInputService;
 import io.tocsin.owner.query.TimeLimitedExecutor;
 import io.tocsin.owner.query.WhyNotService;
 import io.tocsin.port.Command;
@@ -69,6 +70,7 @@ public final class LaneVerticle extends VerticleBase {
     private Publisher publisher;
     private LaneMeters meters;
     private WhyNotService whyNot;
+    private RuleInputService ruleInputs;
     private RouteTestService routeTests;
     private TimeLimitedExecutor sideExecutor;
     private RecentHistory history;
@@ -139,6 +141,7 @@ public final class LaneVerticle extends VerticleBase {
         assignment = new ClusterAssignment(lane, services, monitors);
         sideExecutor = new TimeLimitedExecutor(vertx);
         whyNot = new WhyNotService(vertx, registry);
+        ruleInputs = new RuleInputService(vertx, now());
         routeTests = new RouteTestService(vertx);
         ChartLimit charts = ChartLimit.ofHeap(
                 Runtime.getRuntime().maxMemory(), services.directory().lanes().size());
@@ -330,6 +333,7 @@ public final class LaneVerticle extends VerticleBase {
                 case "why-not" ->
                     monitor == null ? Future.succeededFuture() : whyNot.answer(query, monitor, monitors.rules());
                 case "route-test" -> routeTests.answer(query, monitors.rules(), monitors::routingSetup, now());
+                case "rule-inputs" -> ruleInputs.answer(monitors.byCluster().values(), monitors.rules(), now());
                 case "clusters" -> Future.succeededFuture(clusters());
                 case "series", "history" -> monitor == null ? Future.succeededFuture() : history.answer(query, now());
                 default -> Future.succeededFuture(LaneQueries.answer(query, monitors.byCluster(), monitors.rules()));

@@ -231,7 +231,22 @@ public final class LaneQueries {
         return new JsonObject()
                 .put("rule_hash", rules.hash())
                 .put("files", files)
-                .put("rules", json);
+                .put("rules", json)
+                .put("warnings", warnings(rules));
+    }
+
+    /** What a check says about the rules in force, whether they were loaded at the start or by a reload. */
+    private static JsonArray warnings(RuleSet rules) {
+        return new JsonArray(rules.reviewProblems().stream()
+                .sorted()
+                .distinct()
+                .map(one -> new JsonObject()
+                        .put("file", one.file())
+                        .put("line", one.line())
+                        .put("column", one.column())
+                        .put("what", one.what())
+                        .put("hint", one.hint()))
+                .toList());
     }
 
     /** The newest readings of the series of a cluster that reported since the previous query. */

@@ -1,0 +1,24 @@
+package io.tocsin.evaluate.rules;
+
+import io.tocsin.model.Reading;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Some series that a rule or a row of a limit table asks for, whatever their values are.
+ *
+ * @param text for people: {@code Metric(name == "queue_depth")}, or for a row {@code queue_depth of batch-*}
+ * @param type of their readings; {@link Reading} for any
+ * @param selectors a series satisfies all of them; names come first
+ * @param trend whether the rule needs their trend
+ * @param negated whether the rule asks that there is no such fact
+ * @param pattern the position of its pattern in the rule, shared by its alternatives; -1 if the rule can match without it
+ */
+public record RuleInput(
+        String text, Class<?> type, List<InputSelector> selectors, boolean trend, boolean negated, int pattern) {
+    public RuleInput {
+        selectors = selectors.stream()
+                .sorted(Comparator.comparing(selector -> !selector.isName()))
+                .toList();
+    }
+}

@@ -1,0 +1,246 @@
+package io.tocsin.evaluate.rules;
+
+import io.tocsin.evaluate.rules.FactPattern.Role;
+import io.tocsin.evaluate.rules.InputSelector.Operator;
+import io.tocsin.model.ClusterHealth;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Reading;
+import io.tocsin.model.Source;
+import io.tocsin.model.Trend;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads from the text of rules which series they ask for. A constraint that it does not understand is left out, so an input may
+ * stand for more series than its rule can match, and never for fewer.
+ */
+public final class RuleInputs {
+    /** A pattern with more alternatives is read without the constraints that would add them. */
+    private static final int MOST_ALTERNATIVES = 64;
+
+    private static final String TEXT = "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'";
+    private static final String VALUE = "(?:" + TEXT + "|(?:ResourceType|Percentile)\\.\\w++)";
+    private static final String FIELD = "(?:(?:this\\.)?labels(?:\\(\\))?\\s*(?:\\[|\\.get\\()\\s*(?<label>" + TEXT
+            + ")\\s*[])]|label\\(\\s*this\\s*,\\s*(?<helper>" + TEXT
+            + ")\\s*\\)|(?:this\\.)?(?<field>\\w++)(?:\\(\\))?)";
+    private static final String BINDING = "(?:\\$?\\w+\\s*:=?\\s*)?";
+    private static final List<Pattern> FORMS = Stream.of(
+                    FIELD + "\\s*(?<operator>==|matches|contains|str\\s*\\[\\w+])\\s*(?<values>" + VALUE + ")",
+                    FIELD + "\\s*(?<operator>in)\\s*\\((?<values>(?:\\s*" + VALUE + "\\s*,?)++)\\s*\\)",
+                    FIELD + "\\.(?<operator>\\w+)\\(\\s*(?<values>" + VALUE + ")\\s*\\)",
+                    "(?<values>" + VALUE + ")\\s*(?<operator>==)\\s*" + FIELD,
+                    "(?<values>" + VALUE + ")\\.(?<operator>equals)\\(\\s*" + FIELD + "\\s*\\)")
+            .map(form -> Pattern.compile(BINDING + form))
+            .toList();
+
+    /** In such a group, a rule can match without a pattern that stands in an {@code exists}. */
+    private static final Pattern GROUP = Pattern.compile("\\b(?:or|forall)\\b|\\bnot\\s*\\(|\\)\\s*\\|\\|\\s*[A-Z]");
+
+    private static final Pattern VALUES = Pattern.compile(VALUE);
+    private static final Pattern LEADING_FIELD = Pattern.compile(BINDING + "(" + FIELD + ")");
+    private static final Map<String, Operator> OPERATORS = Map.of(
+            "==", Operator.EQUALS,
+            "in", Operator.EQUALS,
+            "equals", Operator.EQUALS,
+            "matches", Operator.MATCHES,
+            "contains", Operator.CONTAINS,
+            "startsWith", Operator.STARTS_WITH,
+            "endsWith", Operator.ENDS_WITH);
+
+    /** One alternative without a condition. */
+    private static final List<List<Condition>> ANY = List.of(List.of());
+
+    /** A selector, and how it is written. */
+    private record Condition(String text, InputSelector selector) {}
+
+    private RuleInputs() {}
+
+    /**
+     * The inputs of all rules that have some, by the name of the rule. Rules on alerts alone, such as routes, have none.
+     *
+     * @param texts DRL and tables by file name
+     */
+    public static Map<String, List<RuleInput>> of(Map<String, String> texts) {
+        RuleFiles files = new RuleFiles(texts);
+        Map<String, List<RuleInput>> inputs = new HashMap<>();
+        files.outlines().forEach(rule -> inputs.put(rule.info().ref().name(), of(rule)));
+        files.limits().stream()
+                .flatMap(group -> group.rows().stream())
+                .forEach(row -> inputs.put(row.rule().name(), List.of(of(row))));
+        inputs.values().removeIf(List::isEmpty);
+        return inputs;
+    }
+
+    private static RuleInput of(LimitRow row) {
+        InputSelector metric = InputSelector.equalTo("metric", row.metric());
+        String node = row.node().text();
+        if (node.equals("*")) {
+            return new RuleInput(row.metric(), Reading.class, List.of(metric), false, false, 0);
+        }
+        InputSelector nodes =
+                new InputSelector("node", null, row.node().exact() ? Operator.EQUALS : Operator.FITS, List.of(node));
+        return new RuleInput(row.metric() + " of " + node, Reading.class, List.of(metric, nodes), false, false, 0);
+    }
+
+    private static List<RuleInput> of(RuleOutline rule) {
+        Map<String, RuleInput> distinct = new LinkedHashMap<>();
+        boolean plain = !GROUP.matcher(rule.text().code())
+                .region(rule.when(), rule.then())
+                .find();
+        for (int i = 0; i < rule.patterns().size(); i++) {
+            FactPattern pattern = rule.patterns().get(i);
+            boolean needed = pattern.role() == Role.EACH || pattern.role() == Role.EXISTS && plain;
+            of(pattern, needed ? i : -1).forEach(input -> distinct.putIfAbsent(input.text(), input));
+        }
+        return List.copyOf(distinct.values());
+    }
+
+    private static Stream<RuleInput> of(FactPattern pattern, int position) {
+        Class<?> fact = pattern.type();
+        // rules derive the health of a cluster, also if none is received
+        boolean reading = fact != null && Reading.class.isAssignableFrom(fact) && fact != ClusterHealth.class;
+        if (!reading && fact != Trend.class && fact != Source.class) {
+            return Stream.empty();
+        }
+        List<List<Condition>> alternatives = ANY;
+        for (FactPattern.Constraint constraint : pattern.constraints()) {
+            alternatives = both(alternatives, constraint.positional() ? ANY : parse(constraint.written(), fact));
+        }
+        return alternatives.stream()
+                .filter(conditions -> fact != Source.class || !conditions.isEmpty())
+                .map(conditions -> new RuleInput(
+                        conditions.stream()
+                                .map(Condition::text)
+                                .collect(Collectors.joining(", ", pattern.name() + "(", ")")),
+                        reading
+                                ? fact
+                                : fact == Source.class && asksForCheck(conditions) ? HealthCheck.class : Reading.class,
+                        conditions.stream().map(Condition::selector).toList(),
+                        fact == Trend.class,
+                        pattern.role() == Role.NOT,
+                        position));
+    }
+
+    private static boolean asksForCheck(List<Condition> conditions) {
+        return conditions.stream().anyMatch(one -> one.selector().field().equals("checkName"));
+    }
+
+    /** The alternatives of a constraint, each with the conditions that must all hold. */
+    private static List<List<Condition>> parse(String written, Class<?> fact) {
+        DrlText text = new DrlText("", written);
+        String constraint = text.uncommented().toString().strip();
+        if (text.code().toString().contains("?")) {
+            return ANY;
+        }
+        List<String> either = split(text, "||");
+        if (either.size() > 1) {
+            List<List<Condition>> all =
+                    either.stream().flatMap(one -> parse(one, fact).stream()).toList();
+            return all.contains(List.of()) ? ANY : all;
+        }
+        List<String> each = split(text, "&&");
+        if (each.size() > 1) {
+            return each.stream().map(one -> parse(one, fact)).reduce(ANY, RuleInputs::both);
+        }
+        boolean bracketed = constraint.startsWith("(")
+                && new DrlText("", constraint).closing(0, constraint.length()) == constraint.length() - 1;
+        return bracketed ? parse(constraint.substring(1, constraint.length() - 1), fact) : comparison(constraint, fact);
+    }
+
+    /** The parts between the operators outside of brackets. In {@code name == "a" || == "b"}, each part gets the field. */
+    private static List<String> split(DrlText text, String operator) {
+        String code = text.code().toString();
+        List<String> parts = new ArrayList<>();
+        int start = 0;
+        int depth = 0;
+        for (int i = 0; i <= code.length(); i++) {
+            if (i == code.length() || depth == 0 && code.startsWith(operator, i)) {
+                String part =
+                        text.uncommented().subSequence(start, i).toString().strip();
+                Matcher former = LEADING_FIELD.matcher(parts.isEmpty() ? "" : parts.get(parts.size() - 1));
+                parts.add(part.startsWith("==") && former.lookingAt() ? former.group(1) + " " + part : part);
+                start = ++i + 1;
+            } else {
+                depth += "([{".indexOf(code.charAt(i)) >= 0 ? 1 : ")]}".indexOf(code.charAt(i)) >= 0 ? -1 : 0;
+            }
+        }
+        return parts;
+    }
+
+    private static List<List<Condition>> both(List<List<Condition>> left, List<List<Condition>> right) {
+        if (left.size() * right.size() > MOST_ALTERNATIVES) {
+            return left;
+        }
+        return left.stream()
+                .flatMap(one -> right.stream()
+                        .map(other ->
+                                Stream.concat(one.stream(), other.stream()).toList()))
+                .toList();
+    }
+
+    private static List<List<Condition>> comparison(String written, Class<?> fact) {
+        Matcher found = FORMS.stream()
+                .map(form -> form.matcher(written))
+                .filter(Matcher::matches)
+                .findFirst()
+                .orElse(null);
+        String field = found == null ? null : field(found, fact);
+        Operator operator =
+                field == null ? null : OPERATORS.get(found.group("operator").replaceAll("^str\\s*\\[|]$", ""));
+        if (operator == null) {
+            return ANY;
+        }
+        List<String> values = VALUES.matcher(found.group("values"))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        String label = found.group("label") != null ? found.group("label") : found.group("helper");
+        InputSelector selector = new InputSelector(
+                field,
+                label == null ? null : value(label),
+                operator,
+                values.stream().map(RuleInputs::value).toList());
+        // the helper gives a series without the label an empty one, or its node or cluster
+        if (found.group("helper") != null
+                && (Set.of("node", "cluster").contains(selector.label())
+                        || !selector.select(Map.of("", "")).isEmpty())) {
+            return ANY;
+        }
+        if (selector.isName() && values.size() > 1) {
+            // each name is an input of its own, so that the others do not hide a misspelled one
+            return values.stream()
+                    .map(one -> List.of(new Condition(
+                            found.group("field") + " == " + one, InputSelector.equalTo(field, value(one)))))
+                    .toList();
+        }
+        return List.of(List.of(new Condition(RuleElement.oneLine(written.replaceFirst(BINDING, "")), selector)));
+    }
+
+    /** The field of a reading that a comparison is about; null if no series is chosen by it. */
+    private static String field(Matcher comparison, Class<?> fact) {
+        String field = comparison.group("field");
+        if (field == null) {
+            return fact == Source.class ? null : InputSelector.LABELS;
+        }
+        if (fact == Source.class && field.equals("check")) {
+            return "checkName";
+        }
+        return InputSelector.NAMES.contains(field) || InputSelector.OTHERS.contains(field) ? field : null;
+    }
+
+    /** The text that a literal stands for, or the name of a constant. */
+    private static String value(String written) {
+        return written.startsWith("\"") || written.startsWith("'")
+                ? written.substring(1, written.length() - 1).replaceAll("\\\\([\\\\\"'])", "$1")
+                : written.substring(written.indexOf('.') + 1);
+    }
+}
