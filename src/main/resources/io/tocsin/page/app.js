@@ -16,7 +16,6 @@ import { evictUnused } from './query-cache.js';
 import { renderWith, requestRender } from './render.js';
 import { listLink, onNavigate, route } from './router.js';
 import * as onCall from './oncall-view.js';
-import * as rules from './rules-view.js';
 import { listenForShortcuts } from './shortcuts.js';
 import * as jobs from './jobs-view.js';
 import * as receivers from './receivers-view.js';
@@ -24,6 +23,7 @@ import * as silences from './silences-view.js';
 
 const diagnostics = onDemand(() => import('./diagnostics-view.js'));
 const routes = onDemand(() => import('./route-test-view.js'));
+const rules = onDemand(() => import('./rules-view.js'));
 const ways = onDemand(() => import('./ways-view.js'));
 
 /** The views by their name in the URL. Each module has `view()`, `title()` and `shortcuts`. */
