@@ -1,6 +1,7 @@
 package io.tocsin.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -29,7 +30,9 @@ class UnseenInputsTest {
     void ownRulesWithoutInputAreNamedWithWhatMayHaveBeenMeant() throws Exception {
         try (LocalAppliance tocsin =
                 new LocalAppliance(folder, rules()).config("").start()) {
-            assertThat(states(tocsin)).containsEntry("fine", "unseen").containsEntry("off", "unseen");
+            // a cluster that is claimed during a search makes its answer "unknown"
+            await().untilAsserted(() ->
+                    assertThat(states(tocsin)).containsEntry("fine", "unseen").containsEntry("off", "unseen"));
             send(tocsin);
 
             PackagedJar.Result result = tocsin.run("rules");
