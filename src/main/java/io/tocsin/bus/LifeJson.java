@@ -2,6 +2,7 @@ package io.tocsin.bus;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
+import io.tocsin.model.CountedSeries;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.RecoveryLog;
@@ -33,6 +34,7 @@ public final class LifeJson {
     private static final Choices<Reason> REASON = Choices.of(Reason.values());
     private static final String NO_REASON = "none";
     private static final String PROGRESS = "progress";
+    private static final String COUNTED = "counted";
 
     /** The alert document. */
     public String alert(Alert alert) {
@@ -168,8 +170,33 @@ public final class LifeJson {
     /** The reasons of an alert: rules and the facts they matched. A fact over 8 KiB loses its free-form object. */
     public String because(List<Because> because) {
         JsonArray json = new JsonArray();
-        because.forEach(reason -> json.add(AlertJson.encode(reason)));
+        because.forEach(reason -> json.add(
+                reason.counted() == null
+                        ? AlertJson.encode(reason)
+                        : AlertJson.encode(reason).put(COUNTED, json(reason.counted()))));
         return json.encode();
+    }
+
+    private static JsonObject json(CountedSeries counted) {
+        return new JsonObject()
+                .put("readings", counted.readings())
+                .put("trends", counted.trends())
+                .put("complete", counted.complete())
+                .put("ttl", Times.text(counted.ttl()))
+                .put("scopes", counted.scopes());
+    }
+
+    private static CountedSeries counted(Fields f) {
+        return new CountedSeries(
+                texts(f.get("readings")),
+                texts(f.get("trends")),
+                Boolean.TRUE.equals(f.get("complete")),
+                f.duration("ttl", null),
+                texts(f.get("scopes")));
+    }
+
+    private static List<String> texts(Object stored) {
+        return ((List<?>) stored).stream().map(String.class::cast).toList();
     }
 
     /**
@@ -190,7 +217,8 @@ public final class LifeJson {
                                 f.maps("facts").stream().map(FactJson::decode).toList(),
                                 f.required("omitted").intValue(),
                                 f.text("rule_hash"),
-                                f.time("lost_at")))
+                                f.time("lost_at"),
+                                f.get(COUNTED) == null ? null : counted(f.object(COUNTED))))
                         .toList());
     }
 

@@ -41,7 +41,7 @@ public final class AwaitedEvidence {
     /** Marks a key as soon as one of the series behind its lost reasons reports again. */
     public void await(AlertKey key, List<Because> lost) {
         Set<String> names = new HashSet<>();
-        lost.forEach(because -> names.addAll(names(because.facts())));
+        lost.forEach(because -> names.addAll(names(because)));
         if (names.equals(missing.get(key))) {
             return;
         }
@@ -52,8 +52,13 @@ public final class AwaitedEvidence {
     }
 
     /** Series and trends; sources only if there are neither, and any reading if there is nothing at all. */
-    private static Set<String> names(List<Object> facts) {
+    private static Set<String> names(Because because) {
+        List<Object> facts = because.facts();
         Set<String> names = new HashSet<>();
+        if (because.counted() != null) {
+            names.addAll(because.counted().readings());
+            because.counted().trends().forEach(series -> names.add(TREND + series));
+        }
         for (Object fact : facts) {
             if (fact instanceof Reading reading) {
                 names.add(reading.key());

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.engine.AccumulatedFacts;
 import io.tocsin.evaluate.engine.MatchConclusions;
 import io.tocsin.evaluate.engine.StaleMatchCleaner;
 import io.tocsin.model.AlertKey;
@@ -8,6 +9,7 @@ import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.Origin;
 import io.tocsin.model.Standing;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +42,10 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             .collect(Collectors.toUnmodifiableSet());
 
     private final String cluster;
+
+    /** Gives the time to live of a series by its key. */
+    private final Function<String, Duration> ttls;
+
     private RuleSet rules;
     private StandingFindings findings;
     private AlertConclusions alerts = new AlertConclusions(this::mark, this::reaches);
@@ -56,10 +63,11 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     /** The match whose right side runs; null if none does. Read by other threads. */
     private volatile Match match;
 
-    Conclusions(RuleSet rules, String cluster) {
+    Conclusions(RuleSet rules, String cluster, Function<String, Duration> ttls) {
+        this.ttls = ttls;
         this.rules = rules;
         this.cluster = cluster;
-        this.findings = new StandingFindings(rules, cluster, this::mark);
+        this.findings = new StandingFindings(rules, cluster, this::mark, ttls);
     }
 
     /** Collects the conclusions of a new session from now on. */
@@ -159,7 +167,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     }
 
     /** The facts that were counted or otherwise accumulated for a finding, at present. */
-    List<Object> accumulated(Standing standing) {
+    List<AccumulatedFacts> accumulated(Standing standing) {
         return findings.accumulated(standing);
     }
 
@@ -254,7 +262,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             markedKeys.addAll(findings.keys());
             markedAlerts.addAll(alerts.alerts());
         }
-        findings = new StandingFindings(rules, cluster, this::mark);
+        findings = new StandingFindings(rules, cluster, this::mark, ttls);
         alerts = new AlertConclusions(this::mark, this::reaches);
         healths.clear();
         staleMatches.reset();

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.engine.AccumulatedFacts;
 import io.tocsin.model.Because;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Recurrence;
@@ -110,6 +111,18 @@ public final class FactLookup {
         return fresh;
     }
 
+    /** The same for the facts under a finding and those that it counts. */
+    public Boolean fresh(Standing standing) {
+        Boolean named = fresh(standing.facts());
+        if (standing.counted() == null || standing.counted().isEmpty() || Boolean.TRUE.equals(named)) {
+            return named;
+        }
+        List<AccumulatedFacts> counted = conclusions.accumulated(standing).stream()
+                .filter(AccumulatedFacts::hasSeries)
+                .toList();
+        return counted.isEmpty() ? named : Boolean.valueOf(counted.stream().anyMatch(one -> !one.isStale()));
+    }
+
     /** Whether the facts are about series or recurring alerts, and every one of the series is fresh. */
     public boolean allFresh(List<Object> facts) {
         boolean any = false;
@@ -145,7 +158,7 @@ public final class FactLookup {
     public Instant validUntil(Standing standing) {
         List<Object> all = new ArrayList<>(standing.facts());
         if (!namesAllSeries(standing)) {
-            all.addAll(conclusions.accumulated(standing));
+            conclusions.accumulated(standing).forEach(one -> all.addAll(one.facts()));
         }
         long last = Long.MIN_VALUE;
         for (Object fact : all) {

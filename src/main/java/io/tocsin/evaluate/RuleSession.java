@@ -10,6 +10,7 @@ import io.tocsin.model.Rules;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Topology;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,6 +47,7 @@ public final class RuleSession implements AutoCloseable {
     private final AwaitedEvidence evidence;
     private final SessionFacts facts;
     private final FactLookup lookup;
+    private final CountedEvidence counted;
     private final AlertFacts alerts = new AlertFacts();
     private final RouteRows routeRows;
     private Set<String> quarantined = Set.of();
@@ -71,10 +73,11 @@ public final class RuleSession implements AutoCloseable {
     public RuleSession(RuleSet rules, SessionSettings settings, Set<String> excluded, Instant now) {
         this.rules = rules;
         this.settings = settings;
-        this.conclusions = new Conclusions(rules, settings.cluster());
+        this.conclusions = new Conclusions(rules, settings.cluster(), this::ttl);
         this.evidence = new AwaitedEvidence(conclusions::mark);
         this.facts = new SessionFacts(settings, conclusions, evidence);
         this.lookup = new FactLookup(facts, conclusions);
+        this.counted = new CountedEvidence(facts);
         this.routeRows = new RouteRows(rules.routes(), conclusions, settings.zone());
         quarantined = Set.copyOf(excluded);
         open(now);
@@ -89,6 +92,13 @@ public final class RuleSession implements AutoCloseable {
         clock.advanceTime(now.toEpochMilli() - clock.getCurrentTime(), TimeUnit.MILLISECONDS);
         facts.attach(session, rules.alphaFilter(session));
         alerts.attach(session);
+    }
+
+    private Duration ttl(String series) {
+        Reading reading = lookup.reading(series);
+        return reading == null || reading.head().ttl() == null
+                ? settings.defaultTtl()
+                : reading.head().ttl();
     }
 
     private Instant now() {
@@ -341,6 +351,7 @@ public final class RuleSession implements AutoCloseable {
             throw RuleFault.of(thrown);
         } finally {
             conclusions.fired();
+            counted.reset();
         }
     }
 
@@ -457,6 +468,11 @@ public final class RuleSession implements AutoCloseable {
     /** The present state of series and sources. */
     public FactLookup lookup() {
         return lookup;
+    }
+
+    /** Says what an alert on a sum or a count still waits for. */
+    public CountedEvidence counted() {
+        return counted;
     }
 
     /** The newest reading of every series, in the order of their first appearance. */

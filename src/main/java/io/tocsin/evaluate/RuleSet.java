@@ -3,6 +3,7 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.engine.AlphaFilter;
 import io.tocsin.evaluate.engine.CompileErrors;
 import io.tocsin.evaluate.engine.NumericComparisons;
+import io.tocsin.evaluate.engine.RuleBases;
 import io.tocsin.evaluate.engine.RuleCompiler;
 import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.evaluate.rules.DrlText;
@@ -36,9 +37,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kie.api.KieBase;
-import org.kie.api.KieBaseConfiguration;
 import org.kie.api.KieServices;
-import org.kie.api.conf.EventProcessingOption;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.KieSessionConfiguration;
 import org.kie.api.runtime.conf.ClockTypeOption;
@@ -57,6 +56,9 @@ public final class RuleSet implements AutoCloseable {
     private final String hash;
     private final Map<String, String> texts;
     private final Map<String, RuleInfo> rules;
+
+    /** The names of the rules that say {@code enabled false}. */
+    private final Set<String> disabled;
 
     /** The names of the rules that ask for readings that are not fresh. */
     private final Set<String> onStaleReadings;
@@ -96,6 +98,10 @@ public final class RuleSet implements AutoCloseable {
         this.hash = RuleCompiler.digest(texts).substring(0, 12);
         this.texts = Map.copyOf(texts);
         this.rules = Map.copyOf(files.rules());
+        this.disabled = rules.values().stream()
+                .filter(RuleAttributes::isDisabled)
+                .map(rule -> rule.ref().name())
+                .collect(Collectors.toUnmodifiableSet());
         this.onStaleReadings = rules.values().stream()
                 .filter(rule -> rule.text().contains("fresh"))
                 .filter(rule -> STALE.matcher(new DrlText("", rule.text()).withoutAnnotations())
@@ -121,6 +127,7 @@ public final class RuleSet implements AutoCloseable {
         this.hash = other.hash;
         this.texts = other.texts;
         this.rules = other.rules;
+        this.disabled = other.disabled;
         this.onStaleReadings = other.onStaleReadings;
         this.trends = other.trends;
         this.everyTrend = other.everyTrend;
@@ -248,8 +255,7 @@ public final class RuleSet implements AutoCloseable {
 
     /** A rule in force by its name; null if there is none or it is disabled, which is the same for its alerts. */
     public RuleInfo rule(String name) {
-        RuleInfo rule = rules.get(name);
-        return rule == null || RuleAttributes.isDisabled(rule) ? null : rule;
+        return disabled.contains(name) ? null : rules.get(name);
     }
 
     /** A rule by its name, also a disabled one; null if there is none. */
@@ -344,17 +350,10 @@ public final class RuleSet implements AutoCloseable {
 
     private KieBase baseWithout(Set<String> excluded) {
         synchronized (compiled) {
-            KieBaseConfiguration settings = KieServices.get().newKieBaseConfiguration();
-            settings.setOption(EventProcessingOption.STREAM);
-            KieBase base = compiled.container().newKieBase(settings);
-            // a rule must not be removed once there is a session
             Set<String> removed = new TreeSet<>(excluded);
             // the engine would still test the constraints of a disabled rule
-            rules.values().stream()
-                    .filter(RuleAttributes::isDisabled)
-                    .forEach(rule -> removed.add(rule.ref().name()));
-            removed.forEach(name -> base.removeRule("rules", name));
-            return base;
+            removed.addAll(disabled);
+            return RuleBases.of(compiled, removed);
         }
     }
 

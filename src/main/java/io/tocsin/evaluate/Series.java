@@ -68,6 +68,9 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
     /** When it last reported, milliseconds since 1970. */
     long lastReport;
 
+    /** When it reported first, or first after a silence; milliseconds since 1970. */
+    long freshSince;
+
     /** The {@linkplain RuleSession#round round} in which its reading came in; {@link #REMOVED} at the end. */
     long round;
 
@@ -101,6 +104,7 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
         orderNano = order.getNano();
         Duration ttl = newest.head().ttl() == null ? defaultTtl : newest.head().ttl();
         lastReport = newest.receivedAt().toEpochMilli();
+        freshSince = fresh ? freshSince : lastReport;
         expiresAt = lastReport + ttl.toMillis();
     }
 

@@ -3,6 +3,7 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.engine.AccumulatedFacts;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Because;
+import io.tocsin.model.CountedSeries;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Recurrence;
@@ -12,6 +13,7 @@ import io.tocsin.model.Standing;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.kie.api.runtime.rule.Match;
 
 /**
@@ -34,6 +37,7 @@ final class StandingFindings {
     private final RuleSet rules;
     private final String cluster;
     private final Consumer<AlertKey> mark;
+    private final Function<String, Duration> ttls;
 
     /** By key, what each match finds, in the order in which they began. */
     private final Map<AlertKey, List<MatchFinding>> findings = new HashMap<>();
@@ -45,8 +49,10 @@ final class StandingFindings {
      * Nothing holds yet.
      *
      * @param mark marks a key whose findings have changed
+     * @param ttls gives the time to live of a series by its key
      */
-    StandingFindings(RuleSet rules, String cluster, Consumer<AlertKey> mark) {
+    StandingFindings(RuleSet rules, String cluster, Consumer<AlertKey> mark, Function<String, Duration> ttls) {
+        this.ttls = ttls;
         this.rules = rules;
         this.cluster = cluster;
         this.mark = mark;
@@ -60,6 +66,8 @@ final class StandingFindings {
         private RuleRef rule;
         private List<Object> facts = List.of();
         private int omitted;
+        private CountedSeries counted;
+        private boolean countsOnlyStale;
 
         MatchFinding(AlertKey key, Match match) {
             this.key = key;
@@ -78,6 +86,11 @@ final class StandingFindings {
             List<Object> factsBefore = facts;
             boolean incomplete = omitted > 0;
             Standing now = onAllFacts(present, List.of(this));
+            boolean onlyStale =
+                    now.counted() != null && AccumulatedFacts.of(match).stream().anyMatch(AccumulatedFacts::isStale);
+            boolean sameCounted = CountedSeries.alike(counted, now.counted()) && onlyStale == countsOnlyStale;
+            counted = now.counted();
+            countsOnlyStale = onlyStale;
             finding = sameFinding ? finding : present;
             rule = now.rule();
             facts = now.facts();
@@ -88,13 +101,13 @@ final class StandingFindings {
                 unlink(key, factsBefore);
             }
             boolean same = added ? isCovered(this) : sameFinding && rule.equals(ruleBefore);
-            if (!same || !added && !sameSeries && !(incomplete && omitted > 0)) {
+            if (!same || !sameCounted || !added && !sameSeries && !(incomplete && omitted > 0)) {
                 mark.accept(key);
             }
         }
 
         Standing standing() {
-            return new Standing(finding, rule, facts, omitted);
+            return new Standing(finding, rule, facts, omitted, counted);
         }
 
         boolean isOn(String series) {
@@ -111,7 +124,7 @@ final class StandingFindings {
                 left.remove(this);
             }
             unlink(key, facts);
-            if (!isCovered(this)) {
+            if (counted != null || !isCovered(this)) {
                 mark.accept(key);
             }
         }
@@ -151,7 +164,7 @@ final class StandingFindings {
     }
 
     /** The facts that were counted or otherwise accumulated for a finding, at present. */
-    List<Object> accumulated(Standing standing) {
+    List<AccumulatedFacts> accumulated(Standing standing) {
         Finding finding = standing.finding();
         return findings.getOrDefault(new AlertKey(cluster, finding.alertType(), finding.subject()), List.of()).stream()
                 .filter(one -> one.finding.equals(finding))
@@ -246,7 +259,11 @@ final class StandingFindings {
     private Standing onAllFacts(Finding finding, List<MatchFinding> matches) {
         Match first = matches.get(0).match;
         List<?> matched = first.getObjects();
-        if (matches.size() == 1 && matched.size() == 1 && explains(matched.get(0))) {
+        List<AccumulatedFacts> accumulated = new ArrayList<>(0);
+        for (MatchFinding one : matches) {
+            accumulated.addAll(AccumulatedFacts.of(one.match));
+        }
+        if (matches.size() == 1 && matched.size() == 1 && explains(matched.get(0)) && accumulated.isEmpty()) {
             return new Standing(finding, rules.ref(first), List.of(matched.get(0)), 0);
         }
         Set<Object> seen = new LinkedHashSet<>();
@@ -254,12 +271,17 @@ final class StandingFindings {
             one.match.getObjects().forEach(fact -> collect(fact, seen));
         }
         List<Object> facts = seen.stream().limit(MAX_FACTS).toList();
-        return new Standing(finding, rules.ref(first), facts, seen.size() - facts.size());
+        return new Standing(
+                finding,
+                rules.ref(first),
+                facts,
+                seen.size() - facts.size(),
+                CountedSeriesNames.of(facts, accumulated, ttls));
     }
 
     /**
-     * Copies the facts of a match one by one. An accumulate gives its result, which may be a collection that the engine goes on
-     * changing, or an array of results if it has several functions.
+     * Copies the facts of a match one by one. An accumulate gives an array of results, each of which may be a collection
+     * that the engine goes on changing.
      */
     private static void collect(Object fact, Set<Object> facts) {
         if (fact instanceof Collection<?> collected) {

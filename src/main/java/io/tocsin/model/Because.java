@@ -17,6 +17,7 @@ import java.util.List;
  * @param omitted how many further facts there were
  * @param ruleHash the rule set of the rule; null if it is the alert's own
  * @param lostAt when the finding ended without evidence because a reading is missing; null while it holds
+ * @param counted the series behind the rule's sums, counts and {@code exists}; null if it has none, or collects their facts
  */
 public record Because(
         RuleRef rule,
@@ -27,9 +28,24 @@ public record Because(
         List<Object> facts,
         int omitted,
         String ruleHash,
-        Instant lostAt) {
+        Instant lostAt,
+        CountedSeries counted) {
     public Because {
         facts = List.copyOf(facts);
+    }
+
+    /** A reason that counts no series. */
+    public Because(
+            RuleRef rule,
+            Severity severity,
+            String message,
+            Duration holdFor,
+            Duration quietFor,
+            List<Object> facts,
+            int omitted,
+            String ruleHash,
+            Instant lostAt) {
+        this(rule, severity, message, holdFor, quietFor, facts, omitted, ruleHash, lostAt, null);
     }
 
     /** The same with a derived {@link ClusterHealth} as text, because that is no reading that could be restored or waited for. */
@@ -37,7 +53,8 @@ public record Because(
         for (Object fact : facts) {
             if (isDerived(fact)) {
                 List<Object> described = facts.stream().map(Because::described).toList();
-                return new Because(rule, severity, message, holdFor, quietFor, described, omitted, ruleHash, lostAt);
+                return new Because(
+                        rule, severity, message, holdFor, quietFor, described, omitted, ruleHash, lostAt, counted);
             }
         }
         return this;
@@ -70,7 +87,12 @@ public record Because(
     public Because under(String hash) {
         return ruleHash != null
                 ? this
-                : new Because(rule, severity, message, holdFor, quietFor, facts, omitted, hash, lostAt);
+                : new Because(rule, severity, message, holdFor, quietFor, facts, omitted, hash, lostAt, counted);
+    }
+
+    /** The same with other counted series. */
+    public Because counting(CountedSeries other) {
+        return new Because(rule, severity, message, holdFor, quietFor, facts, omitted, ruleHash, lostAt, other);
     }
 
     /**
@@ -79,7 +101,7 @@ public record Because(
      * @param unheard the facts that nothing was reported of since
      */
     public Because lost(Instant at, List<Object> unheard) {
-        return new Because(rule, severity, message, holdFor, quietFor, unheard, omitted, ruleHash, at);
+        return new Because(rule, severity, message, holdFor, quietFor, unheard, omitted, ruleHash, at, counted);
     }
 
     /**
@@ -90,6 +112,7 @@ public record Because(
         return severity == other.severity
                 && (lostAt == null) == (other.lostAt == null)
                 && rule.name().equals(other.rule.name())
+                && CountedSeries.alike(counted, other.counted)
                 && (omitted > 0 && other.omitted > 0
                         || other.reads(facts) && reads(other.facts) && hasSendersOf(other.facts));
     }

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import io.tocsin.alert.Lifecycle;
 import io.tocsin.alert.Signal;
+import io.tocsin.evaluate.CountedEvidence;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
@@ -165,6 +166,8 @@ public final class AlertEvidence {
                 changedRules,
                 session.quarantined(),
                 session.lookup(),
+                session.counted(),
+                settings.session().defaultTtl(),
                 settings.session().staleAfter());
         List<Because> lost = evidence.find(life, standing, effective, now);
         Instant limit = staleDeadline(life, standing);
@@ -304,7 +307,7 @@ public final class AlertEvidence {
     Boolean fresh(List<Standing> standing) {
         Boolean any = null;
         for (Standing one : standing) {
-            Boolean fresh = session.lookup().fresh(one.facts());
+            Boolean fresh = session.lookup().fresh(one);
             if (Boolean.TRUE.equals(fresh)) {
                 return true;
             }
@@ -415,6 +418,7 @@ public final class AlertEvidence {
         for (Because lost : LostEvidence.of(life)) {
             Instant expiry = lost.lostAt().plus(settings.session().staleAfter());
             next = expiry.isAfter(now) ? Deadlines.earliest(next, expiry) : next;
+            next = lost.counted() == null ? next : Deadlines.earliest(next, CountedEvidence.nextCheck(now));
         }
         next = Deadlines.earliest(next, toBeRepeated.get(alert.key()));
         next = Deadlines.earliest(next, alert.nextEscalationAt());

@@ -1,11 +1,15 @@
 package io.tocsin.monitor;
 
+import io.tocsin.evaluate.CountedEvidence;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.DrlText;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
+import io.tocsin.model.CountedSeries;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
+import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import java.time.Duration;
@@ -26,10 +30,18 @@ import java.util.regex.Pattern;
  * @param changedRules names of the rules that the last reload edited or removed; null before the first reload
  * @param quarantined names of the rules that are out of force; that they find nothing is no evidence
  * @param lookup what is known of series and sources
+ * @param counted what is known of the series behind sums and counts
+ * @param defaultTtl the time to live of a reading that has none
  * @param staleAfter how long a missing series is waited for
  */
 record LostEvidence(
-        RuleSet rules, Set<String> changedRules, Set<String> quarantined, FactLookup lookup, Duration staleAfter) {
+        RuleSet rules,
+        Set<String> changedRules,
+        Set<String> quarantined,
+        FactLookup lookup,
+        CountedEvidence counted,
+        Duration defaultTtl,
+        Duration staleAfter) {
     /** The property of readings, as rules name it. */
     private static final Pattern FRESH = Pattern.compile("\\bfresh\\b");
 
@@ -52,17 +64,66 @@ record LostEvidence(
         }
         List<Because> lost = null;
         for (Because because : life.because()) {
-            Because missing = stands(because, standing)
-                    ? null
-                    : because.lostAt() == null
-                            ? newlyLost(because, standing, cause, now)
-                            : stillLost(because, standing, cause, now);
+            Because reason = cause == Cause.RESTORE ? withCountedSeries(because) : because;
+            Because missing = reason.counted() == null
+                            || reason.counted().isEmpty() && reason.counted().complete()
+                    ? lostByFacts(reason, standing, cause, now)
+                    : lostByCount(reason, standing, cause, now);
             if (missing != null) {
                 lost = lost == null ? new ArrayList<>() : lost;
                 lost.add(missing);
             }
         }
         return lost == null ? List.of() : lost;
+    }
+
+    private Because lostByFacts(Because because, List<Standing> standing, Cause cause, Instant now) {
+        if (stands(because, standing)) {
+            return null;
+        }
+        return because.lostAt() == null
+                ? newlyLost(because, standing, cause, now)
+                : stillLost(because, standing, cause, now);
+    }
+
+    /** A reason on a sum that a release without {@link CountedSeries} stored is taken to count series with the default ttl. */
+    private Because withCountedSeries(Because because) {
+        RuleInfo rule = rules.rule(because.rule().name());
+        boolean unnamed = because.counted() == null
+                && rule != null
+                && !hasSeries(because)
+                && because.facts().stream().anyMatch(Number.class::isInstance);
+        return unnamed
+                ? because.counting(new CountedSeries(List.of(), List.of(), false, defaultTtl, List.of()))
+                : because;
+    }
+
+    /**
+     * The same for a reason that counts series. Its finding may hold again before all of them are back. The reason is then lost
+     * beside that finding, so that the alert also outlasts the next end of it.
+     */
+    private Because lostByCount(Because because, List<Standing> standing, Cause cause, Instant now) {
+        String rule = because.rule().name();
+        if (quarantined.contains(rule) || rules.rule(rule) == null) {
+            return lostByFacts(because, standing, cause, now);
+        }
+        Because named = hasSeries(because) ? lostByFacts(because, standing, cause, now) : null;
+        if (named != null) {
+            return named;
+        }
+        List<Standing> again = standing.stream()
+                .filter(one -> atLeast(one, because) && one.rule().name().equals(rule))
+                .toList();
+        boolean onEvidence = cause == Cause.READING || cause == Cause.RULES;
+        if (because.lostAt() == null && (onEvidence || cause != Cause.RESTORE && !again.isEmpty())) {
+            return null;
+        }
+        Instant lostAt = because.lostAt() == null ? now : because.lostAt();
+        CountedSeries awaited =
+                expired(lostAt, now) ? null : counted.awaited(because.counted(), rule, again, lostAt, now);
+        return awaited == null
+                ? null
+                : because.lost(lostAt, without(because, fact -> true)).counting(awaited);
     }
 
     /** Whether a series behind the alert has been missing for {@code staleAfter}. */
@@ -135,7 +196,10 @@ record LostEvidence(
      */
     private boolean needsFreshReadings(Because because) {
         return because.facts().stream().anyMatch(fact -> Because.series(fact) != null && !fresh(fact))
-                && FRESH.matcher(rules.rule(because.rule().name()).text()).find();
+                && FRESH.matcher(new DrlText(
+                                        "", rules.rule(because.rule().name()).text())
+                                .withoutAnnotations())
+                        .find();
     }
 
     /** For a reason without series: whether one of its sources has reported or, if it has none, any reading arrived. */

@@ -144,12 +144,6 @@ public final class CompileErrors {
                         what,
                         FactTypes.hint(name, FUNCTIONS.stream().sorted().toList()));
             }
-            if (message.contains("Root node of expression should be a declaration")) {
-                return problem(
-                        Math.max(find("accumulate"), find("groupby")),
-                        "the function of an accumulate cannot call a function or helper",
-                        "bind the value in the pattern: accumulate(Metric($x : f(value)); $s : sum($x))");
-            }
             Matcher method = NO_METHOD.matcher(message);
             if (method.find()) {
                 return method.group(1) != null

@@ -11,18 +11,18 @@ import org.drools.wiring.api.classloader.ProjectClassLoader;
  * calls here; what this class does not declare is inherited.
  */
 public final class NumericComparisons extends EvaluationUtil {
-    /** Both names have the same length, so that one can replace the other in a class file. */
-    private static final String THEIRS = EvaluationUtil.class.getName().replace('.', '/');
-
-    private static final String OURS = NumericComparisons.class.getName().replace('.', '/');
+    private static final String THEIRS = constant(EvaluationUtil.class);
+    private static final String OURS = constant(NumericComparisons.class);
 
     private NumericComparisons() {}
 
+    /** The name of a class as a class file has it: two bytes for its length, then the name with slashes. */
+    private static String constant(Class<?> type) {
+        return "\0" + (char) type.getName().length() + type.getName().replace('.', '/');
+    }
+
     /** Has compiled rules compare by this class. Call it before any of their classes is loaded. */
     public static void useIn(RuleCompiler.Result compiled) {
-        if (THEIRS.length() != OURS.length()) {
-            throw new IllegalStateException(OURS + " must be as long as " + THEIRS);
-        }
         ProjectClassLoader loader = (ProjectClassLoader) compiled.container().getClassLoader();
         compiled.module().getClassesMap().forEach((file, bytes) -> {
             String content = new String(bytes, StandardCharsets.ISO_8859_1);

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.rules.DrlRewriter;
 import io.tocsin.model.Sha256;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -15,9 +16,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.drools.compiler.kie.builder.impl.KieContainerImpl;
 import org.drools.compiler.kie.builder.impl.KieModuleKieProject;
 import org.drools.compiler.kproject.models.KieBaseModelImpl;
+import org.drools.model.Model;
 import org.drools.model.Rule;
 import org.drools.model.codegen.ExecutableModelProject;
 import org.drools.modelcompiler.CanonicalKieModule;
+import org.drools.wiring.api.classloader.ProjectClassLoader;
 import org.kie.api.KieServices;
 import org.kie.api.builder.KieBuilder;
 import org.kie.api.builder.KieFileSystem;
@@ -34,6 +37,10 @@ public final class RuleCompiler {
 
     /** Begins the message with which the compiler adds the Java that it generated and could not compile. */
     private static final String SOURCE = "Java source of ";
+
+    /** What {@link DrlRewriter} writes into rules. The files of a package share their imports. */
+    private static final String IMPORTS = "package rules; import " + AggregateResults.class.getName() + "; import "
+            + AggregateArgument.class.getName() + ";";
 
     private RuleCompiler() {}
 
@@ -53,6 +60,8 @@ public final class RuleCompiler {
             project.init();
             KieContainer container =
                     new KieContainerImpl(project, KieServices.get().getRepository(), module.getReleaseId());
+            // the rules are read from the module, which would otherwise load their classes a second time
+            module.setModuleClassLoader((ProjectClassLoader) project.getClassLoader());
             return new Result(container, module, List.of());
         }
     }
@@ -86,9 +95,10 @@ public final class RuleCompiler {
         ReleaseId id = id(version);
         KieFileSystem files = services.newKieFileSystem();
         files.generateAndWritePomXML(id);
+        files.write("src/main/resources/rules/imports.drl", IMPORTS);
         int number = 0;
         for (String text : texts.values()) {
-            files.write("src/main/resources/rules/file" + number++ + ".drl", text);
+            files.write("src/main/resources/rules/file" + number++ + ".drl", DrlRewriter.rewrite(text));
         }
         KieBuilder builder = services.newKieBuilder(files, ClassFileFinder.INSTANCE);
         List<Error> errors = new ArrayList<>();
@@ -181,13 +191,16 @@ public final class RuleCompiler {
 
     /** The rule model of each compiled rule, by name. */
     public static Map<String, Rule> rules(Result result) {
-        CanonicalKieModule module = result.module();
         Map<String, Rule> rules = new HashMap<>();
-        module.getKieModuleModel().getKieBaseModels().values().stream()
-                .flatMap(base -> module.getModelForKBase((KieBaseModelImpl) base).stream())
-                .flatMap(model -> model.getRules().stream())
-                .forEach(rule -> rules.put(rule.getName(), rule));
+        models(result).forEach(model -> model.getRules().forEach(rule -> rules.put(rule.getName(), rule)));
         return rules;
+    }
+
+    static List<Model> models(Result result) {
+        CanonicalKieModule module = result.module();
+        return module.getKieModuleModel().getKieBaseModels().values().stream()
+                .flatMap(base -> module.getModelForKBase((KieBaseModelImpl) base).stream())
+                .toList();
     }
 
     /** Frees the classes of a compilation. */

@@ -120,6 +120,8 @@ public final class RuleFiles {
             errors.addAll(RuleLint.problems(rule));
             reviewProblems.addAll(CommentCheck.problems(rule));
             reviewProblems.addAll(SurpriseCheck.warnings(rule));
+            AggregateCheck.problems(rule)
+                    .forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
             ShownLimit.of(rule).forEach(limit -> reviewProblems.add(limit.problem()));
         }
     }

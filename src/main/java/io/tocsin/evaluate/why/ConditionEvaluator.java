@@ -1,5 +1,7 @@
 package io.tocsin.evaluate.why;
 
+import io.tocsin.evaluate.engine.AggregateModel;
+import io.tocsin.evaluate.engine.AggregateResults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -7,6 +9,7 @@ import org.drools.model.AccumulatePattern;
 import org.drools.model.Binding;
 import org.drools.model.Condition;
 import org.drools.model.Constraint;
+import org.drools.model.Index;
 import org.drools.model.Pattern;
 import org.drools.model.SingleConstraint;
 
@@ -59,15 +62,14 @@ final class ConditionEvaluator {
     boolean each(Condition condition, VariableBindings bindings, Predicate<VariableBindings> stop) {
         return switch (condition.getType()) {
             case PATTERN -> eachFact((Pattern<?>) condition, bindings, stop);
-            case AND -> eachOfAll(condition.getSubConditions(), 0, bindings, stop);
+            case AND -> eachOfAll(AggregateModel.inOrder(condition.getSubConditions()), 0, bindings, stop);
             case OR -> condition.getSubConditions().stream().anyMatch(one -> each(one, bindings, stop));
             case NOT -> !exists(condition.getSubConditions(), bindings) && stop.test(bindings);
             case EXISTS -> exists(condition.getSubConditions(), bindings) && stop.test(bindings);
             case FORALL -> holdsForAll(condition, bindings) && stop.test(bindings);
-            case ACCUMULATE -> {
-                VariableBindings after = new Accumulation((AccumulatePattern<?>) condition, this, bindings).bindings();
-                yield after != null && stop.test(after);
-            }
+            case ACCUMULATE, GROUP_BY ->
+                Accumulation.of((AccumulatePattern<?>) condition, this, bindings).stream()
+                        .anyMatch(one -> one.bindings() != null && stop.test(one.bindings()));
             case CONSEQUENCE -> stop.test(bindings);
             default -> throw new UnsupportedConditionException(condition);
         };
@@ -96,14 +98,28 @@ final class ConditionEvaluator {
                     .allMatch(fact -> match(only, fact, bindings) != null);
         }
         List<Condition> rest = parts.subList(1, parts.size());
-        // the engine does not match a forall of several patterns while no fact matches the first one
-        return each(parts.get(0), bindings, any -> true)
+        // the engine does not match a forall with "this == $first" while no fact matches the first pattern
+        return (!isSelfJoin(rest) || each(parts.get(0), bindings, any -> true))
                 && !each(parts.get(0), bindings, after -> !exists(rest, after));
     }
 
+    private static boolean isSelfJoin(List<Condition> rest) {
+        return rest.size() == 1
+                && rest.get(0) instanceof Pattern<?> pattern
+                && pattern.getConstraint().getChildren().stream()
+                        .anyMatch(part -> part instanceof SingleConstraint single
+                                && single.getIndex() != null
+                                && single.getIndex().getConstraintType() == Index.ConstraintType.FORALL_SELF_JOIN);
+    }
+
+    /** What stands in a pattern on the results of an aggregate. */
+    static Object resultIn(Pattern<?> pattern, VariableBindings bindings) {
+        return AggregateModel.isOnResults(pattern) ? AggregateResults.FACT : bindings.get(pattern.getPatternVariable());
+    }
+
     private boolean eachFact(Pattern<?> pattern, VariableBindings bindings, Predicate<VariableBindings> stop) {
-        if (bindings.has(pattern.getPatternVariable())) {
-            VariableBindings after = match(pattern, bindings.get(pattern.getPatternVariable()), bindings);
+        if (AggregateModel.isOnResults(pattern) || bindings.has(pattern.getPatternVariable())) {
+            VariableBindings after = match(pattern, resultIn(pattern, bindings), bindings);
             return after != null && stop.test(after);
         }
         for (Object fact : facts.of(pattern.getPatternVariable().getType())) {

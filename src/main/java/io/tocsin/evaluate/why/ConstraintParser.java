@@ -266,7 +266,12 @@ final class ConstraintParser {
             if (bindings.containsKey(name)) {
                 values.put(name, bindings.get(name));
             } else if (isField(name)) {
-                values.put(name, field(fact, name));
+                try {
+                    values.put(name, field(fact, name));
+                } catch (NotUnderstoodException notShown) {
+                    // the result of an aggregate may be of any type, such as an instant
+                    continue;
+                }
             }
         }
         return values;
@@ -335,13 +340,16 @@ final class ConstraintParser {
         return call(owner, name, new Object[0]);
     }
 
-    /** Calls a method that rules may call: of a fact, a string or a collection. */
+    /** Calls a method that rules may call: of a fact, a number, a string or a collection. */
     private static Object call(Object owner, String name, Object[] arguments) {
         if (owner instanceof Collection) {
             return invoke(Collection.class, owner, name, arguments);
         }
         if (owner instanceof Map) {
             return invoke(Map.class, owner, name, arguments);
+        }
+        if (owner instanceof Number) {
+            return invoke(Number.class, owner, name, arguments);
         }
         if (owner instanceof String
                 || owner != null && owner.getClass().getName().startsWith("io.tocsin.model.")) {

@@ -1,9 +1,10 @@
 package io.tocsin.evaluate.why;
 
+import io.tocsin.evaluate.engine.AggregateModel;
+import io.tocsin.evaluate.rules.DrlRewriter;
 import io.tocsin.evaluate.rules.RuleElement;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,6 @@ import org.drools.model.Constraint;
 import org.drools.model.Pattern;
 import org.drools.model.Rule;
 import org.drools.model.SingleConstraint;
-import org.drools.model.functions.accumulate.AccumulateFunction;
 
 /**
  * A compiled rule, element by element beside its text.
@@ -114,20 +114,14 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
     static RuleModel of(Rule rule, List<RuleElement> elements, int line, boolean aboutCluster) {
         List<Condition> conditions = new ArrayList<>();
         List<List<Pattern<?>>> results = new ArrayList<>();
-        Set<String> resultNames = new HashSet<>();
-        for (Condition condition : rule.getView().getSubConditions()) {
-            if (condition.getType() == Condition.Type.PATTERN
-                    && condition instanceof Pattern<?> pattern
-                    && resultNames.contains(pattern.getPatternVariable().getName())) {
-                results.get(results.size() - 1).add(pattern);
+        for (Condition condition : AggregateModel.inOrder(rule.getView().getSubConditions())) {
+            if (!conditions.isEmpty()
+                    && conditions.get(conditions.size() - 1) instanceof AccumulatePattern<?> aggregate
+                    && AggregateModel.isOnResultOf(aggregate, condition)) {
+                results.get(results.size() - 1).add((Pattern<?>) condition);
             } else if (condition.getType() != Condition.Type.CONSEQUENCE) {
                 conditions.add(condition);
                 results.add(new ArrayList<>());
-                if (condition instanceof AccumulatePattern<?> accumulate) {
-                    for (AccumulateFunction function : accumulate.getAccumulateFunctions()) {
-                        resultNames.add(function.getResult().getName());
-                    }
-                }
             }
         }
         List<Part> parts = new ArrayList<>();
@@ -155,7 +149,7 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
             inner = inner.getSubConditions().get(0);
         }
         if (inner instanceof AccumulatePattern<?> accumulate) {
-            inner = accumulate.getCondition();
+            inner = AggregateModel.source(accumulate);
         }
         return inner instanceof Pattern<?> pattern && !(inner instanceof AccumulatePattern<?>) ? pattern : null;
     }
@@ -169,6 +163,7 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
             case NOT -> "not " + type;
             case EXISTS -> "exists " + type;
             case ACCUMULATE -> "accumulate(" + type + ")";
+            case GROUP_BY -> "groupby(" + type + ")";
             default -> condition.getType().name().toLowerCase(Locale.ROOT) + " …";
         };
     }
@@ -192,7 +187,8 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
                     " || ",
                     constraint.getChildren().stream().map(RuleModel::written).toList());
         }
-        return RuleElement.oneLine(constraint.predicateInformation().getStringConstraint());
+        return RuleElement.oneLine(
+                DrlRewriter.asWritten(constraint.predicateInformation().getStringConstraint()));
     }
 
     /** The types of the facts that the rule matches. */
@@ -204,7 +200,7 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
 
     private static void addTypes(Condition condition, Set<Class<?>> types) {
         if (condition instanceof AccumulatePattern<?> accumulate) {
-            addTypes(accumulate.getCondition(), types);
+            addTypes(AggregateModel.source(accumulate), types);
         } else if (condition instanceof Pattern<?> pattern) {
             types.add(pattern.getPatternVariable().getType());
         } else {

@@ -50,7 +50,7 @@ final class RuleTracer {
         Part part = rule.parts().get(index);
         return switch (part.condition().getType()) {
             case PATTERN -> pattern(part, index, bindings);
-            case ACCUMULATE -> accumulate(part, index, bindings);
+            case ACCUMULATE, GROUP_BY -> aggregate(part, index, bindings);
             case NOT -> not(part, index, bindings);
             case EXISTS -> exists(part, index, bindings);
             default -> group(part, index, bindings);
@@ -129,13 +129,27 @@ final class RuleTracer {
         return part.condition().getSubConditions().get(0);
     }
 
-    private TracePath accumulate(Part part, int index, VariableBindings bindings) {
-        Accumulation accumulation = new Accumulation((AccumulatePattern<?>) part.condition(), evaluator, bindings);
-        VariableBindings after = accumulation.bindings() != null ? accumulation.bindings() : bindings;
+    /** Follows the best group of a groupby, or the one result of an accumulate. */
+    private TracePath aggregate(Part part, int index, VariableBindings bindings) {
+        TracePath best = null;
+        for (Accumulation one : Accumulation.of((AccumulatePattern<?>) part.condition(), evaluator, bindings)) {
+            if (best == null || !best.holds()) {
+                TracePath path = accumulate(part, index, bindings, one);
+                best = path.isBetterThan(best) ? path : best;
+            }
+        }
+        return best != null
+                ? best
+                : path(Kind.ACCUMULATE, part, factCount(part), 0, List::of, trace(index + 1, bindings));
+    }
+
+    private TracePath accumulate(Part part, int index, VariableBindings bindings, Accumulation accumulation) {
+        VariableBindings after =
+                accumulation.bindings() == null ? bindings : withResults(part, accumulation.bindings());
         boolean holds = accumulation.bindings() != null
                 && part.results().stream()
                         .allMatch(result ->
-                                evaluator.match(result, after.get(result.getPatternVariable()), after) != null);
+                                ConditionEvaluator.test(result.getConstraint(), after) == ConstraintResult.HOLDS);
         Supplier<List<ExaminedFact>> examples = accumulated(part, accumulation, bindings);
         Supplier<TraceStep> step = () -> new TraceStep(
                 Kind.ACCUMULATE,
@@ -148,6 +162,14 @@ final class RuleTracer {
                 resultChecks(part, after),
                 accumulation.results());
         return new TracePath(holds, step, trace(index + 1, after));
+    }
+
+    private static VariableBindings withResults(Part part, VariableBindings bindings) {
+        VariableBindings after = bindings;
+        for (Pattern<?> result : part.results()) {
+            after = ConditionEvaluator.bind(result, ConditionEvaluator.resultIn(result, after), after);
+        }
+        return after;
     }
 
     private static List<ConstraintCheck> resultChecks(Part part, VariableBindings bindings) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.kie.api.event.rule.AfterMatchFiredEvent;
 import org.kie.api.event.rule.DefaultAgendaEventListener;
@@ -25,12 +26,12 @@ class AccumulatedFactsTest {
                     insertLogical(Boolean.TRUE);
                 end
                 """));
-        KieSession session = rules.container().newKieBase(null).newKieSession();
+        KieSession session = RuleBases.of(rules, Set.of()).newKieSession();
         List<Object> found = new ArrayList<>();
         session.addEventListener(new DefaultAgendaEventListener() {
             @Override
             public void afterMatchFired(AfterMatchFiredEvent event) {
-                found.addAll(AccumulatedFacts.of(event.getMatch()));
+                AccumulatedFacts.of(event.getMatch()).forEach(one -> found.addAll(one.facts()));
             }
         });
         List.of("x", 1, 2, 3, -1).forEach(session::insert);

@@ -1,0 +1,129 @@
+package io.tocsin.evaluate;
+
+import io.tocsin.evaluate.engine.AccumulatedFacts;
+import io.tocsin.model.Because;
+import io.tocsin.model.CountedSeries;
+import io.tocsin.model.Standing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a sum or a count says what it does because readings are missing, as after a restart. Its result is evidence
+ * when all of this is true:
+ *
+ * <ul>
+ *   <li>One of its series has reported since the finding ended, or a new series that the same aggregate counts.
+ *   <li>The others have reported too, or have had one ttl to do so since the first of them came back. A series that drops out
+ *       while others go on has had that time already.
+ *   <li>The trends of those that report are warm.
+ * </ul>
+ */
+public final class CountedEvidence {
+    /** How often a waiting alert is looked at, as no reading announces that a ttl is over or that a series has a successor. */
+    private static final long CHECK_MILLIS = 5_000;
+
+    /** Every trend that ever gets warm does so within this time. */
+    private static final long WARM_UP_MILLIS = Duration.ofHours(2).toMillis();
+
+    private final SessionFacts facts;
+
+    /** By rule and scope; looked up once for all alerts that are evaluated between two firings of the rules. */
+    private final Map<String, Map<String, List<AccumulatedFacts>>> aggregates = new HashMap<>();
+
+    CountedEvidence(SessionFacts facts) {
+        this.facts = facts;
+    }
+
+    /** When to ask for {@link #awaited} again: the same instant for all alerts. */
+    public static Instant nextCheck(Instant now) {
+        return Instant.ofEpochMilli((Math.floorDiv(now.toEpochMilli(), CHECK_MILLIS) + 1) * CHECK_MILLIS);
+    }
+
+    /** Forgets what was looked up in the session, whose rules have fired since. */
+    void reset() {
+        aggregates.clear();
+    }
+
+    /**
+     * The series of a finding that has ended, without those that are gone for good; null if nothing is awaited any more.
+     *
+     * @param again what the same rule finds at present
+     * @param lostAt when the finding ended
+     */
+    public CountedSeries awaited(CountedSeries all, String rule, List<Standing> again, Instant lostAt, Instant now) {
+        if (all.isEmpty()) {
+            long end = lostAt.plus(all.ttl()).toEpochMilli();
+            return now.toEpochMilli() < end || anyTrendWarmsUp(end, now) ? all : null;
+        }
+        CountedSeries counted = new CountedSeries(
+                notForgotten(all.readings()), notForgotten(all.trends()), all.complete(), all.ttl(), all.scopes());
+        return counted.isEmpty() || isEvidence(counted, rule, again, lostAt.toEpochMilli(), now) ? null : counted;
+    }
+
+    private List<String> notForgotten(List<String> keys) {
+        return keys.stream().filter(key -> !facts.forgotten(key)).toList();
+    }
+
+    private boolean isEvidence(CountedSeries counted, String rule, List<Standing> again, long lostAt, Instant now) {
+        List<String> named = keys(counted).toList();
+        List<String> countedAgain = again.stream()
+                .map(Standing::counted)
+                .filter(Objects::nonNull)
+                .flatMap(CountedEvidence::keys)
+                .toList();
+        List<Series> fresh = freshSeries(counted, rule);
+        Predicate<Series> reported = one -> one.fresh && (one.lastReport >= lostAt || countedAgain.contains(one.key));
+        if (fresh.stream().noneMatch(reported)
+                || counted.trends().stream().map(facts.series()::get).anyMatch(one -> warmsUp(one, now))) {
+            return false;
+        }
+        if (counted.complete()
+                && named.stream().map(facts.series()::get).allMatch(one -> one != null && reported.test(one))) {
+            return true;
+        }
+        long end = fresh.stream().mapToLong(one -> one.freshSince).min().orElseThrow()
+                + counted.ttl().toMillis();
+        return now.toEpochMilli() >= end
+                && (counted.complete() || counted.trends().isEmpty() || !anyTrendWarmsUp(end, now));
+    }
+
+    private static Stream<String> keys(CountedSeries counted) {
+        return Stream.concat(counted.readings().stream(), counted.trends().stream());
+    }
+
+    /** The fresh ones among the named series and those that the same aggregates count now. */
+    private List<Series> freshSeries(CountedSeries counted, String rule) {
+        List<String> keys = new ArrayList<>(keys(counted).toList());
+        for (String scope : counted.scopes()) {
+            aggregates
+                    .computeIfAbsent(rule, any -> AccumulatedFacts.byScope(facts.session(), rule))
+                    .getOrDefault(scope, List.of())
+                    .forEach(one -> one.facts().forEach(fact -> keys.add(Because.series(fact))));
+        }
+        return keys.stream()
+                .filter(Objects::nonNull)
+                .map(facts.series()::get)
+                .filter(one -> one != null && one.fresh)
+                .toList();
+    }
+
+    /** Whether any series that came back before an instant has a trend that is yet to get warm. */
+    private boolean anyTrendWarmsUp(long backBefore, Instant now) {
+        return facts.series().all().stream().anyMatch(one -> one.freshSince < backBefore && warmsUp(one, now));
+    }
+
+    private static boolean warmsUp(Series one, Instant now) {
+        return one != null
+                && one.fresh
+                && one.trend != null
+                && !one.trend.isFresh()
+                && now.toEpochMilli() < one.freshSince + WARM_UP_MILLIS;
+    }
+}

@@ -1,0 +1,39 @@
+package io.tocsin.evaluate.rules;
+
+import io.tocsin.evaluate.rules.DrlText.Section;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a pattern binds, found in the text alone.
+ *
+ * @param variable the variable of the fact itself; null if it has none
+ * @param type the name of its type
+ * @param bindings by variable, all that follows its colon in a constraint
+ */
+record PatternText(String variable, String type, Map<String, Section> bindings) {
+    private static final Pattern PATTERN = Pattern.compile("(?:([\\w$]+)\\s*:\\s*)?(?<![\\w$.])([A-Z]\\w*)\\s*\\(");
+    private static final Pattern BINDING = Pattern.compile("\\s*([\\w$]+)\\s*:(?!=)\\s*");
+
+    /** The patterns of a left side, in the order written. */
+    static List<PatternText> in(DrlText text, Section left) {
+        List<PatternText> found = new ArrayList<>();
+        Matcher pattern = PATTERN.matcher(text.code()).region(left.start(), left.end());
+        while (pattern.find()) {
+            Map<String, Section> bindings = new LinkedHashMap<>();
+            Section inside = new Section(pattern.end(), text.closing(pattern.end() - 1, left.end()));
+            for (Section constraint : AggregateText.parts(text, inside)) {
+                Matcher binding = BINDING.matcher(text.code()).region(constraint.start(), constraint.end());
+                if (binding.lookingAt()) {
+                    bindings.put(binding.group(1), new Section(binding.end(), constraint.end()));
+                }
+            }
+            found.add(new PatternText(pattern.group(1), pattern.group(2), bindings));
+        }
+        return found;
+    }
+}
