@@ -1,0 +1,76 @@
+package io.tocsin.monitor.plain;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** A rule whose findings name the nodes and groups of a match in their subject, and show all of its numbers in their message. */
+public final class RandomRule {
+    /** The functions that the rules call. */
+    public static final String FUNCTIONS = """
+            function double limit() { return 2.5; }
+            function double half(double x) { return x / 2; }
+            """;
+
+    private final String type;
+    private final RandomLeftSide left;
+    private final Element when;
+    private final String attributes;
+    private final List<String> alertTypes;
+
+    /** Draws a rule whose name is an alert type. */
+    public RandomRule(String type, Random random) {
+        this.type = type;
+        left = new RandomLeftSide(random);
+        when = left.draw();
+        attributes = List.of("", "", "", "", "", "", "", " @author(\"db team\")", " enabled true", " enabled false")
+                .get(random.nextInt(10));
+        alertTypes = random.nextInt(6) == 0 ? List.of(type, type + "_too") : List.of(type);
+    }
+
+    /** The rule as it stands in a file. */
+    public String drl() {
+        String subject = left.texts().stream().map(name -> " + \"/\" + " + name).collect(Collectors.joining());
+        String message = left.shown().stream()
+                .map(name -> " + \" \" + " + name + (left.isCollection(name) ? ".size()" : ""))
+                .collect(Collectors.joining());
+        return "rule \"" + type + "\"" + attributes + "\nwhen\n    " + when.drl() + "\nthen\n"
+                + alertTypes.stream()
+                        .map(one -> "    insertLogical(Finding.ofCluster(\"" + one + "\", \"default\").subject(\"s\""
+                                + subject + ").warning(\"is\"" + message + "));\n")
+                        .collect(Collectors.joining())
+                + "end\n";
+    }
+
+    /** The types of the alerts that it raises. */
+    public List<String> alertTypes() {
+        return alertTypes;
+    }
+
+    /** Whether it matches only because of fresh readings that are there, and never because one is missing. */
+    public boolean needsFreshReadings() {
+        return left.needsFreshReadings();
+    }
+
+    /** What it finds, each as {@code type subject: message}. */
+    public Set<String> findings(Facts facts) {
+        Set<String> findings = new TreeSet<>();
+        if (attributes.endsWith("false")) {
+            return findings;
+        }
+        for (Map<String, Object> match : when.in(facts, Map.of())) {
+            String subject =
+                    left.texts().stream().map(name -> "/" + match.get(name)).collect(Collectors.joining());
+            String message = left.shown().stream()
+                    .map(match::get)
+                    .map(value -> " " + (value instanceof Collection<?> all ? all.size() : value))
+                    .collect(Collectors.joining());
+            alertTypes.forEach(one -> findings.add(one + " s" + subject + ": is" + message));
+        }
+        return findings;
+    }
+}
