@@ -21,6 +21,7 @@ public final class EngineBench {
     private static final int SILENCES = 10_000;
     private static final int ROUTE_ROWS = 1000;
     private static final int ROUTE_PAIRS = 30;
+    private static final int SUM_STEPS = 10_000;
     private static final int MB = 1 << 20;
 
     private final int seconds;
@@ -60,6 +61,7 @@ public final class EngineBench {
         }
         addIfFits("convert", 400, () -> ConversionBench.plain(seconds, progress));
         addIfFits("convert_buckets", 400, () -> ConversionBench.histograms(seconds, progress));
+        addIfFits("sum", 400, () -> SumBench.measure(FEW_SERIES, SUM_STEPS, progress));
         addIfFits("silences", 400, () -> SuppressionBench.silences(FEW_ALERTS, SILENCES, progress));
         addIfFits("consequences", 400, () -> SuppressionBench.consequences(FEW_ALERTS, progress));
         addIfFits("routes", 400, () -> RouteTableBench.measure(FEW_ALERTS, ROUTE_ROWS, ROUTE_PAIRS, progress));
