@@ -183,7 +183,14 @@ public final class LifeJson {
                 .put("trends", counted.trends())
                 .put("complete", counted.complete())
                 .put("ttl", Times.text(counted.ttl()))
-                .put("scopes", counted.scopes());
+                .put(
+                        "families",
+                        new JsonArray(counted.families().stream()
+                                .map(family -> new JsonObject()
+                                        .put("kind", family.kind())
+                                        .put("node", family.node())
+                                        .put("labels", new JsonObject(Map.copyOf(family.labels()))))
+                                .toList()));
     }
 
     private static CountedSeries counted(Fields f) {
@@ -192,7 +199,13 @@ public final class LifeJson {
                 texts(f.get("trends")),
                 Boolean.TRUE.equals(f.get("complete")),
                 f.duration("ttl", null),
-                texts(f.get("scopes")));
+                f.objects("families").stream().map(LifeJson::family).toList());
+    }
+
+    private static CountedSeries.Family family(Fields f) {
+        Map<String, String> labels = new HashMap<>();
+        ((Map<?, ?>) f.get("labels")).forEach((name, value) -> labels.put((String) name, (String) value));
+        return new CountedSeries.Family((String) f.get("kind"), (String) f.get("node"), labels);
     }
 
     private static List<String> texts(Object stored) {

@@ -9,7 +9,6 @@ import io.tocsin.model.Finding;
 import io.tocsin.model.Head;
 import io.tocsin.model.Origin;
 import io.tocsin.model.Standing;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,9 +40,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             .collect(Collectors.toUnmodifiableSet());
 
     private final String cluster;
-
-    /** Gives the time to live of a series by its key. */
-    private final Function<String, Duration> ttls;
+    private final CountedSeriesNames countedNames;
 
     private RuleSet rules;
     private StandingFindings findings;
@@ -63,11 +59,11 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     /** The match whose right side runs; null if none does. Read by other threads. */
     private volatile Match match;
 
-    Conclusions(RuleSet rules, String cluster, Function<String, Duration> ttls) {
-        this.ttls = ttls;
+    Conclusions(RuleSet rules, String cluster, CountedSeriesNames countedNames) {
+        this.countedNames = countedNames;
         this.rules = rules;
         this.cluster = cluster;
-        this.findings = new StandingFindings(rules, cluster, this::mark, ttls);
+        this.findings = new StandingFindings(rules, cluster, this::mark, countedNames);
     }
 
     /** Collects the conclusions of a new session from now on. */
@@ -262,7 +258,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             markedKeys.addAll(findings.keys());
             markedAlerts.addAll(alerts.alerts());
         }
-        findings = new StandingFindings(rules, cluster, this::mark, ttls);
+        findings = new StandingFindings(rules, cluster, this::mark, countedNames);
         alerts = new AlertConclusions(this::mark, this::reaches);
         healths.clear();
         staleMatches.reset();

@@ -1,17 +1,16 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.evaluate.engine.AccumulatedFacts;
-import io.tocsin.model.Because;
+import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.CountedSeries;
 import io.tocsin.model.Standing;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * when all of this is true:
  *
  * <ul>
- *   <li>One of its series has reported since the finding ended, or a new series that the same aggregate counts.
+ *   <li>One of its series has reported since the finding ended, or another one that could take its place.
  *   <li>The others have reported too, or have had one ttl to do so since the first of them came back. A series that drops out
  *       while others go on has had that time already.
  *   <li>The trends of those that report are warm.
@@ -34,11 +33,14 @@ public final class CountedEvidence {
 
     private final SessionFacts facts;
 
-    /** By rule and scope; looked up once for all alerts that are evaluated between two firings of the rules. */
-    private final Map<String, Map<String, List<AccumulatedFacts>>> aggregates = new HashMap<>();
+    private final Supplier<RuleSet> rules;
 
-    CountedEvidence(SessionFacts facts) {
+    /** The fresh series by kind; looked up once for all alerts that are evaluated between two firings of the rules. */
+    private Map<String, List<Series>> freshByKind;
+
+    CountedEvidence(SessionFacts facts, Supplier<RuleSet> rules) {
         this.facts = facts;
+        this.rules = rules;
     }
 
     /** When to ask for {@link #awaited} again: the same instant for all alerts. */
@@ -48,7 +50,7 @@ public final class CountedEvidence {
 
     /** Forgets what was looked up in the session, whose rules have fired since. */
     void reset() {
-        aggregates.clear();
+        freshByKind = null;
     }
 
     /**
@@ -63,7 +65,7 @@ public final class CountedEvidence {
             return now.toEpochMilli() < end || anyTrendWarmsUp(end, now) ? all : null;
         }
         CountedSeries counted = new CountedSeries(
-                notForgotten(all.readings()), notForgotten(all.trends()), all.complete(), all.ttl(), all.scopes());
+                notForgotten(all.readings()), notForgotten(all.trends()), all.complete(), all.ttl(), all.families());
         return counted.isEmpty() || isEvidence(counted, rule, again, lostAt.toEpochMilli(), now) ? null : counted;
     }
 
@@ -78,8 +80,14 @@ public final class CountedEvidence {
                 .filter(Objects::nonNull)
                 .flatMap(CountedEvidence::keys)
                 .toList();
-        List<Series> fresh = freshSeries(counted, rule);
         Predicate<Series> reported = one -> one.fresh && (one.lastReport >= lostAt || countedAgain.contains(one.key));
+        List<Series> fresh = named.stream()
+                .map(facts.series()::get)
+                .filter(one -> one != null && one.fresh)
+                .toList();
+        if (fresh.stream().noneMatch(reported)) {
+            fresh = successors(counted, rule);
+        }
         if (fresh.stream().noneMatch(reported)
                 || counted.trends().stream().map(facts.series()::get).anyMatch(one -> warmsUp(one, now))) {
             return false;
@@ -98,19 +106,19 @@ public final class CountedEvidence {
         return Stream.concat(counted.readings().stream(), counted.trends().stream());
     }
 
-    /** The fresh ones among the named series and those that the same aggregates count now. */
-    private List<Series> freshSeries(CountedSeries counted, String rule) {
-        List<String> keys = new ArrayList<>(keys(counted).toList());
-        for (String scope : counted.scopes()) {
-            aggregates
-                    .computeIfAbsent(rule, any -> AccumulatedFacts.byScope(facts.session(), rule))
-                    .getOrDefault(scope, List.of())
-                    .forEach(one -> one.facts().forEach(fact -> keys.add(Because.series(fact))));
+    /** The fresh series of the same families that the rule would count if their values were bad. */
+    private List<Series> successors(CountedSeries counted, String rule) {
+        if (freshByKind == null) {
+            freshByKind = facts.series().all().stream()
+                    .filter(one -> one.fresh)
+                    .collect(Collectors.groupingBy(one -> one.reading.kind()));
         }
-        return keys.stream()
-                .filter(Objects::nonNull)
-                .map(facts.series()::get)
-                .filter(one -> one != null && one.fresh)
+        WhyNot patterns = rules.get().whyNot(rule);
+        return counted.families().stream()
+                .flatMap(family -> freshByKind.getOrDefault(family.kind(), List.of()).stream()
+                        .filter(one -> family.admits(one.reading)))
+                .filter(one ->
+                        patterns.isAbout(one.reading) || one.trend != null && patterns.isAbout(one.trend.newest()))
                 .toList();
     }
 

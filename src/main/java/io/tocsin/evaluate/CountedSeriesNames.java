@@ -3,78 +3,94 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.engine.AccumulatedFacts;
 import io.tocsin.model.Because;
 import io.tocsin.model.CountedSeries;
+import io.tocsin.model.Reading;
 import io.tocsin.model.Trend;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Names the series that a finding counts, in a time that does not grow with their number. */
-final class CountedSeriesNames {
-    private final Set<String> readings = new TreeSet<>();
-    private final Set<String> trends = new TreeSet<>();
-
-    private CountedSeriesNames() {}
-
+/**
+ * Names the series that a finding counts, in a time that does not grow with their number.
+ *
+ * @param newest gives the newest reading of a series by its key, or null
+ * @param defaultTtl the time to live of a reading that has none
+ */
+record CountedSeriesNames(Function<String, Reading> newest, Duration defaultTtl) {
     /**
      * The series under the matches of a finding; null if the matches have all their facts themselves.
      *
      * @param matched the facts that they have themselves
-     * @param ttls gives the time to live of a series by its key
      */
-    static CountedSeries of(List<Object> matched, List<AccumulatedFacts> accumulated, Function<String, Duration> ttls) {
-        List<AccumulatedFacts> counted = accumulated.stream()
-                .filter(one -> one.isExists() ? one.anyMatch(fact -> Because.series(fact) != null) : !one.isCollected())
-                .toList();
-        if (counted.isEmpty()) {
+    CountedSeries of(List<Object> matched, List<AccumulatedFacts> accumulated) {
+        if (accumulated.stream().noneMatch(one -> one.isExists() ? one.hasSeries() : !one.isCollected())) {
             return null;
         }
-        CountedSeriesNames names = new CountedSeriesNames();
-        List<AccumulatedFacts> ofSeries = counted.stream()
-                .filter(one -> one.isExists() || one.hasSeries())
+        List<AccumulatedFacts> counted = accumulated.stream()
+                .filter(one -> one.hasSeries() && !one.isCollected())
                 .toList();
-        // each gets its share of the names, so that the slowest source of each is among them
-        int share = Math.max(1, CountedSeries.MAX_NAMED / Math.max(1, ofSeries.size()));
-        ofSeries.forEach(one -> names.add(one, share));
-        boolean complete = ofSeries.stream().noneMatch(one -> one.isExists() || one.anyMatch(names::lacksRoomFor));
-        if (!ofSeries.isEmpty()) {
-            complete &= matched.stream().noneMatch(names::lacksRoomFor);
+        Names names = new Names();
+        Set<CountedSeries.Family> families = new HashSet<>();
+        for (AccumulatedFacts one : counted) {
+            // each gets its share of the names, so that the slowest source of each is among them
+            List<String> keys = names.add(one, Math.max(1, CountedSeries.MAX_NAMED / counted.size()));
+            Set<String> about = one.about();
+            readings(keys.stream()).forEach(reading -> families.add(CountedSeries.Family.of(reading, about)));
         }
+        // an exists beside a reading is a guard, for which one series is enough; alone, any series may be the reason
+        boolean guarded = matched.stream().anyMatch(fact -> Because.series(fact) != null);
+        boolean complete = counted.stream().noneMatch(one -> one.anyMatch(names::lacksRoomFor))
+                && (counted.isEmpty() || matched.stream().noneMatch(names::lacksRoomFor))
+                && (guarded || counted.stream().noneMatch(AccumulatedFacts::isExists));
         return new CountedSeries(
                 List.copyOf(names.readings),
                 List.copyOf(names.trends),
                 complete,
-                Stream.concat(names.readings.stream(), names.trends.stream())
-                        .map(ttls)
+                readings(Stream.concat(names.readings.stream(), names.trends.stream()))
+                        .map(reading ->
+                                Objects.requireNonNullElse(reading.head().ttl(), defaultTtl))
                         .max(Duration::compareTo)
                         .orElse(Duration.ZERO),
-                ofSeries.stream()
-                        .filter(one -> !one.isExists())
-                        .map(AccumulatedFacts::scope)
-                        .distinct()
-                        .sorted()
+                families.stream()
+                        .sorted(Comparator.comparing(CountedSeries.Family::toString))
                         .limit(CountedSeries.MAX_NAMED)
                         .toList());
     }
 
-    private void add(AccumulatedFacts facts, int share) {
-        int limit = size() + share;
-        facts.anyMatch(fact -> lacksRoomFor(fact) || size() >= limit);
+    private Stream<Reading> readings(Stream<String> keys) {
+        return keys.map(newest).filter(Objects::nonNull);
     }
 
-    /** Names the series of a fact, if it has one; true if there are too many already. */
-    private boolean lacksRoomFor(Object fact) {
-        String series = Because.series(fact);
-        Set<String> named = fact instanceof Trend ? trends : readings;
-        if (series == null || named.contains(series)) {
-            return false;
+    private static final class Names {
+        private final Set<String> readings = new TreeSet<>();
+        private final Set<String> trends = new TreeSet<>();
+
+        /** Names the first series of an aggregate, and returns their keys. */
+        List<String> add(AccumulatedFacts facts, int share) {
+            List<String> keys = new ArrayList<>();
+            facts.anyMatch(fact -> {
+                if (Because.series(fact) != null) {
+                    keys.add(Because.series(fact));
+                }
+                return lacksRoomFor(fact) || keys.size() == share;
+            });
+            return keys;
         }
-        return size() == CountedSeries.MAX_NAMED || !named.add(series);
-    }
 
-    private int size() {
-        return readings.size() + trends.size();
+        /** Names the series of a fact, if it has one; true if there are too many already. */
+        boolean lacksRoomFor(Object fact) {
+            String series = Because.series(fact);
+            Set<String> named = fact instanceof Trend ? trends : readings;
+            if (series == null || named.contains(series)) {
+                return false;
+            }
+            return readings.size() + trends.size() == CountedSeries.MAX_NAMED || !named.add(series);
+        }
     }
 }

@@ -118,7 +118,7 @@ public final class FactLookup {
             return named;
         }
         List<AccumulatedFacts> counted = conclusions.accumulated(standing).stream()
-                .filter(AccumulatedFacts::hasSeries)
+                .filter(one -> one.hasSeries() && !one.isExists())
                 .toList();
         return counted.isEmpty() ? named : Boolean.valueOf(counted.stream().anyMatch(one -> !one.isStale()));
     }

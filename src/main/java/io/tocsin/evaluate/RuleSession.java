@@ -10,7 +10,6 @@ import io.tocsin.model.Rules;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Topology;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -73,11 +72,12 @@ public final class RuleSession implements AutoCloseable {
     public RuleSession(RuleSet rules, SessionSettings settings, Set<String> excluded, Instant now) {
         this.rules = rules;
         this.settings = settings;
-        this.conclusions = new Conclusions(rules, settings.cluster(), this::ttl);
+        this.conclusions = new Conclusions(
+                rules, settings.cluster(), new CountedSeriesNames(key -> lookup().reading(key), settings.defaultTtl()));
         this.evidence = new AwaitedEvidence(conclusions::mark);
         this.facts = new SessionFacts(settings, conclusions, evidence);
         this.lookup = new FactLookup(facts, conclusions);
-        this.counted = new CountedEvidence(facts);
+        this.counted = new CountedEvidence(facts, this::rules);
         this.routeRows = new RouteRows(rules.routes(), conclusions, settings.zone());
         quarantined = Set.copyOf(excluded);
         open(now);
@@ -92,13 +92,6 @@ public final class RuleSession implements AutoCloseable {
         clock.advanceTime(now.toEpochMilli() - clock.getCurrentTime(), TimeUnit.MILLISECONDS);
         facts.attach(session, rules.alphaFilter(session));
         alerts.attach(session);
-    }
-
-    private Duration ttl(String series) {
-        Reading reading = lookup.reading(series);
-        return reading == null || reading.head().ttl() == null
-                ? settings.defaultTtl()
-                : reading.head().ttl();
     }
 
     private Instant now() {

@@ -5,6 +5,7 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.FailedNode;
 import io.tocsin.model.Head;
+import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
@@ -404,13 +405,23 @@ final class SessionFacts {
         return failedNodes;
     }
 
-    /** Notes in each alert about a failed node whether that node has been heard since. */
+    /** Notes in each alert about a failed node whether that node has been heard since, or the cluster calls all nodes healthy. */
     void noteReturnedNodes() {
+        ClusterHealth report = failedNodes.isEmpty() ? null : receivedHealth();
+        boolean allHealthy = report != null
+                && report.status() == HealthStatus.HEALTHY
+                && report.totalNodes() != null
+                && report.totalNodes().equals(report.healthyNodes());
         for (Series one : failedNodes) {
             ExternalAlert alert = (ExternalAlert) one.reading;
-            SourceState node = FailedNode.hasReportedAgain(alert) ? null : sources.get(alert.failedNode(), null);
-            if (node != null && node.reported && node.lastSeen > one.lastReport) {
-                one.reading = FailedNode.reportedAgain(alert, Instant.ofEpochMilli(node.lastSeen));
+            SourceState node = sources.get(alert.failedNode(), null);
+            long heard = Math.max(
+                    node != null && node.reported ? node.lastSeen : 0,
+                    allHealthy && !report.unhealthyNodes().contains(alert.failedNode())
+                            ? report.receivedAt().toEpochMilli()
+                            : 0);
+            if (heard > one.lastReport && !FailedNode.hasReportedAgain(alert)) {
+                one.reading = FailedNode.reportedAgain(alert, Instant.ofEpochMilli(heard));
                 series.markChanged(one);
                 readings.update(one);
                 conclusions.markKeysOf(one.key);

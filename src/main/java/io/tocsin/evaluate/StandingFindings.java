@@ -13,7 +13,6 @@ import io.tocsin.model.Standing;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.kie.api.runtime.rule.Match;
 
 /**
@@ -37,7 +35,7 @@ final class StandingFindings {
     private final RuleSet rules;
     private final String cluster;
     private final Consumer<AlertKey> mark;
-    private final Function<String, Duration> ttls;
+    private final CountedSeriesNames countedNames;
 
     /** By key, what each match finds, in the order in which they began. */
     private final Map<AlertKey, List<MatchFinding>> findings = new HashMap<>();
@@ -49,10 +47,9 @@ final class StandingFindings {
      * Nothing holds yet.
      *
      * @param mark marks a key whose findings have changed
-     * @param ttls gives the time to live of a series by its key
      */
-    StandingFindings(RuleSet rules, String cluster, Consumer<AlertKey> mark, Function<String, Duration> ttls) {
-        this.ttls = ttls;
+    StandingFindings(RuleSet rules, String cluster, Consumer<AlertKey> mark, CountedSeriesNames countedNames) {
+        this.countedNames = countedNames;
         this.rules = rules;
         this.cluster = cluster;
         this.mark = mark;
@@ -272,11 +269,7 @@ final class StandingFindings {
         }
         List<Object> facts = seen.stream().limit(MAX_FACTS).toList();
         return new Standing(
-                finding,
-                rules.ref(first),
-                facts,
-                seen.size() - facts.size(),
-                CountedSeriesNames.of(facts, accumulated, ttls));
+                finding, rules.ref(first), facts, seen.size() - facts.size(), countedNames.of(facts, accumulated));
     }
 
     /**

@@ -17,6 +17,10 @@ final class TrendFacts {
 
         private FactHandle handle;
 
+        Trend newest() {
+            return newest;
+        }
+
         boolean isFresh() {
             return newest != null && newest.fresh();
         }

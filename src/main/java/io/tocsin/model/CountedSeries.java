@@ -1,8 +1,12 @@
 package io.tocsin.model;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The series behind a finding that rests on a sum, a count or an {@code exists}. Their readings are not stored with the alert.
@@ -12,10 +16,10 @@ import java.util.Objects;
  * @param trends the keys of series whose trends it used, sorted
  * @param complete whether these are all of the series
  * @param ttl the longest time to live among them
- * @param scopes what each aggregate of the rule was about, such as one node or one group, as text without further meaning
+ * @param families say which other series can take their place, at most {@value #MAX_NAMED}
  */
 public record CountedSeries(
-        List<String> readings, List<String> trends, boolean complete, Duration ttl, List<String> scopes) {
+        List<String> readings, List<String> trends, boolean complete, Duration ttl, List<Family> families) {
     /** How many series are named at most. */
     public static final int MAX_NAMED = 16;
 
@@ -23,7 +27,38 @@ public record CountedSeries(
     public CountedSeries {
         readings = List.copyOf(readings);
         trends = List.copyOf(trends);
-        scopes = List.copyOf(scopes);
+        families = List.copyOf(families);
+    }
+
+    /**
+     * The series that measure the same as a counted one, for the same node or group.
+     *
+     * @param kind their {@linkplain Reading#kind kind}
+     * @param node their node; null if the finding is not about one node
+     * @param labels the labels that the finding is about, such as the key of a group
+     */
+    public record Family(String kind, String node, Map<String, String> labels) {
+        /** Copies the labels, sorted by name. */
+        public Family {
+            labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+        }
+
+        /**
+         * The family of a reading.
+         *
+         * @param about the names of nodes and the values of labels that the finding is about
+         */
+        public static Family of(Reading reading, Set<String> about) {
+            Map<String, String> labels = new TreeMap<>(reading.labels());
+            labels.values().retainAll(about);
+            return new Family(reading.kind(), about.contains(reading.node()) ? reading.node() : null, labels);
+        }
+
+        /** Whether a reading of its kind belongs to it. */
+        public boolean admits(Reading reading) {
+            return (node == null || node.equals(reading.node()))
+                    && reading.labels().entrySet().containsAll(labels.entrySet());
+        }
     }
 
     /** Whether it names no series, as for the sum of nothing. */

@@ -66,6 +66,13 @@ class AggregateRulesTest {
         LEFT_SIDES.put("minority", "accumulate(" + A + "; $r : count(); 2 < $r / 2 + 1)");
         LEFT_SIDES.put("whole", "accumulate($m : " + A + "; $r : sum($m.node.length() * 2); $r > 0)");
         LEFT_SIDES.put("chosen", "accumulate(" + A + "; $r : sum($v > 5 ? 1 : 0); $r > 0)");
+        LEFT_SIDES.put("reused", "accumulate(" + A + "; $r : sum($v / 4); $r > 0) not Source($v : observers > 9)");
+        LEFT_SIDES.put("prefixed", "accumulate((and " + A + " Metric(name == \"b\")); $r : sum($v * 2); $r > 1)");
+        LEFT_SIDES.put("quarter", "accumulate(" + A + "; $r : count(); 0.5 <= ($r / 4))");
+        LEFT_SIDES.put(
+                "in_call",
+                "accumulate(" + A
+                        + "; $r : count(); $r > 0) Metric(name == \"b\", receivedAt.plusSeconds(60 / $r) != null)");
         LEFT_SIDES.put("bound", "Metric(name == \"b\", $r : value / 4)");
         LEFT_SIDES.put("ignored", "accumulate(" + A + "; $r : sum($v); $r > 0, $v / $v > 3, this > 100)");
         LEFT_SIDES.put("absent", "accumulate($m : " + A + "; $r : sum(ratio($v, $v) * $v); $r > 0)");
@@ -138,6 +145,9 @@ class AggregateRulesTest {
                 .containsEntry("several", "2")
                 .containsEntry("whole", "8")
                 .containsEntry("chosen", "1")
+                .containsEntry("reused", "2.5")
+                .containsEntry("prefixed", "20.0")
+                .containsKeys("quarter", "in_call")
                 .containsEntry("bound", "0.5")
                 .containsKey("ignored");
         monitor.put(2, a("n3", 2, 1));

@@ -7,10 +7,14 @@ import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.Because;
+import io.tocsin.model.CountedSeries;
+import io.tocsin.model.Head;
 import io.tocsin.model.Life;
+import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.store.Transaction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +64,19 @@ class CountedEvidenceTest {
                     groupby(Metric(name == "each", fresh, $v : value, $n : node); $node : $n; $sum : sum($v); $sum > 1000)
                 then
                     insertLogical(Finding.of("each", $node).critical("high"));
+                end
+                rule "guarded"
+                when
+                    $m : Metric(name == "guarded", value > 300, $n : node)
+                    exists Metric(name == "role", node == $n)
+                then
+                    insertLogical(Finding.of("guarded", $m).critical("high"));
+                end
+                rule "many"
+                when
+                    accumulate(Metric(name == "many", node not matches "test.*", fresh, value > 300); $n : count(); $n >= 1)
+                then
+                    insertLogical(Finding.ofCluster("many", "default").critical("high"));
                 end
                 rule "any"
                 when
@@ -189,6 +206,34 @@ class CountedEvidenceTest {
         assertThat(monitor.isOpen("sum")).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"many", "any"})
+    void healthyPodTakesThePlaceOfABadOneThatIsGone(String name) {
+        report(120, name, 400, "p1");
+        report(80, name, 1, "p2");
+        assertThat(monitor.isOpen(name)).isFalse();
+    }
+
+    @Test
+    void seriesThatTheRuleLeavesOutAreNoEvidence() {
+        report(30, "many", 400, "p1");
+        report(600, "many", 1, "test1");
+        assertThat(monitor.alert("many").stale()).isTrue();
+    }
+
+    @Test
+    void guardWithALongTtlDoesNotDelayARecovery() {
+        Head role = Head.of("default", "p1", MonitorFixture.at(0), Duration.ofHours(20));
+        monitor.put(0, new Metric(role, "role", 1));
+        report(30, "guarded", 400, "p1");
+        monitor.restart(++second);
+        report(20, "guarded", 400, "p1");
+        assertThat(monitor.isOpen("guarded")).isTrue();
+        report(10, "role", 1, "p1");
+        report(10, "guarded", 1, "p1");
+        assertThat(monitor.notified("guarded")).containsExactly("log FIRED", "log RESOLVED");
+    }
+
     @Test
     void seriesOfAnotherGroupAreNoEvidence() {
         report(30, "each", 2000, "p1");
@@ -241,10 +286,12 @@ class CountedEvidenceTest {
 
     @Test
     void countedSeriesAreStored() {
-        report(30, "sum", 400, "p1", "p2", "p3");
-        List<Because> reasons = monitor.life(monitor.alert("sum").id()).because();
+        report(30, "each", 2000, "p1");
+        List<Because> reasons = monitor.life(monitor.alert("each").id()).because();
         LifeJson json = new LifeJson();
-        assertThat(reasons.get(0).counted().readings()).hasSize(3);
+        assertThat(reasons.get(0).counted().families())
+                .extracting(CountedSeries.Family::node)
+                .containsExactly("p1");
         assertThat(json.because(json.because(reasons)).get(0).counted())
                 .isEqualTo(reasons.get(0).counted());
     }

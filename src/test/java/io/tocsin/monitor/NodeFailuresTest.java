@@ -13,6 +13,8 @@ import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
+import io.tocsin.model.Origin;
+import io.tocsin.model.QuorumStatus;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
@@ -50,6 +52,26 @@ class NodeFailuresTest extends SharedRulesFixture {
 
     private void noConnection(double second) {
         fixture.put(second, check("n2", "scrape", second, false, Map.of("node_connection", "none")));
+    }
+
+    @Test
+    void reportThatAllNodesAreHealthyEndsTheFailureOfANodeThatSendsNothing() {
+        String first = acknowledgedFailure();
+        Head head = Head.of("default", null, at(300), null);
+        fixture.put(
+                300,
+                new ClusterHealth(
+                        head,
+                        HealthStatus.HEALTHY,
+                        3,
+                        3,
+                        List.of(),
+                        List.of(),
+                        QuorumStatus.AVAILABLE,
+                        Origin.RECEIVED));
+        fixture.put(900, failure("n2", 900));
+        assertThat(fixture.alert(FAILURE).id()).isNotEqualTo(first);
+        assertThat(fixture.alert(FAILURE).acknowledged()).isFalse();
     }
 
     @Test

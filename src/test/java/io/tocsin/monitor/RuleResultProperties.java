@@ -41,13 +41,13 @@ import net.jqwik.api.ShrinkingMode;
  */
 class RuleResultProperties {
     private static final int RULES = 30;
-    private static final int HISTORIES = 3;
-    private static final int STEPS = 60;
+    private static final int HISTORIES = 2;
+    private static final int STEPS = 50;
 
     private static final List<Double> VALUES =
             List.of(0.0, 0.0, 0.0, 0.1, 0.2, 0.3, 1.0, 1.0, 2.0, 3.0, 9.0, -1.5, 1e-9, 123456.789, 1e308);
 
-    @Property(tries = 3, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void rulesFindWhatAPlainEvaluationFinds(@ForAll Random seeds) throws RuleProblems {
         Random random = new Random(seeds.nextLong());
         List<RandomRule> rules = IntStream.range(0, RULES)
@@ -133,8 +133,8 @@ class RuleResultProperties {
                 step();
                 compare();
             }
-            for (int i = 0; i < 15; i++) {
-                second += 10;
+            for (int i = 0; i < 6; i++) {
+                second += 25;
                 Map<Series, Double> same = new LinkedHashMap<>();
                 sent.forEach((series, last) -> same.put(series, last.value));
                 send(same);

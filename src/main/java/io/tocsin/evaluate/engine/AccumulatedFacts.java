@@ -2,25 +2,19 @@ package io.tocsin.evaluate.engine;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
+import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
+import io.tocsin.model.Trend;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.drools.base.reteoo.NodeTypeEnums;
-import org.drools.core.common.ReteEvaluator;
-import org.drools.core.impl.InternalRuleBase;
-import org.drools.core.reteoo.AccumulateNode;
 import org.drools.core.reteoo.AccumulateNode.AccumulateContext;
-import org.drools.core.reteoo.AccumulateNode.AccumulateMemory;
 import org.drools.core.reteoo.AccumulateNode.GroupByContext;
-import org.drools.core.reteoo.LeftTupleSource;
-import org.drools.core.reteoo.TerminalNode;
 import org.drools.core.reteoo.TupleImpl;
-import org.drools.core.reteoo.TupleMemory;
-import org.drools.core.util.FastIterator;
-import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.rule.Match;
 
 /**
@@ -58,42 +52,6 @@ public final class AccumulatedFacts {
         return found;
     }
 
-    /** What the aggregates of a rule go over at present, whether or not their conditions hold, by {@link #scope}. */
-    public static Map<String, List<AccumulatedFacts>> byScope(KieSession session, String rule) {
-        Map<String, List<AccumulatedFacts>> found = new HashMap<>();
-        TerminalNode[] branches =
-                ((InternalRuleBase) session.getKieBase()).getReteooBuilder().getTerminalNodes("rules." + rule);
-        for (TerminalNode branch : branches == null ? new TerminalNode[0] : branches) {
-            for (LeftTupleSource node = branch.getLeftTupleSource(); node != null; node = node.getLeftTupleSource()) {
-                if (node instanceof AccumulateNode
-                        && ((ReteEvaluator) session).getNodeMemories().peekNodeMemory(node)
-                                instanceof AccumulateMemory memory) {
-                    of(memory.getBetaMemory().getLeftTupleMemory())
-                            .forEach(one -> found.computeIfAbsent(one.scope(), any -> new ArrayList<>())
-                                    .add(one));
-                }
-            }
-        }
-        return found;
-    }
-
-    private static List<AccumulatedFacts> of(TupleMemory memory) {
-        List<AccumulatedFacts> found = new ArrayList<>();
-        FastIterator<TupleImpl> tuples = memory.fullFastIterator();
-        TupleImpl first = memory.isIndexed() ? tuples.next(null) : memory.getFirst(null);
-        for (TupleImpl next = first; next != null; next = tuples.next(next)) {
-            TupleImpl tuple = next;
-            if (tuple.getContextObject() instanceof AccumulateContext one) {
-                found.add(new AccumulatedFacts((AggregateRows) one.getFunctionContext(), null, tuple, null));
-            } else if (tuple.getContextObject() instanceof GroupByContext groups) {
-                groups.getGroups()
-                        .forEach((key, group) -> found.add(new AccumulatedFacts(
-                                (AggregateRows) group.getContext().getFunctionContext(), null, tuple, key)));
-            }
-        }
-        return found;
-    }
-
     /** Whether it is an {@code exists}, for which the engine knows only one of the facts that fit. */
     public boolean isExists() {
         return rows == null;
@@ -116,9 +74,9 @@ public final class AccumulatedFacts {
         return all;
     }
 
-    /** Whether it is an aggregate over at least one reading or trend. */
+    /** Whether any of the facts is a reading or a trend. */
     public boolean hasSeries() {
-        return rows != null && rows.hasSeries();
+        return rows == null ? Because.series(witness) != null : rows.hasSeries();
     }
 
     /** Whether it has readings or trends, and none of them is fresh. Takes no time that grows with their number. */
@@ -126,32 +84,33 @@ public final class AccumulatedFacts {
         return rows != null && rows.isStale();
     }
 
-    /**
-     * Names the facts and groups that precede the aggregate in its match, and its own group. The text tells the aggregates of
-     * one rule apart, and is the same in every session.
-     */
-    public String scope() {
-        StringBuilder scope = new StringBuilder(group == null ? "" : name(group));
+    /** What tells it from the same aggregate in other matches: its group, and the nodes, labels and groups before it. */
+    public Set<String> about() {
+        Set<String> about = new HashSet<>();
+        addNames(group, about);
         for (TupleImpl tuple = before; tuple != null; tuple = tuple.getLeftParent()) {
             Object fact =
                     tuple.getFactHandle() == null ? null : tuple.getFactHandle().getObject();
-            if (fact instanceof Object[] results && results[0] instanceof Object[]) {
-                scope.append('|').append(name(results[1]));
-            } else if (fact instanceof Source || fact instanceof Alert || Because.series(fact) != null) {
-                scope.append('|').append(name(fact));
-            }
+            addNames(fact instanceof Object[] results && results[0] instanceof Object[] ? results[1] : fact, about);
         }
-        return scope.toString();
+        return about;
     }
 
-    private static String name(Object fact) {
-        if (fact instanceof Source source) {
-            return source.name();
+    private static void addNames(Object fact, Set<String> names) {
+        if (fact instanceof Reading reading) {
+            names.add(reading.node());
+            names.addAll(reading.labels().values());
+        } else if (fact instanceof Alert alert) {
+            names.add(alert.node());
+            names.addAll(alert.labels().values());
+        } else if (fact instanceof Source source) {
+            names.add(source.node());
+        } else if (fact instanceof Trend trend) {
+            names.add(trend.node());
+        } else if (fact instanceof Collection<?> parts) {
+            parts.forEach(part -> addNames(part, names));
+        } else if (fact instanceof String text) {
+            names.add(text);
         }
-        if (fact instanceof Alert alert) {
-            return alert.id();
-        }
-        String series = Because.series(fact);
-        return series != null ? series : String.valueOf(fact);
     }
 }

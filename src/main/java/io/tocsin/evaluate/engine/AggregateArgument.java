@@ -65,11 +65,20 @@ public final class AggregateArgument {
 
     /** The value, which is a whole number or null. */
     public Long asLong() {
-        return value == null ? null : ((Number) value).longValue();
+        return value == null ? null : whole();
     }
 
     /** The value, which is an {@code int} or null. */
     public Integer asInteger() {
-        return value == null ? null : ((Number) value).intValue();
+        return value == null ? null : Math.toIntExact(whole());
+    }
+
+    /** Fails rather than cut a fraction off, should the type of an argument have been misjudged. */
+    private long whole() {
+        if (value instanceof Double || value instanceof Float) {
+            throw new IllegalStateException(
+                    "an aggregate expects a whole number, not " + value + "; multiply its argument by 1.0");
+        }
+        return ((Number) value).longValue();
     }
 }

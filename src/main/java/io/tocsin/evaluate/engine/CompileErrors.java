@@ -135,6 +135,18 @@ public final class CompileErrors {
             if (!isFunction && parse.find()) {
                 return parseError(Integer.parseInt(parse.group(1)), Integer.parseInt(parse.group(2)), parse.group(3));
             }
+            if (message.contains("Variables can not be used inside bindings")) {
+                return problem(
+                        findQuoted(message),
+                        "a variable cannot be bound to a calculation that uses another variable",
+                        "bind the field alone, $v : value, and calculate where you need the result");
+            }
+            if (message.contains("Legacy accumulate")) {
+                return problem(
+                        find("init"),
+                        "Drools cannot compile this init and action",
+                        "use a function instead, such as sum($v * $w); see docs/aggregates.md");
+            }
             Matcher function = NO_FUNCTION.matcher(message);
             if (function.find()) {
                 String name = function.group(1);

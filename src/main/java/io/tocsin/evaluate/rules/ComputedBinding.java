@@ -28,8 +28,9 @@ record ComputedBinding(String variable, Section expression, boolean compared, bo
             pattern.bindings().forEach((variable, expression) -> {
                 String outline = AggregateText.outline(text, expression);
                 boolean other = AggregateText.names(text, expression).stream()
-                        .anyMatch(name ->
-                                name.startsWith("$") && variables.contains(name) && !name.equals(pattern.variable()));
+                        .anyMatch(name -> variables.contains(name)
+                                && !name.equals(pattern.variable())
+                                && !isField(pattern, name));
                 if (CALCULATION.matcher(outline).matches()
                         || other && outline.strip().equals("()")) {
                     found.add(new ComputedBinding(
@@ -38,6 +39,11 @@ record ComputedBinding(String variable, Section expression, boolean compared, bo
             });
         }
         return found;
+    }
+
+    private static boolean isField(PatternText pattern, String name) {
+        Class<?> type = FactTypes.type(pattern.type());
+        return type != null && FactTypes.fieldType(type, name) != null;
     }
 
     /** Whether brackets around the expression make Drools compute it. */

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -23,19 +22,13 @@ import java.util.stream.Collectors;
  * <tr><td>{@code accumulate(…; $s : sum($v * 2))}</td>
  *     <td>{@code accumulate(… and AggregateArgument(take($v * 2), $x : asDouble); $s : sum($x))}</td>
  *     <td>give the result the type of the argument, confuse arguments that begin alike, and lose them inside {@code or}</td></tr>
- * <tr><td>{@code $bad / $all} in a rule with an aggregate</td><td>{@code $bad *1.00/ $all}</td>
+ * <tr><td>{@code $bad / $all}, see {@link Quotients}</td><td>{@code $bad *1.00/ $all}</td>
  *     <td>round the share of two counts down to 0</td></tr>
  * <tr><td>{@code $mb : value / 1024}</td><td>{@code $mb : (value / 1024)}</td><td>bind {@code value} alone</td></tr>
  * </table>
  */
 public final class DrlRewriter {
     private static final String EXACT_DIVISION = "*1.00/";
-
-    /**
-     * A division by a variable, or one whose quotient is compared with a decimal number. {@code $up < $n / 2 + 1} is neither:
-     * its author counts on the rounding.
-     */
-    private static final Pattern DIVISION = Pattern.compile("/(?=\\s*(?:[($A-Za-z_]|\\d+\\s*[<>]=?\\s*\\d*\\.\\d))");
 
     /** Nothing, one variable, or one literal. */
     private static final Pattern PLAIN_ARGUMENT = Pattern.compile("[\\w$]*|[\\d.]+\\w?|\"\\s*\"");
@@ -77,14 +70,7 @@ public final class DrlRewriter {
                     .forEach(argument -> moveArgument(aggregate, argument));
             moveConditions(aggregate);
         }
-        Matcher division = DIVISION.matcher(text.code()).region(left.start(), left.end());
-        while (division.find()) {
-            int at = division.start();
-            if (aggregates.stream().anyMatch(one -> at >= one.whole().end() || contains(one.conditions(), at))
-                    && aggregates.stream().noneMatch(one -> contains(one.arguments(), at))) {
-                edits.add(new TextEdit(at, division.end(), EXACT_DIVISION));
-            }
-        }
+        Quotients.ofResults(text, left, aggregates).forEach(at -> edits.add(new TextEdit(at, at + 1, EXACT_DIVISION)));
         ComputedBinding.in(text, left).stream()
                 .filter(ComputedBinding::needsOnlyBrackets)
                 .forEach(binding -> enclose(binding.expression(), "("));
@@ -93,15 +79,16 @@ public final class DrlRewriter {
         }
     }
 
-    private static boolean contains(List<Section> parts, int at) {
-        return parts.stream().anyMatch(part -> part.start() <= at && at < part.end());
-    }
-
     private void moveArgument(AggregateText aggregate, Section argument) {
         Class<?> type = OF_SAME_TYPE
                         .matcher(text.code().subSequence(aggregate.source().end(), argument.start()))
                         .matches()
-                ? new ExpressionTypes(text, aggregate.left()).of(argument)
+                ? new ExpressionTypes(
+                                text,
+                                new Section(
+                                        aggregate.left().start(),
+                                        aggregate.source().end()))
+                        .of(argument)
                 : Object.class;
         String variable = "$argument" + argument.start();
         String expression = text.uncommented()
@@ -109,13 +96,20 @@ public final class DrlRewriter {
                 .toString()
                 .replace('\n', ' ');
         String as = List.of(Integer.class, Long.class, Double.class).contains(type) ? type.getSimpleName() : "Object";
-        int end = aggregate.source().end();
+        // in (and A() B()), the word stands once before all patterns
+        boolean prefixed = aggregate.code(aggregate.source()).matches("(?s)\\(\\s*and\\b.*");
+        int end = prefixed
+                ? text.code().toString().lastIndexOf(')', aggregate.source().end() - 1)
+                : aggregate.source().end();
         // Drools overlooks the variables inside ?: unless they stand elsewhere in the constraint too
         Set<String> used = new TreeSet<>(AggregateText.names(text, argument));
         used.retainAll(expression.contains("?") ? AggregateText.bound(text, aggregate.left()) : Set.of());
         String named = used.stream().map(name -> ", " + name).collect(Collectors.joining());
         edits.add(new TextEdit(
-                end, end, " and AggregateArgument(take(" + expression + named + "), " + variable + " : as" + as + ")"));
+                end,
+                end,
+                (prefixed ? "" : " and") + " AggregateArgument(take(" + expression + named + "), " + variable + " : as"
+                        + as + ")"));
         blank(argument, variable);
     }
 

@@ -22,7 +22,7 @@ final class ExpressionTypes {
     private final DrlText text;
     private final Map<String, Class<?>> variables = new HashMap<>();
 
-    /** Knows the variables that the patterns of a left side bind. */
+    /** Knows the variables that the beginning of a left side binds; of two with one name, the later one. */
     ExpressionTypes(DrlText text, Section left) {
         this.text = text;
         for (PatternText pattern : PatternText.in(text, left)) {

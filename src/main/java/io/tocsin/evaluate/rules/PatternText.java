@@ -9,13 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a pattern binds, found in the text alone.
+ * The constraints of a pattern, found in the text alone.
  *
  * @param variable the variable of the fact itself; null if it has none
  * @param type the name of its type
  * @param bindings by variable, all that follows its colon in a constraint
+ * @param tests the constraints that bind nothing
  */
-record PatternText(String variable, String type, Map<String, Section> bindings) {
+record PatternText(String variable, String type, Map<String, Section> bindings, List<Section> tests) {
     private static final Pattern PATTERN = Pattern.compile("(?:([\\w$]+)\\s*:\\s*)?(?<![\\w$.])([A-Z]\\w*)\\s*\\(");
     private static final Pattern BINDING = Pattern.compile("\\s*([\\w$]+)\\s*:(?!=)\\s*");
 
@@ -25,14 +26,17 @@ record PatternText(String variable, String type, Map<String, Section> bindings) 
         Matcher pattern = PATTERN.matcher(text.code()).region(left.start(), left.end());
         while (pattern.find()) {
             Map<String, Section> bindings = new LinkedHashMap<>();
+            List<Section> tests = new ArrayList<>();
             Section inside = new Section(pattern.end(), text.closing(pattern.end() - 1, left.end()));
             for (Section constraint : AggregateText.parts(text, inside)) {
                 Matcher binding = BINDING.matcher(text.code()).region(constraint.start(), constraint.end());
                 if (binding.lookingAt()) {
                     bindings.put(binding.group(1), new Section(binding.end(), constraint.end()));
+                } else {
+                    tests.add(constraint);
                 }
             }
-            found.add(new PatternText(pattern.group(1), pattern.group(2), bindings));
+            found.add(new PatternText(pattern.group(1), pattern.group(2), bindings, tests));
         }
         return found;
     }

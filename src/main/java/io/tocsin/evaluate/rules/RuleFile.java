@@ -183,6 +183,12 @@ record RuleFile(
                     && text.code().toString().substring(0, at).stripTrailing().endsWith(")")) {
                 return "is a ; missing after the pattern of accumulate?";
             }
+            if (Pattern.compile("\\b(?:not|exists)\\s+(?:accumulate|acc|groupby)\\s*\\(")
+                    .matcher(text.code())
+                    .region(text.offset(text.line(at), 1), at)
+                    .find()) {
+                return "put the aggregate into brackets: not (accumulate(…))";
+            }
             return switch (found) {
                 case "=" -> "use == to compare";
                 case "or" -> "write || between constraints";

@@ -27,6 +27,9 @@ import org.drools.model.SingleConstraint;
  *     if there is none, or the rule finds something about the whole cluster
  */
 record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
+    /** The fields and the helper by which a constraint chooses among series of one kind. */
+    private static final Set<String> IDENTITY = Set.of("node", "observed", "subject", "labels", "label");
+
     /**
      * One element of a left side.
      *
@@ -56,6 +59,21 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
         /** The pattern itself, or the only one inside; null if there are several. */
         Pattern<?> pattern() {
             return RuleModel.pattern(condition);
+        }
+
+        /** Whether it is an aggregate or an {@code exists} whose constraints on the name, node and labels admit a fact. */
+        boolean counts(Object fact) {
+            if (!(condition instanceof AccumulatePattern<?>) && condition.getType() != Condition.Type.EXISTS) {
+                return false;
+            }
+            if (pattern() == null || !pattern().getPatternVariable().getType().isInstance(fact)) {
+                return pattern() == null && fact != null;
+            }
+            VariableBindings bound = ConditionEvaluator.bind(pattern(), fact, VariableBindings.NONE);
+            return terms.get(pattern()).stream()
+                    .filter(term -> term.selector()
+                            || term.tokens().stream().anyMatch(token -> IDENTITY.contains(token.text())))
+                    .noneMatch(term -> ConditionEvaluator.test(term.constraint(), bound) == ConstraintResult.FAILS);
         }
 
         /** Whether a fact belongs to the series that the pattern is about. */

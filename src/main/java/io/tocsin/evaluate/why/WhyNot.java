@@ -33,6 +33,14 @@ public final class WhyNot {
     }
 
     /**
+     * Whether an aggregate or an {@code exists} of the rule is about the series of a fact, by its name, node and labels and
+     * whatever its value is. Joins are not tested. The fact may be null.
+     */
+    public boolean isAbout(Object fact) {
+        return rule.parts().stream().anyMatch(part -> part.counts(fact));
+    }
+
+    /**
      * Traces the rule over some facts.
      *
      * @param all every fact of a session of the {@linkplain #factTypes rule's types}

@@ -204,8 +204,9 @@ final class RandomLeftSide {
             String term = "(" + value + " > 1 ? 2.0 : 0.5)";
             function =
                     new Aggregation("sum", new Term<>("", bound -> number(value).of(bound) > 1 ? 2.0 : 0.5));
-            code = "init(double t = 0;), action(t += " + term + ";), "
-                    + (oneIn(2) ? "reverse(t -= " + term + ";), " : "") + "result(t)";
+            String t = "t" + variables++;
+            code = "init(double " + t + " = 0;), action(" + t + " += " + term + ";), "
+                    + (oneIn(2) ? "reverse(" + t + " -= " + term + ";), " : "") + "result(" + t + ")";
         }
         Term<Double> own = new Term<>("doubleValue", number(result).value());
         Term<Double> other = decimals.isEmpty() ? limit() : number(pick(decimals));
