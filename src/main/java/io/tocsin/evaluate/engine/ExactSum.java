@@ -52,7 +52,15 @@ final class ExactSum implements Serializable {
                 : mantissa.abs().divideAndRemainder(by.shiftLeft(-shift));
         // the last bit stands for the remainder, so that what is just above one half is rounded up
         BigInteger bits = quotient[1].signum() == 0 ? quotient[0] : quotient[0].setBit(0);
-        return mantissa.signum() * Math.scalb(bits.doubleValue(), exponent - shift);
+        return mantissa.signum() * rounded(bits, exponent - shift);
+    }
+
+    /** Rounds once, to the even neighbour if both are as near. The smallest numbers have fewer bits than the others. */
+    private static double rounded(BigInteger bits, int scale) {
+        int dropped = Math.max(bits.bitLength() - FRACTION_BITS - 1, Double.MIN_EXPONENT - FRACTION_BITS - scale);
+        long kept = bits.shiftRight(dropped).longValue();
+        boolean up = bits.testBit(dropped - 1) && (bits.getLowestSetBit() < dropped - 1 || kept % 2 == 1);
+        return Math.scalb((double) (up ? kept + 1 : kept), scale + dropped);
     }
 
     /** The variance of {@code count} numbers, at least one, from their sum and the sum of their squares. */
