@@ -26,7 +26,8 @@ record Aggregation(String function, Term<Double> argument, Map<List<Double>, Obj
             "collectList",
             "collectSet");
 
-    private static final MathContext DIGITS = new MathContext(400);
+    /** Enough for every number halfway between two doubles, which has up to 768 digits. */
+    private static final MathContext DIGITS = new MathContext(800);
 
     Aggregation(String function, Term<Double> argument) {
         this(function, argument, new HashMap<>());
