@@ -1,5 +1,6 @@
 package io.tocsin.rules;
 
+import io.tocsin.evaluate.engine.RuleBases;
 import io.tocsin.evaluate.engine.RuleCompiler;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleFolder;
@@ -10,11 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.kie.api.KieBase;
-import org.kie.api.KieBaseConfiguration;
-import org.kie.api.KieServices;
-import org.kie.api.conf.EventProcessingOption;
 
 /** The folder of shipped rules: its files, its rules as text, and all of it compiled as one package. */
 final class ShippedRuleFolder {
@@ -75,10 +74,6 @@ final class ShippedRuleFolder {
 
     private static KieBase compile() {
         Map<String, String> texts = RuleFolder.read(ROOT, false).texts();
-        KieBaseConfiguration config = KieServices.get().newKieBaseConfiguration();
-        config.setOption(EventProcessingOption.STREAM);
-        return RuleCompiler.compile(new RuleFiles(texts).compilable())
-                .container()
-                .newKieBase(config);
+        return RuleBases.of(RuleCompiler.compile(new RuleFiles(texts).compilable()), Set.of());
     }
 }
