@@ -180,49 +180,27 @@ public record Alert(
 
     /** The same, marked as published while the store was unavailable. */
     public Alert asDegraded() {
-        return with(key, symptom, true, nextEscalationAt, suppression, incident);
+        return with(key, node, symptom, true, nextEscalationAt, suppression, incident);
     }
 
     /** The same under another key; keeps its id. */
     public Alert under(AlertKey other) {
-        return with(other, symptom, degraded, nextEscalationAt, suppression, incident);
+        return with(other, node, symptom, degraded, nextEscalationAt, suppression, incident);
     }
 
     /** The same under another key and about another node; keeps its id. */
     public Alert under(AlertKey other, String otherNode) {
-        return new Alert(
-                id,
-                other,
-                otherNode,
-                labels,
-                symptom,
-                state,
-                stale,
-                degraded,
-                level,
-                levelSince,
-                nextEscalationAt,
-                since,
-                firedAt,
-                ack,
-                resolution,
-                updatedAt,
-                revision,
-                ruleHash,
-                firedMessage,
-                firedValue,
-                suppression,
-                incident);
+        return with(other, otherNode, symptom, degraded, nextEscalationAt, suppression, incident);
     }
 
     /** The same with another due time of its next level, which is displayed but is no change of the alert. */
     public Alert planned(Instant next) {
-        return with(key, symptom, degraded, next, suppression, incident);
+        return with(key, node, symptom, degraded, next, suppression, incident);
     }
 
     /** The same with other figures of the same problem, which are displayed but are no change of the alert. */
     public Alert saying(Symptom present) {
-        return with(key, present, degraded, nextEscalationAt, suppression, incident);
+        return with(key, node, present, degraded, nextEscalationAt, suppression, incident);
     }
 
     /**
@@ -298,6 +276,7 @@ public record Alert(
 
     private Alert with(
             AlertKey key,
+            String node,
             Symptom symptom,
             boolean degraded,
             Instant nextEscalationAt,
@@ -330,12 +309,12 @@ public record Alert(
 
     /** The same, suppressed in another way. */
     public Alert suppressed(Suppression other) {
-        return with(key, symptom, degraded, nextEscalationAt, other, incident);
+        return with(key, node, symptom, degraded, nextEscalationAt, other, incident);
     }
 
     /** The same in another relation to other alerts. */
     public Alert in(Incident other) {
-        return with(key, symptom, degraded, nextEscalationAt, suppression, other);
+        return with(key, node, symptom, degraded, nextEscalationAt, suppression, other);
     }
 
     /** The name of its incident at receivers that keep incidents; null if that of its cause covers it. */
