@@ -35,12 +35,15 @@ public final class CountedEvidence {
 
     private final Supplier<RuleSet> rules;
 
+    private final Instant sessionStart;
+
     /** The fresh series by kind; looked up once for all alerts that are evaluated between two firings of the rules. */
     private Map<String, List<Series>> freshByKind;
 
-    CountedEvidence(SessionFacts facts, Supplier<RuleSet> rules) {
+    CountedEvidence(SessionFacts facts, Supplier<RuleSet> rules, Instant sessionStart) {
         this.facts = facts;
         this.rules = rules;
+        this.sessionStart = sessionStart;
     }
 
     /** When to ask for {@link #awaited} again: the same instant for all alerts. */
@@ -96,8 +99,10 @@ public final class CountedEvidence {
                 && named.stream().map(facts.series()::get).allMatch(one -> one != null && reported.test(one))) {
             return true;
         }
-        long end = fresh.stream().mapToLong(one -> one.freshSince).min().orElseThrow()
-                + counted.ttl().toMillis();
+        long firstBack = fresh.stream().mapToLong(one -> one.freshSince).min().orElseThrow();
+        // readings that a failover takes over are older than it, and the series that it has lost need a whole ttl
+        long waitsSince = lostAt <= sessionStart.toEpochMilli() ? Math.max(firstBack, lostAt) : firstBack;
+        long end = waitsSince + counted.ttl().toMillis();
         return now.toEpochMilli() >= end
                 && (counted.complete() || counted.trends().isEmpty() || !anyTrendWarmsUp(end, now));
     }

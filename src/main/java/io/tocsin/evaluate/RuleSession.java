@@ -77,7 +77,7 @@ public final class RuleSession implements AutoCloseable {
         this.evidence = new AwaitedEvidence(conclusions::mark);
         this.facts = new SessionFacts(settings, conclusions, evidence);
         this.lookup = new FactLookup(facts, conclusions);
-        this.counted = new CountedEvidence(facts, this::rules);
+        this.counted = new CountedEvidence(facts, this::rules, now);
         this.routeRows = new RouteRows(rules.routes(), conclusions, settings.zone());
         quarantined = Set.copyOf(excluded);
         open(now);

@@ -277,6 +277,19 @@ class CountedEvidenceTest {
     }
 
     @Test
+    void seriesThatAFailoverLostIsAwaitedHoweverOldTheOthersAre() {
+        report(10, "sum", 600, "p1");
+        report(50, "sum", 600, "p2");
+        monitor.restart(++second);
+        monitor.put(second, metric("p1", "sum", 10, 600));
+        monitor.put(++second, metric("p1", "sum", second, 600));
+        report(40, "sum", 600, "p1");
+        assertThat(monitor.notified("sum")).containsExactly("log FIRED");
+        report(30, "sum", 600, "p1");
+        assertThat(monitor.isOpen("sum")).isFalse();
+    }
+
+    @Test
     void changingValuesOfALargeSumAreNotStored() {
         report(30, "sum", 11, nodes(100));
         Life stored = monitor.life(monitor.alert("sum").id());
