@@ -29,7 +29,7 @@ record CountedSeriesNames(Function<String, Reading> newest, Duration defaultTtl)
      * @param matched the facts that they have themselves
      */
     CountedSeries of(List<Object> matched, List<AccumulatedFacts> accumulated) {
-        if (accumulated.stream().noneMatch(one -> one.isExists() ? one.hasSeries() : !one.isCollected())) {
+        if (accumulated.stream().noneMatch(one -> one.isAggregate() ? !one.isCollected() : one.hasSeries())) {
             return null;
         }
         List<AccumulatedFacts> counted = accumulated.stream()
@@ -43,11 +43,13 @@ record CountedSeriesNames(Function<String, Reading> newest, Duration defaultTtl)
             Set<String> about = one.about();
             readings(keys.stream()).forEach(reading -> families.add(CountedSeries.Family.of(reading, about)));
         }
-        // an exists beside a reading is a guard, for which one series is enough; alone, any series may be the reason
+        // An exists beside a reading is a guard, for which one series is enough. Alone, any series may be the reason.
+        // An aggregate inside it may have gained series without the match being told.
         boolean guarded = matched.stream().anyMatch(fact -> Because.series(fact) != null);
         boolean complete = counted.stream().noneMatch(one -> one.anyMatch(names::lacksRoomFor))
                 && (counted.isEmpty() || matched.stream().noneMatch(names::lacksRoomFor))
-                && (guarded || counted.stream().noneMatch(AccumulatedFacts::isExists));
+                && accumulated.stream()
+                        .noneMatch(one -> one.isExists() && (one.isAggregate() || !guarded && one.hasSeries()));
         return new CountedSeries(
                 List.copyOf(names.readings),
                 List.copyOf(names.trends),
@@ -56,7 +58,7 @@ record CountedSeriesNames(Function<String, Reading> newest, Duration defaultTtl)
                         .map(reading ->
                                 Objects.requireNonNullElse(reading.head().ttl(), defaultTtl))
                         .max(Duration::compareTo)
-                        .orElse(Duration.ZERO),
+                        .orElse(complete ? Duration.ZERO : defaultTtl),
                 families.stream()
                         .sorted(Comparator.comparing(CountedSeries.Family::toString))
                         .limit(CountedSeries.MAX_NAMED)

@@ -78,6 +78,19 @@ class CountedEvidenceTest {
                 then
                     insertLogical(Finding.ofCluster("many", "default").critical("high"));
                 end
+                rule "enclosed"
+                when
+                    exists (accumulate(Metric(name == "enclosed", fresh, $v : value); $sum : sum($v); $sum > 1000))
+                then
+                    insertLogical(Finding.ofCluster("enclosed", "default").critical("high"));
+                end
+                rule "none or bad"
+                when
+                    Metric(name == "other", node == "lone")
+                    exists (accumulate(Metric(name == "lone", fresh, $v : value); $n : count(), $sum : sum($v); $n < 1 || $sum > 300))
+                then
+                    insertLogical(Finding.ofCluster("lone", "default").critical("high"));
+                end
                 rule "any"
                 when
                     exists Metric(name == "any", fresh, value > 300)
@@ -119,7 +132,7 @@ class CountedEvidenceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sum", "last", "collected", "any"})
+    @ValueSource(strings = {"sum", "last", "collected", "any", "enclosed"})
     void restartResolvesNothing(String name) {
         report(30, name, 400, "p1", "p2", "p3");
         monitor.restart(++second);
@@ -140,6 +153,18 @@ class CountedEvidenceTest {
         assertThat(monitor.isOpen("sum")).isTrue();
         report(10, "sum", 1, "p3");
         assertThat(monitor.isOpen("sum")).isFalse();
+    }
+
+    @Test
+    void seriesThatJoinedAnAggregateInsideExistsIsAwaited() {
+        report(10, "other", 1, "lone");
+        report(10, "lone", 400, "p1");
+        monitor.restart(++second);
+        report(10, "other", 1, "lone");
+        report(10, "lone", 1, "p2");
+        assertThat(monitor.isOpen("lone")).isTrue();
+        report(70, "lone", 1, "p2");
+        assertThat(monitor.isOpen("lone")).isFalse();
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.drools.base.reteoo.NodeTypeEnums;
 import org.drools.core.reteoo.AccumulateNode.AccumulateContext;
 import org.drools.core.reteoo.AccumulateNode.GroupByContext;
 import org.drools.core.reteoo.TupleImpl;
+import org.drools.core.util.index.TupleList;
 import org.kie.api.runtime.rule.Match;
 
 /**
@@ -26,40 +27,62 @@ public final class AccumulatedFacts {
     private final Object witness;
     private final TupleImpl before;
     private final Object group;
+    private final boolean exists;
 
-    private AccumulatedFacts(AggregateRows rows, Object witness, TupleImpl before, Object group) {
+    private AccumulatedFacts(AggregateRows rows, Object witness, TupleImpl before, Object group, boolean exists) {
         this.rows = rows;
         this.witness = witness;
         this.before = before;
         this.group = group;
+        this.exists = exists;
     }
 
-    /** One for each aggregate and each {@code exists} of a match. */
+    /** One for each aggregate of a match, also inside an {@code exists}, and for each {@code exists} of a single pattern. */
     public static List<AccumulatedFacts> of(Match match) {
         List<AccumulatedFacts> found = new ArrayList<>(0);
-        TupleImpl result = (TupleImpl) match;
-        for (TupleImpl tuple = result.getLeftParent(); tuple != null; result = tuple, tuple = tuple.getLeftParent()) {
-            if (tuple.getContextObject() instanceof AccumulateContext one) {
-                found.add(new AccumulatedFacts((AggregateRows) one.getFunctionContext(), null, tuple, null));
-            } else if (tuple.getContextObject() instanceof GroupByContext) {
-                Object[] group = (Object[]) result.getFactHandle().getObject();
-                found.add(new AccumulatedFacts(AggregateRows.of((Object[]) group[0]), null, tuple, group[1]));
-            } else if (tuple.getSink().getType() == NodeTypeEnums.ExistsNode && tuple.getBlocker() != null) {
-                found.add(new AccumulatedFacts(
-                        null, tuple.getBlocker().getFactHandle().getObject(), tuple, null));
-            }
-        }
+        addConditions((TupleImpl) match, null, found);
         return found;
     }
 
-    /** Whether it is an {@code exists}, for which the engine knows only one of the facts that fit. */
+    /**
+     * Goes back through the conditions that led to a tuple.
+     *
+     * @param exists the tuple before the {@code exists} that encloses the conditions; null for those of the rule itself
+     */
+    private static void addConditions(TupleImpl last, TupleImpl exists, List<AccumulatedFacts> found) {
+        boolean enclosed = exists != null;
+        for (TupleImpl result = last, tuple = last.getLeftParent();
+                tuple != null && (!enclosed || result.getIndex() > exists.getIndex());
+                result = tuple, tuple = tuple.getLeftParent()) {
+            if (tuple.getContextObject() instanceof AccumulateContext one) {
+                found.add(new AccumulatedFacts((AggregateRows) one.getFunctionContext(), null, tuple, null, enclosed));
+            } else if (tuple.getContextObject() instanceof GroupByContext) {
+                Object[] group = (Object[]) result.getFactHandle().getObject();
+                found.add(new AccumulatedFacts(AggregateRows.of((Object[]) group[0]), null, tuple, group[1], enclosed));
+            } else if (tuple.getSink().getType() == NodeTypeEnums.ExistsNode) {
+                if (tuple.getContextObject() instanceof TupleList matches && !matches.isEmpty()) {
+                    addConditions(matches.getFirst(), tuple, found);
+                } else if (tuple.getBlocker() != null) {
+                    Object witness = tuple.getBlocker().getFactHandle().getObject();
+                    found.add(new AccumulatedFacts(null, witness, tuple, null, true));
+                }
+            }
+        }
+    }
+
+    /** Whether it is part of an {@code exists}, for which the engine knows only one of the matches that fit. */
     public boolean isExists() {
-        return rows == null;
+        return exists;
+    }
+
+    /** Whether it is an aggregate, and not a single pattern inside an {@code exists}. */
+    public boolean isAggregate() {
+        return rows != null;
     }
 
     /** Whether the match has the facts themselves, as in {@code collectList($m)}. */
     public boolean isCollected() {
-        return rows != null && rows.collectsFacts();
+        return !exists && rows.collectsFacts();
     }
 
     /** Whether any of the facts passes a test. They are tested in the order in which they last changed, oldest first. */
@@ -81,7 +104,7 @@ public final class AccumulatedFacts {
 
     /** Whether it has readings or trends, and none of them is fresh. Takes no time that grows with their number. */
     public boolean isStale() {
-        return rows != null && rows.isStale();
+        return !exists && rows.isStale();
     }
 
     /** What tells it from the same aggregate in other matches: its group, and the nodes, labels and groups before it. */
