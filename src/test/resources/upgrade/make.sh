@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # make.sh RELEASE FOLDER: runs a released version as a user does and keeps in FOLDER what UpgradeIT starts today's version on.
-#   RELEASE  a checkout of the released version with target/tocsin.jar
+#   RELEASE  a checkout of the released version with target/tocsin.jar and target/classes
 #   FOLDER   is created; its name is the version
 # Needs a JDK, curl, the ports 18626 and 18627 of loopback, and two minutes.
 set -euo pipefail
@@ -140,3 +140,4 @@ for file in "$out"/config/*.yaml; do
     sed -n 's/ *#.*//; / =/s/ *$//p' >"${file%.yaml}.txt"
 done
 java -cp "$release/target/tocsin.jar" "$here/../../java/io/tocsin/it/PublicSurface.java" "$release" "$out/surface"
+java -cp "$release/target/tocsin.jar" "$here/../../java/io/tocsin/ClassSurface.java" "$release/target/classes" "$out/surface/classes.txt"

@@ -28,6 +28,9 @@ public record HttpSettings(
     /** The default of {@code answerLinks}. */
     public static final Duration ANSWER_LINKS = Duration.ofHours(24);
 
+    /** The default of {@code intakeLimit} for an address other than loopback, in requests per second and client. */
+    public static final int INTAKE_LIMIT = 200;
+
     public HttpSettings {
         trustedProxies = List.copyOf(trustedProxies);
     }
@@ -38,8 +41,17 @@ public record HttpSettings(
      * @throws IllegalArgumentException if it is none, naming what was found and what is allowed
      */
     public static String checkedProxy(String network) {
-        TrustedProxies.of(List.of(network));
+        checkProxies(List.of(network));
         return network;
+    }
+
+    /**
+     * Checks addresses and networks of reverse proxies.
+     *
+     * @throws IllegalArgumentException naming what was found and what is allowed
+     */
+    public static void checkProxies(List<String> networks) {
+        TrustedProxies.of(networks);
     }
 
     /** With the default of links to answer notifications. */

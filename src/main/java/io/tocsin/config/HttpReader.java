@@ -10,7 +10,6 @@ import java.nio.file.Path;
 
 /** Reads {@code http} and {@code accounts}: the address of the API and who can use it. */
 final class HttpReader {
-    private static final int INTAKE_LIMIT = 200;
 
     private HttpReader() {}
 
@@ -19,7 +18,7 @@ final class HttpReader {
         ConfigSection section = root.section("http");
         String host = section.text("host");
         boolean open = !Loopback.is(host);
-        HttpSettings http = section.byDefault("intake_limit", open ? INTAKE_LIMIT : 0)
+        HttpSettings http = section.byDefault("intake_limit", open ? HttpSettings.INTAKE_LIMIT : 0)
                 .with("tls", tls(section.section("tls")))
                 .with("accounts", accounts(root.section("accounts"), data))
                 .build(HttpSettings.class);

@@ -210,4 +210,9 @@ public record Settings(
                 null,
                 false);
     }
+
+    /** The name that {@link #isolated} has in version 0.1.0. */
+    public Settings inside(Path folder, List<ReceiverSettings> others) {
+        return isolated(folder, others);
+    }
 }

@@ -233,6 +233,13 @@ public record OnCallSettings(
             this(people, first, new Cadence.Fixed(length), begins, hours, Order.Counted.BY_TURNS);
         }
 
+        /** How long a shift lasts by the wall clock. For shifts of calendar months, this is their average length. */
+        public Duration length() {
+            return every instanceof Cadence.Monthly monthly
+                    ? ChronoUnit.MONTHS.getDuration().multipliedBy(monthly.months())
+                    : ((Cadence.Fixed) every).length();
+        }
+
         /** The same in another order. */
         public Layer with(Order other) {
             return new Layer(people, first, every, begins, hours, other);

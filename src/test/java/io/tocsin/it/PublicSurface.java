@@ -3,8 +3,6 @@ package io.tocsin.it;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,11 +14,10 @@ import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.spi.ToolProvider;
 import java.util.zip.ZipEntry;
 
 /**
- * Lists what users of a version depend on: options, HTTP calls, metrics and classes. Asks the program itself, and its
+ * Lists what users of a version depend on: options, HTTP calls and metrics. Asks the program itself, and its
  * documentation where another test compares that with the program. Needs only the JDK and a jar of Tocsin, so that it
  * also runs on a released version: {@code java -cp target/tocsin.jar PublicSurface.java PROJECT FOLDER} writes one file
  * for each list.
@@ -29,10 +26,6 @@ final class PublicSurface {
     private static final Pattern FUNCTION = Pattern.compile("function _picocli_(\\w+)\\(\\)");
     private static final Pattern OPTIONS = Pattern.compile("local (?:flag|arg)_opts=\"(.*)\"");
     private static final Pattern METRIC = Pattern.compile("(?m)^\\| `(tocsin_\\w+)` \\| (\\w+) \\| ([^|]*) \\|");
-    private static final Pattern TYPE = Pattern.compile("public .*?(?:class|interface) ([\\w.$]+).*\\{");
-
-    /** Methods of every class. */
-    private static final Pattern COMMON = Pattern.compile(" (equals|hashCode|toString)\\(");
 
     private final Path project;
 
@@ -55,7 +48,6 @@ final class PublicSurface {
         lists.put("options", options());
         lists.put("http", calls());
         lists.put("metrics", metrics());
-        lists.put("classes", classes());
         return lists;
     }
 
@@ -177,47 +169,5 @@ final class PublicSurface {
                             .forEach(label -> metrics.add(row.group(1) + "{" + label.group() + "}"));
                 });
         return metrics;
-    }
-
-    /** The public members in the client jar, and the names of those of {@code Appliance}. */
-    private Set<String> classes() throws IOException {
-        Path client = project.resolve("target/tocsin-client.jar");
-        Set<String> members = new TreeSet<>();
-        try (JarFile jar = new JarFile(client.toFile())) {
-            members.addAll(publicMembers(
-                    client,
-                    jar.stream()
-                            .map(ZipEntry::getName)
-                            .filter(name -> name.endsWith(".class") && !name.endsWith("-info.class"))
-                            .map(name -> name.replace('/', '.').substring(0, name.length() - ".class".length()))
-                            .toList()));
-        }
-        // the types of its parameters and results may change their names
-        publicMembers(project.resolve("target/tocsin.jar"), List.of("io.tocsin.Appliance")).stream()
-                .filter(member -> member.contains("("))
-                .map(member -> member.replaceAll(" .* (\\w+)\\(.*", " $1"))
-                .forEach(members::add);
-        return members;
-    }
-
-    private static List<String> publicMembers(Path jar, List<String> names) {
-        List<String> words = new ArrayList<>(List.of("-public", "-cp", jar.toString()));
-        words.addAll(names);
-        StringWriter out = new StringWriter();
-        ToolProvider.findFirst("javap")
-                .orElseThrow()
-                .run(new PrintWriter(out), new PrintWriter(System.err, true), words.toArray(String[]::new));
-        List<String> members = new ArrayList<>();
-        String type = "";
-        for (String line : out.toString().lines().toList()) {
-            Matcher begins = TYPE.matcher(line);
-            if (begins.matches()) {
-                type = begins.group(1);
-                members.add(type);
-            } else if (line.startsWith("  public ") && !COMMON.matcher(line).find()) {
-                members.add(type + line.substring(1).replaceAll(" (final|synchronized|abstract|default)\\b", ""));
-            }
-        }
-        return members;
     }
 }

@@ -22,6 +22,9 @@ public record AccountsSettings(
     /** The minimum length of a configured session key, in characters. */
     public static final int MIN_KEY_LENGTH = 32;
 
+    /** The name that {@link #MIN_KEY_LENGTH} has in version 0.1.0. */
+    public static final int SHORTEST_KEY = MIN_KEY_LENGTH;
+
     /** Without accounts: every client may make every call. */
     public static final AccountsSettings NONE = new AccountsSettings(null, null, null, null, SESSION);
 

@@ -32,6 +32,11 @@ public enum Role implements Wire {
         };
     }
 
+    /** Whether this role has all permissions of another. */
+    public boolean includes(Role other) {
+        return Arrays.stream(Access.values()).filter(other::grants).allMatch(this::grants);
+    }
+
     /**
      * The role of a name.
      *
