@@ -76,9 +76,7 @@ rules:
   stuck_after: 10s              # a rule that has not returned for this long is             TOCSIN__RULES__STUCK_AFTER
                                 # quarantined and its thread replaced; 1s or more
 
-rehearse: true                  # process sample alerts after the start, without notifying  TOCSIN__REHEARSE
-                                # anyone, so that the first real one is fast; takes about
-                                # 20 seconds of CPU time
+rehearse: true                  # has no effect; accepted so that older files still load    TOCSIN__REHEARSE
 
 # time_zone: Europe/Vienna      # of times in messages; that of a receiver, its person or   TOCSIN__TIME_ZONE
                                 # its rota comes first; default: rules.zone; needs no

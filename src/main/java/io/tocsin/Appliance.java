@@ -109,11 +109,10 @@ public final class Appliance implements AutoCloseable {
     private MemberProblems problems;
     private final SeriesCapacity capacity;
 
-    private Appliance(Settings settings, Clock wall, RuleSet rules) {
+    private Appliance(Settings settings, Clock wall) {
         this.settings = settings;
         this.onCall = new OnCall(Reconfiguration.names(settings.receivers(), any -> true), settings.onCall());
         this.clock = new ApplianceClock(wall);
-        this.rules = rules;
         this.capacity = new SeriesCapacity(settings.telemetry().maxSeries());
     }
 
@@ -126,12 +125,7 @@ public final class Appliance implements AutoCloseable {
      * @throws StartException with every reason why it cannot start; nothing is left running
      */
     public static Appliance start(Settings settings, Clock wall) throws StartException {
-        return start(settings, wall, null);
-    }
-
-    /** The same with rules that are compiled already and never reloaded; null to read them as the settings say. */
-    static Appliance start(Settings settings, Clock wall, RuleSet rules) throws StartException {
-        Appliance appliance = new Appliance(settings, wall, rules);
+        Appliance appliance = new Appliance(settings, wall);
         try {
             appliance.begin();
             return appliance;
@@ -148,12 +142,12 @@ public final class Appliance implements AutoCloseable {
         Connector.disableNameCache();
         processMetrics.bind(registry);
         MetricCatalogue.register(registry);
-        reload = rules == null ? new RuleReload(settings, clock) : null;
+        reload = new RuleReload(settings, clock);
         CompletableFuture<RuleSet> loading = CompletableFuture.supplyAsync(this::loadRules);
         store = SqlStore.open(settings.store(), registry, clock, leaseHolder());
         store.beginStart();
         rules = loaded(loading);
-        store.saveRules(rules.hash(), rules.rules(), reload == null ? rules.texts() : reload.stored(rules));
+        store.saveRules(rules.hash(), rules.rules(), reload.stored(rules));
         MetricCatalogue.register(registry, rules);
         joinMembers();
         problems = MemberProblems.start(
@@ -195,10 +189,6 @@ public final class Appliance implements AutoCloseable {
     }
 
     private RuleSet loadRules() {
-        if (reload == null) {
-            return rules;
-        }
-        // for the whole process, so not with the short-lived data folder of a warm-up
         CompiledRuleCache.useFolder(settings.store().data().resolve("compiled"));
         try {
             return reload.load();
@@ -308,10 +298,8 @@ public final class Appliance implements AutoCloseable {
         if (!settings.origin().isCopy()) {
             reconfiguration.report(settings.mistakes().isEmpty() ? null : String.join("; ", settings.mistakes()));
         }
-        if (reload != null) {
-            reload.onChange(memberHealth::rulesChanged);
-            parts.deploy(reload.verticle(store, registry, ports, reconfiguration, directory::changeRules));
-        }
+        reload.onChange(memberHealth::rulesChanged);
+        parts.deploy(reload.verticle(store, registry, ports, reconfiguration, directory::changeRules));
     }
 
     private void startLanes() throws StartException {
@@ -444,12 +432,8 @@ public final class Appliance implements AutoCloseable {
         }
         LOG.info(
                 LogFamily.SUCCESS,
-                StartupBanner.of(settings, rules, rulesFrom(), members, address())
+                StartupBanner.of(settings, rules, reload.source(), members, address())
                         .toString());
-    }
-
-    private String rulesFrom() {
-        return reload == null ? "this process" : reload.source();
     }
 
     /** Whether this process can do its work without a restart. */

@@ -43,11 +43,10 @@ final class ApplianceProcess {
         try {
             Appliance appliance = Appliance.start(settings, Clock.systemUTC());
             appliance.announce(warnings);
-            AlertPathWarmup warmup =
-                    settings.rehearse() ? AlertPathWarmup.start(settings, appliance.vertx(), Clock.systemUTC()) : null;
-            started.complete(Optional.of(() -> close(appliance, warmup)));
+            started.complete(Optional.of(appliance::close));
             SighupHandler.install(appliance::reload);
             systemd.ready(appliance.vertx(), appliance.address(), appliance::healthy);
+            TemporaryFolders.deleteLeftovers(settings.store().data());
             ended.await();
             return 0;
         } catch (StartException fault) {
@@ -90,17 +89,6 @@ final class ApplianceProcess {
         System.out.flush();
         // Java's own exit code after a signal, 143 or 130, would read as a failure
         Runtime.getRuntime().halt(0);
-    }
-
-    private static void close(Appliance appliance, AlertPathWarmup warmup) {
-        if (warmup != null) {
-            warmup.stop();
-        }
-        appliance.close();
-        if (warmup != null) {
-            // it ends meanwhile, and only its temporary folder would stay
-            warmup.awaitEnd();
-        }
     }
 
     /** Ends the process after a few seconds, even if a part hangs. */

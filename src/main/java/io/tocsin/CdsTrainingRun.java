@@ -41,7 +41,7 @@ final class CdsTrainingRun {
             fault.reasons().forEach(System.err::println);
             code = 1;
         } finally {
-            AlertPathWarmup.delete(data);
+            TemporaryFolders.delete(data);
         }
         System.exit(code);
     }

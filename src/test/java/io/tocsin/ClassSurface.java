@@ -117,7 +117,8 @@ final class ClassSurface {
 
     private void list(Class<?> type) {
         String name = type.getName();
-        lines.add(name + (type.isInterface() ? " is an interface" : " is a class") + variables(type.getTypeParameters()));
+        lines.add(
+                name + (type.isInterface() ? " is an interface" : " is a class") + variables(type.getTypeParameters()));
         reachAll(type.getTypeParameters());
         reachAll(type.getDeclaredClasses());
         if (type.isSealed()) {
@@ -155,7 +156,8 @@ final class ClassSurface {
             supertypes.add(type.getGenericSuperclass());
         }
         for (Type supertype : supertypes) {
-            Class<?> raw = (Class<?>) (supertype instanceof ParameterizedType generic ? generic.getRawType() : supertype);
+            Class<?> raw =
+                    (Class<?>) (supertype instanceof ParameterizedType generic ? generic.getRawType() : supertype);
             if (isVisible(raw.getModifiers())) {
                 lines.add(name + " extends " + named(supertype));
             }

@@ -13,11 +13,12 @@ import java.util.Map;
  *
  * @param bench the name of the bench
  * @param machine where it was measured
- * @param rows the measurements and their targets
+ * @param rows the measurements
  * @param labels a label for each figure, in the order of the lines
  * @param good whether the product worked correctly
  */
-public record ComparisonTable(String bench, Machine machine, List<Row> rows, Map<String, String> labels, boolean good)
+public record ComparisonTable(
+        String bench, Machine machine, List<Measurement> rows, Map<String, String> labels, boolean good)
         implements BenchOutput {
     private static final int LABEL = 40;
     private static final int COLUMN = 20;
@@ -31,7 +32,9 @@ public record ComparisonTable(String bench, Machine machine, List<Row> rows, Map
         return new JsonObject()
                 .put("bench", bench)
                 .put("machine", machine.json())
-                .put("results", new JsonArray(rows.stream().map(Row::json).toList()))
+                .put(
+                        "results",
+                        new JsonArray(rows.stream().map(Measurement::json).toList()))
                 .encodePrettily();
     }
 
@@ -41,37 +44,21 @@ public record ComparisonTable(String bench, Machine machine, List<Row> rows, Map
         for (int from = 0; from < rows.size(); from += COLUMNS) {
             appendColumns(text.append('\n'), rows.subList(from, Math.min(rows.size(), from + COLUMNS)), paint);
         }
-        rows.forEach(row -> text.append('\n')
-                .append(row.result().name())
-                .append(": ")
-                .append(row.result().what()));
+        rows.forEach(row -> text.append('\n').append(row.name()).append(": ").append(row.what()));
         return text.toString();
     }
 
-    private void appendColumns(StringBuilder text, List<Row> some, AnsiStyle paint) {
+    private void appendColumns(StringBuilder text, List<Measurement> some, AnsiStyle paint) {
         text.append(label(""));
-        some.forEach(row -> text.append(paint.bold(CELL.formatted(row.result().name()))));
+        some.forEach(row -> text.append(paint.bold(CELL.formatted(row.name()))));
         text.append('\n');
         labels.forEach((figure, label) -> {
-            if (some.stream().anyMatch(row -> row.result().figures().containsKey(figure))) {
+            if (some.stream().anyMatch(row -> row.figures().containsKey(figure))) {
                 text.append(label(label));
-                some.forEach(
-                        row -> text.append(CELL.formatted(number(row.result().figure(figure)))));
-                text.append('\n').append(targetLine(some, figure, paint));
+                some.forEach(row -> text.append(CELL.formatted(number(row.figure(figure)))));
+                text.append('\n');
             }
         });
-    }
-
-    /** The targets of a figure, as a line below it; empty if it has none. */
-    private static String targetLine(List<Row> some, String figure, AnsiStyle paint) {
-        if (some.stream().allMatch(row -> row.target(figure).isEmpty())) {
-            return "";
-        }
-        StringBuilder line = new StringBuilder(label(""));
-        some.forEach(row -> line.append(row.target(figure)
-                .map(target -> target.text(row.result(), number(target.limit()), CELL, paint))
-                .orElse(CELL.formatted(""))));
-        return line.append('\n').toString();
     }
 
     private static String label(String text) {

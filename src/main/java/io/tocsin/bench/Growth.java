@@ -4,7 +4,6 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Metric;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -21,7 +20,6 @@ final class Growth {
     private static final List<Integer> CLUSTERS = List.of(1, 10, 100, 1_000, 2_000);
 
     private static final int USUAL_SERIES = 10_000;
-    private static final int TARGET_SERIES = 100_000;
     private static final String HOLD = "30s";
     private static final Duration AFTER_HOLD = Duration.ofSeconds(31);
     private static final Duration TTL = Duration.ofHours(4);
@@ -184,11 +182,6 @@ final class Growth {
             }
             runs.add(result, contender, traffic);
         }
-        List<Row> rows = new ArrayList<>();
-        for (Measurement result : runs.run(GrowthCurve.TIMES_FIRST)) {
-            boolean hasTarget = name.equals("series") && result.figure(name) == TARGET_SERIES;
-            rows.add(hasTarget ? Row.of(result, Target.atMost(GrowthCurve.TIMES_FIRST, 2)) : Row.of(result));
-        }
-        return new GrowthCurve(name, what, rows);
+        return new GrowthCurve(name, what, runs.run(GrowthCurve.TIMES_FIRST));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param what how it was measured, in words
  * @param rows in ascending order of the quantity
  */
-record GrowthCurve(String name, String what, List<Row> rows) {
+record GrowthCurve(String name, String what, List<Measurement> rows) {
     /** Cost of a reading as a multiple of that in the first row. */
     static final String TIMES_FIRST = "times_first";
 
@@ -25,6 +25,6 @@ record GrowthCurve(String name, String what, List<Row> rows) {
 
     /** One figure of every row. */
     List<Double> values(String figure) {
-        return rows.stream().map(row -> row.result().figure(figure)).toList();
+        return rows.stream().map(row -> row.figure(figure)).toList();
     }
 }

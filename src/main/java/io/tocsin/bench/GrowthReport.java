@@ -12,7 +12,7 @@ import java.util.List;
  * @param curves one for each quantity that grows
  */
 record GrowthReport(Machine machine, List<GrowthCurve> curves) implements BenchOutput {
-    private static final String LINE = "%12s %14s %10s %14s  %s%n";
+    private static final String LINE = "%12s %14s %10s %14s%n";
     private static final String NUMBER = "%,.0f";
 
     @Override
@@ -24,7 +24,7 @@ record GrowthReport(Machine machine, List<GrowthCurve> curves) implements BenchO
                         "results",
                         new JsonArray(curves.stream()
                                 .flatMap(curve -> curve.rows().stream())
-                                .map(Row::json)
+                                .map(Measurement::json)
                                 .toList()))
                 .encodePrettily();
     }
@@ -35,25 +35,20 @@ record GrowthReport(Machine machine, List<GrowthCurve> curves) implements BenchO
         for (GrowthCurve curve : curves) {
             text.append('\n').append(curve.what()).append('\n');
             text.append(paint.bold(
-                    String.format(LINE, curve.name().replace('_', ' '), "ns a reading", "x first", "bytes each", "")
+                    String.format(LINE, curve.name().replace('_', ' '), "ns a reading", "x first", "bytes each")
                             .stripTrailing()));
             text.append('\n');
-            curve.rows().forEach(row -> text.append(line(curve.name(), row, paint)));
+            curve.rows().forEach(row -> text.append(line(curve.name(), row)));
         }
         return text.toString().stripTrailing();
     }
 
-    private static String line(String name, Row row, AnsiStyle paint) {
-        Measurement result = row.result();
-        String target = row.target(GrowthCurve.TIMES_FIRST)
-                .map(one -> one.text(result, Measurement.number("%.0f", one.limit()), "%s", paint))
-                .orElse("");
+    private static String line(String name, Measurement result) {
         return String.format(
                 LINE,
                 Measurement.number(NUMBER, result.figure(name)),
                 Measurement.number(NUMBER, result.figure(GrowthCurve.CPU)),
                 Measurement.number("%.2f", result.figure(GrowthCurve.TIMES_FIRST)),
-                Measurement.number(NUMBER, result.figure(GrowthCurve.BYTES)),
-                target);
+                Measurement.number(NUMBER, result.figure(GrowthCurve.BYTES)));
     }
 }

@@ -30,14 +30,14 @@ final class ParallelSessions {
     /** Measures one lane, then more, up to the number of processors. */
     static GrowthCurve measure(Duration length, Consumer<String> progress) {
         ParallelSessions bench = new ParallelSessions(length);
-        List<Row> rows = new ArrayList<>();
+        List<Measurement> rows = new ArrayList<>();
         try (RuleSet rules = BenchRules.thresholds("warning", "30s").routed().compiled()) {
             int cores = Runtime.getRuntime().availableProcessors();
             for (int lanes = 1; lanes <= cores; lanes = lanes < cores ? Math.min(2 * lanes, cores) : cores + 1) {
                 progress.accept(NAME + ": " + lanes + " of " + cores);
                 Measurement result = bench.measure(rules, lanes);
-                double first = (rows.isEmpty() ? result : rows.get(0).result()).figure(GrowthCurve.CPU);
-                rows.add(Row.of(result.with(GrowthCurve.TIMES_FIRST, result.figure(GrowthCurve.CPU) / first)));
+                double first = (rows.isEmpty() ? result : rows.get(0)).figure(GrowthCurve.CPU);
+                rows.add(result.with(GrowthCurve.TIMES_FIRST, result.figure(GrowthCurve.CPU) / first));
             }
         }
         return new GrowthCurve(NAME, WHAT, rows);

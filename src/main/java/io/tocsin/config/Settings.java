@@ -26,7 +26,7 @@ import java.util.List;
  * The complete, valid configuration. The record of each section belongs to the package that it configures. It has
  * no parts between itself and the sections, as programs that start an appliance use its constructors and accessors.
  *
- * @param rehearse whether test alerts run after the start, so that the first real alert is as fast as later ones
+ * @param rehearse has no effect; earlier releases ran sample alerts after the start
  * @param recovery the recovery actions that rules can name, default none
  * @param sources protocols of other monitoring systems
  * @param onCall the names that rules can route to beside those of receivers

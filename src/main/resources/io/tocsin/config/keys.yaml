@@ -163,8 +163,7 @@ configuration:
          quarantined and its thread replaced}
 
   rehearse:
-    {type: flag, default: true, skippable: true, about: "process sample alerts after the start, without notifying anyone, so
-     that the first real one is fast; takes about 20 seconds of CPU time"}
+    {type: flag, default: true, skippable: true, about: "has no effect; accepted so that older files still load"}
 
   time_zone:
     {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in messages;

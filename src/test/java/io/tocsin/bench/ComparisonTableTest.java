@@ -15,18 +15,15 @@ class ComparisonTableTest {
             "ingest",
             new Machine(2, "a JVM", 2048, "a collector", "an OS", 0.5),
             List.of(
-                    Row.of(
-                            new Measurement("many", "bodies of 500")
-                                    .with(Measurement.PER_SEC, 123_456.7)
-                                    .with("p50_ms", 1.234),
-                            Target.atLeast(Measurement.PER_SEC, 250_000),
-                            Target.atMost("p50_ms", 2)),
-                    Row.of(new Measurement("one", "one a body").with(Measurement.PER_SEC, 20_000))),
+                    new Measurement("many", "bodies of 500")
+                            .with(Measurement.PER_SEC, 123_456.7)
+                            .with("p50_ms", 1.234),
+                    new Measurement("one", "one a body").with(Measurement.PER_SEC, 20_000)),
             new TreeMap<>(Map.of(Measurement.PER_SEC, "readings a second", "p50_ms", "ms", "p99_ms", "never")),
             true);
 
     @Test
-    void tableHasAColumnForEachAndTargetsBelow() {
+    void tableHasAColumnForEachAndALineForEachFigure() {
         List<String> lines = table.table(new AnsiStyle(false)).lines().toList();
 
         assertThat(lines.get(2)).containsSubsequence("many", "one");
@@ -34,16 +31,14 @@ class ComparisonTableTest {
                 .anySatisfy(line ->
                         assertThat(line).startsWith("readings a second").containsSubsequence("123,457", "20,000"))
                 .anySatisfy(line -> assertThat(line).startsWith("ms").contains("1.23"))
-                .anySatisfy(line -> assertThat(line.strip()).isEqualTo("≥ 250,000 MISSED"))
-                .anySatisfy(line -> assertThat(line.strip()).isEqualTo("≤ 2 met"))
                 .noneSatisfy(line -> assertThat(line).contains("never"))
                 .contains("many: bodies of 500", "one: one a body");
     }
 
     @Test
     void moreThanFourMeasurementsContinueBelow() {
-        List<Row> rows = IntStream.rangeClosed(1, 5)
-                .mapToObj(i -> Row.of(new Measurement("number-" + i, "").with(Measurement.PER_SEC, i)))
+        List<Measurement> rows = IntStream.rangeClosed(1, 5)
+                .mapToObj(i -> new Measurement("number-" + i, "").with(Measurement.PER_SEC, i))
                 .toList();
         String text =
                 new ComparisonTable("many", table.machine(), rows, table.labels(), true).table(new AnsiStyle(false));
@@ -56,12 +51,10 @@ class ComparisonTableTest {
     }
 
     @Test
-    void jsonHasEveryFigureAndTarget() {
+    void jsonHasEveryFigure() {
         JsonObject many = new JsonObject(table.json()).getJsonArray("results").getJsonObject(0);
 
         assertThat(many.getLong("per_sec")).isEqualTo(123_457);
-        assertThat(many.getJsonArray("targets"))
-                .hasSize(2)
-                .contains(new JsonObject("{\"figure\": \"p50_ms\", \"at_most\": 2.0, \"met\": true}"));
+        assertThat(many.fieldNames()).containsExactly("name", "per_sec", "p50_ms", "what");
     }
 }

@@ -27,8 +27,7 @@ class GrowthTest {
         assertThat(curves.get(1).values("open_alerts")).containsExactly(0.0, 1000.0);
         assertThat(curves.get(0).values(GrowthCurve.BYTES)).containsExactly(500.0);
         assertThat(curves.stream().flatMap(curve -> curve.rows().stream()))
-                .allSatisfy(
-                        row -> assertThat(row.result().figure(GrowthCurve.CPU)).isPositive());
+                .allSatisfy(row -> assertThat(row.figure(GrowthCurve.CPU)).isPositive());
 
         GrowthReport report = new GrowthReport(new Machine(2, "a JVM", 2048, "a collector", "an OS", 0.5), curves);
         assertThat(new JsonObject(report.json()).getJsonArray("results")).hasSize(3);

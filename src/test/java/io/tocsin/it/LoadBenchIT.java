@@ -83,12 +83,11 @@ class LoadBenchIT {
                 new BenchRun(folder, "storm", "--only", "rate", "--alerts", "600", "--rounds", "1").results();
 
         // without Alertmanager its row has no figures
-        assertThat(results).containsKeys("first", "first_later", "warm", "alertmanager");
-        assertThat(List.of(results.get("first"), results.get("first_later"), results.get("warm")))
-                .allSatisfy(one -> {
-                    assertThat(one.getDouble("per_sec")).isPositive();
-                    assertThat(one.getDouble("first_told_ms")).isPositive();
-                });
+        assertThat(results).containsKeys("first", "warm", "alertmanager");
+        assertThat(List.of(results.get("first"), results.get("warm"))).allSatisfy(one -> {
+            assertThat(one.getDouble("per_sec")).isPositive();
+            assertThat(one.getDouble("first_told_ms")).isPositive();
+        });
         assertThat(results.get("warm").getDouble("disk_alert_bytes")).isPositive();
     }
 }

@@ -61,7 +61,6 @@ final class LocalAppliance implements AutoCloseable {
         set("http.port=" + port);
         set("hazelcast.enabled=false");
         set("collect.host.enabled=false");
-        set("rehearse=false");
     }
 
     /** Writes its configuration file. */

@@ -55,8 +55,6 @@ class MembersBenchIT {
         assertThat(takeover.getInteger("kills")).isEqualTo(KILLS);
         // a takeover waits until the owner's heartbeat has been missing for the settle time
         assertThat(takeover.getDouble("p50_ms")).isBetween(500.0, takeover.getDouble("p99_ms"));
-        assertThat(takeover.getJsonArray("targets").getJsonObject(0).getString("figure"))
-                .isEqualTo("p99_ms");
 
         JsonObject lost = results.get("lost");
         // two a second while members start and end, and one for each kill

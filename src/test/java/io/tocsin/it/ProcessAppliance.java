@@ -47,7 +47,6 @@ final class ProcessAppliance extends MemberProcess {
         config("");
         set("hazelcast.enabled=false");
         set("collect.host.enabled=false");
-        set("rehearse=false");
     }
 
     /** Writes its configuration file. */

@@ -70,7 +70,9 @@ class StartIT {
         Path damaged = onlyFile(compiled);
         byte[] whole = Files.readAllBytes(damaged);
         Files.write(damaged, Arrays.copyOf(whole, whole.length / 2));
-        Path leftover = Files.createDirectory(tocsin.data().resolve("rehearsal-killed"));
+        Path leftover = Files.createDirectory(tocsin.data().resolve("rehearsal-4711"));
+        Files.writeString(leftover.resolve("tocsin.db"), "of a warm-up");
+        Path foreign = Files.createDirectory(tocsin.data().resolve("rehearsal-notes"));
         tocsin.set("rehearse=true").start();
         assertThat(onlyFile(compiled)).isEqualTo(damaged).hasSize(whole.length);
         tocsin.http().telemetry(SampleMessages.memory("n1", 97));
@@ -78,9 +80,9 @@ class StartIT {
                 .untilAsserted(() ->
                         assertThat(tocsin.http().alert(id).getString("state")).isEqualTo("firing"));
 
-        // also after the warm-up has begun, which has a data folder of its own
+        // what an earlier release left when it was killed during its warm-up
         Awaitility.await().untilAsserted(() -> assertThat(leftover).doesNotExist());
-        Awaitility.await().until(this::warmUpHasBegun);
+        assertThat(foreign).exists();
         editedRules.edit("routing/log.drl", "package ", "// edited\npackage ");
         assertThat(tocsin.http().post("/-/reload?force=true", new JsonObject()).status())
                 .isEqualTo(200);
@@ -105,14 +107,6 @@ class StartIT {
             }
         });
         assertThat(tocsin.ready()).isTrue();
-    }
-
-    /** Also if it has ended, and its folder is gone. */
-    private boolean warmUpHasBegun() throws IOException {
-        try (Stream<Path> all = Files.list(tocsin.data())) {
-            return all.filter(one -> one.getFileName().toString().startsWith("rehearsal-"))
-                    .allMatch(one -> Files.exists(one.resolve("tocsin.db")));
-        }
     }
 
     private static Path onlyFile(Path folder) throws IOException {

@@ -9,7 +9,7 @@ import java.lang.ref.WeakReference;
 import org.junit.jupiter.api.Test;
 
 class ProcessMetricsTest {
-    /** A registry leads to most parts of its appliance, such as that of the warm-up. */
+    /** A registry leads to most parts of its appliance, which a program that contains Tocsin may close and start again. */
     @Test
     void closedMetricsDoNotKeepTheirRegistry() {
         Garbage.awaitFreed(usedRegistry());

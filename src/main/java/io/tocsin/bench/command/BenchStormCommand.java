@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
             "Starts an appliance with a heap of 512 MB on this machine and fires very many alerts at once. Stops"
                     + " everything that it started.",
             "",
-            "rate: the first storm of a process, before and after its warm-up, and the third; in turn with the version"
+            "rate: the first storm of a process and the third; in turn with the version"
                     + " of --other, and with Prometheus Alertmanager if it is installed.",
             "heap: larger storms: deliveries, queries, resolutions and memory, then the same with twice as many alerts."
         },

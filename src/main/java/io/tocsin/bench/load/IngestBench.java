@@ -8,8 +8,6 @@ import io.tocsin.bench.ComparisonTable;
 import io.tocsin.bench.Machine;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.bench.Row;
-import io.tocsin.bench.Target;
 import io.tocsin.bench.process.ApplianceRules;
 import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.MemberProcess;
@@ -60,7 +58,7 @@ public final class IngestBench {
 
     private BenchOutput measure(Map<String, String> environment) throws IOException {
         Machine machine = Machine.here();
-        List<Row> rows = new ArrayList<>();
+        List<Measurement> rows = new ArrayList<>();
         Set<Form> sent = EnumSet.copyOf(plan.forms());
         if (sent.remove(Form.SCRAPE)) {
             rows.addAll(new ScrapeBench(context, plan.seconds(), plan.every()).measure(environment));
@@ -71,7 +69,7 @@ public final class IngestBench {
         return new ComparisonTable("ingest", machine, rows, labels(), true);
     }
 
-    private void measure(Set<Form> forms, List<Row> rows) throws IOException {
+    private void measure(Set<Form> forms, List<Measurement> rows) throws IOException {
         MemberProcess appliance = start("ingest", null);
         MemberProcess other = plan.other() == null ? null : start("ingest-other", plan.other());
         for (Form form : forms) {
@@ -97,7 +95,7 @@ public final class IngestBench {
         return labels;
     }
 
-    private Row measure(MemberProcess appliance, Form form, String prefix) throws IOException {
+    private Measurement measure(MemberProcess appliance, Form form, String prefix) throws IOException {
         String name = prefix + form.name().toLowerCase(Locale.ROOT);
         context.show(name + ": generating readings");
         RequestBodies bodies = RequestBodies.of(form, plan.series());
@@ -123,12 +121,7 @@ public final class IngestBench {
             }
             sender.stop();
         }
-        List<Target> targets = new ArrayList<>();
-        targets.add(Target.atLeast(DriftReport.RATE, 0.77));
-        if (form != Form.ARRAY) {
-            targets.add(Target.atLeast(Measurement.PER_SEC, form == Form.SINGLE ? 20_000 : 250_000));
-        }
-        return new Row(result, targets);
+        return result;
     }
 
     private static String what(Form form, RequestBodies bodies) {

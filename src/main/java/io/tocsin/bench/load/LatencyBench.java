@@ -7,8 +7,6 @@ import io.tocsin.bench.ComparisonTable;
 import io.tocsin.bench.Machine;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.bench.Row;
-import io.tocsin.bench.Target;
 import io.tocsin.bench.process.ApplianceRules;
 import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.BenchFault;
@@ -67,12 +65,10 @@ public final class LatencyBench {
     private static final String TIMES_BASELINE = "times_bare";
     /** Begins the names of measurements of {@link Benches.Latency#other}. */
     private static final String OTHER = "other_";
-    /** Other readings a second that leave most of the processor time free. */
-    private static final int MODERATE = 1000;
 
     private static final List<OtherReadings> LOADS = List.of(
             new OtherReadings("alone", 0, 0),
-            new OtherReadings("beside_1000", MODERATE, 10),
+            new OtherReadings("beside_1000", 1000, 10),
             new OtherReadings("beside_50000", 50_000, 100));
 
     private final Benches.Latency plan;
@@ -103,15 +99,12 @@ public final class LatencyBench {
         if (plan.other() != null) {
             ports.put(OTHER, start("latency-other", plan.other(), pager));
         }
-        List<Row> rows = new ArrayList<>();
-        rows.add(Row.of(baseline));
+        List<Measurement> rows = new ArrayList<>();
+        rows.add(baseline);
         for (OtherReadings others : LOADS) {
             for (Measurement result : measureInTurns(ports, pager.incidents(), others)) {
                 result.with(TIMES_BASELINE, result.figure(Quantiles.P50) / baseline.figure(Quantiles.P50));
-                rows.add(
-                        others.perSec() > MODERATE
-                                ? Row.of(result, Target.atMost(Quantiles.P99, 50))
-                                : Row.of(result, Target.atMost(Quantiles.P50, 2), Target.atMost(Quantiles.P99, 10)));
+                rows.add(result);
             }
         }
         return new ComparisonTable("latency", machine, rows, labels(), good);
@@ -140,12 +133,9 @@ public final class LatencyBench {
         Path folder = context.folder(name);
         ApplianceRules.thresholds(folder.resolve("rules"));
         ApplianceRules.paging(folder.resolve("rules"), PAGERS);
-        // with the warm-up after the start that is on by default
-        Map<String, String> rehearsed = Map.of("TOCSIN__REHEARSE", "true");
         MemberSetup setup =
-                new MemberSetup(folder, ApplianceRules.pagers(PAGERS, pager.url()), rehearsed, List.of(), jar);
+                new MemberSetup(folder, ApplianceRules.pagers(PAGERS, pager.url()), Map.of(), List.of(), jar);
         MemberProcess appliance = setup.start(context);
-        appliance.awaitWarmUp();
         int port = appliance.port();
         OtherReadings others = new OtherReadings("warming up " + name, 1000, 10);
         measure(port, pager.incidents(), others, Math.min(MAX_WARM_UP, alerts));

@@ -3,8 +3,6 @@ package io.tocsin.bench.load;
 import io.tocsin.bench.BenchRules;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.bench.Row;
-import io.tocsin.bench.Target;
 import io.tocsin.bench.process.ApplianceRules;
 import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.MemberProcess;
@@ -40,8 +38,6 @@ final class ScrapeBench {
     /** Each target answers with these in turn, so that its values change. */
     private static final int ANSWERS = 4;
 
-    private static final double MOST_NS = 10_000;
-
     /** Milliseconds from the scrape with a figure beyond its limit until the message about it arrives. */
     static final String PAGE = "page_ms";
 
@@ -71,7 +67,7 @@ final class ScrapeBench {
         this.every = every;
     }
 
-    List<Row> measure(Map<String, String> environment) throws IOException {
+    List<Measurement> measure(Map<String, String> environment) throws IOException {
         context.show("scrape: generating metrics");
         for (int target = 0; target < TARGETS; target++) {
             List<Buffer> texts = new ArrayList<>();
@@ -92,7 +88,7 @@ final class ScrapeBench {
         Path folder = context.folder("scrape");
         Path targets =
                 Files.writeString(folder.resolve("targets.json"), targets(port).encode());
-        List<Row> rows = new ArrayList<>();
+        List<Measurement> rows = new ArrayList<>();
         rows.add(appliance(folder, targets));
         Optional<Path> prometheus = Prometheus.program(environment);
         Optional<Path> alertmanager = Alertmanager.program(environment);
@@ -102,7 +98,7 @@ final class ScrapeBench {
         return rows;
     }
 
-    private Row appliance(Path folder, Path targets) throws IOException {
+    private Measurement appliance(Path folder, Path targets) throws IOException {
         ApplianceRules.storm(folder.resolve("rules"));
         Map<String, String> job = Map.of(
                 "TOCSIN__COLLECT__SCRAPE__BENCH__FILES",
@@ -132,11 +128,11 @@ final class ScrapeBench {
                             after.since(before, "tocsin_scrapes_total{outcome=\"fail\"")
                                     + after.since(before, "tocsin_scrapes_total{outcome=\"timeout\""))
                     .with(PAGE, pageMillis("scrape", slack::firstSince));
-            return Row.of(result, Target.atMost("cpu_ns", MOST_NS));
+            return result;
         }
     }
 
-    private Row prometheus(Path program, Path alertmanager, Path targets) throws IOException {
+    private Measurement prometheus(Path program, Path alertmanager, Path targets) throws IOException {
         Path folder = context.folder("prometheus");
         try (Alertmanager behind = new Alertmanager(
                         context, alertmanager, Alertmanager.Grouping.EACH, context.folder("prometheus-alerts"));
@@ -149,11 +145,11 @@ final class ScrapeBench {
             double samples = (served.get() - before) * (double) SERIES;
             Duration used = scraper.cpu().plus(behind.cpu()).minus(cpu);
             double took = (System.nanoTime() - begin) / 1e9;
-            return Row.of(new Measurement("prometheus", "the same by Prometheus with Alertmanager, evaluated as often")
+            return new Measurement("prometheus", "the same by Prometheus with Alertmanager, evaluated as often")
                     .with("series", TARGETS * SERIES)
                     .with(Measurement.PER_SEC, samples / took)
                     .with("cpu_ns", used.toNanos() / samples)
-                    .with(PAGE, pageMillis("prometheus", behind::firstSince)));
+                    .with(PAGE, pageMillis("prometheus", behind::firstSince));
         }
     }
 

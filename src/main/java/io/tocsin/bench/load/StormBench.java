@@ -5,8 +5,6 @@ import io.tocsin.bench.Benches;
 import io.tocsin.bench.ComparisonTable;
 import io.tocsin.bench.Machine;
 import io.tocsin.bench.Measurement;
-import io.tocsin.bench.Row;
-import io.tocsin.bench.Target;
 import io.tocsin.bench.process.ApplianceRules;
 import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.BenchFault;
@@ -57,24 +55,15 @@ public final class StormBench {
 
     private BenchOutput measure(Benches.Storm plan, Map<String, String> environment) throws IOException {
         Machine machine = Machine.here();
-        List<Row> rows = new ArrayList<>();
+        List<Measurement> rows = new ArrayList<>();
         if (plan.parts().contains(Benches.StormPart.RATE)) {
             rows.addAll(new StormRounds(context, plan).measure(Alertmanager.program(environment)));
         }
         if (plan.parts().contains(Benches.StormPart.HEAP)) {
-            rows.add(row(storm(plan.heapAlerts())));
-            rows.add(row(stormOrFailure(2 * plan.heapAlerts())));
+            rows.add(storm(plan.heapAlerts()));
+            rows.add(stormOrFailure(2 * plan.heapAlerts()));
         }
         return new ComparisonTable("storm", machine, rows, labels(), good);
-    }
-
-    private static Row row(Measurement result) {
-        return Row.of(
-                result,
-                Target.atLeast(Measurement.PER_SEC, 30_000),
-                Target.atMost(StormRounds.FIRST_MESSAGE, 1000),
-                Target.atMost(LIST, 20),
-                Target.atMost(LOST, 0));
     }
 
     private static Map<String, String> labels() {

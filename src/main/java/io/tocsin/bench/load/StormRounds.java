@@ -3,8 +3,6 @@ package io.tocsin.bench.load;
 import io.tocsin.bench.Benches;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.bench.Row;
-import io.tocsin.bench.Target;
 import io.tocsin.bench.process.ApplianceRules;
 import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.MemberProcess;
@@ -22,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.function.LongFunction;
 
 /**
- * The first storm of an appliance, at once after its start and after its warm-up, and the third storm; and the same alerts at
+ * The first storm of an appliance, at once after its start, and its third storm; and the same alerts at
  * Alertmanager, in turn, so that other load on the machine affects all alike. Each figure is the median of its rounds.
  */
 final class StormRounds {
@@ -34,7 +32,6 @@ final class StormRounds {
     static final String DISK = "disk_alert_bytes";
 
     private static final String FIRST = "first";
-    private static final String LATER = "first_later";
     private static final String WARM = "warm";
     private static final String OTHER = "other_";
     private static final String ALERTMANAGER = "alertmanager";
@@ -77,7 +74,7 @@ final class StormRounds {
     }
 
     /** Measures; {@code alertmanager} is its program, if it is installed. */
-    List<Row> measure(Optional<Path> alertmanager) throws IOException {
+    List<Measurement> measure(Optional<Path> alertmanager) throws IOException {
         for (int round = 1; round <= plan.rounds(); round++) {
             measureAppliance(round, "", null);
             if (plan.other() != null) {
@@ -96,12 +93,6 @@ final class StormRounds {
                 StormedAppliance appliance =
                         new StormedAppliance(context, slack, jar, begin(round, prefix + FIRST), alerts)) {
             add(prefix + FIRST, appliance.storm("storm-1"));
-        }
-        try (SlackStub slack = new SlackStub(context.vertx());
-                StormedAppliance appliance =
-                        new StormedAppliance(context, slack, jar, begin(round, prefix + LATER), alerts)) {
-            appliance.awaitWarmUp();
-            add(prefix + LATER, appliance.storm("storm-1"));
             appliance.resolve("storm-1");
             // after two storms the JIT compiler has little left to do
             appliance.storm("storm-2");
@@ -127,27 +118,25 @@ final class StormRounds {
         results.computeIfAbsent(name, any -> new ArrayList<>()).add(result);
     }
 
-    private List<Row> rows() {
-        List<Row> rows = new ArrayList<>();
-        rows.add(appliance(FIRST, alerts + " alerts at once after the start of a process", 2));
-        rows.add(appliance(LATER, "the same as the first storm of a process whose warm-up has ended", 2));
-        rows.add(appliance(WARM, "the same in its third storm", 3));
+    private List<Measurement> rows() {
+        List<Measurement> rows = new ArrayList<>();
+        rows.add(appliance(FIRST, alerts + " alerts at once after the start of a process"));
+        rows.add(appliance(WARM, "the same in its third storm"));
         if (plan.other() != null) {
-            rows.add(appliance(OTHER + FIRST, FIRST + " with " + plan.other(), 2));
-            rows.add(appliance(OTHER + LATER, LATER + " with " + plan.other(), 2));
-            rows.add(appliance(OTHER + WARM, WARM + " with " + plan.other(), 3));
+            rows.add(appliance(OTHER + FIRST, FIRST + " with " + plan.other()));
+            rows.add(appliance(OTHER + WARM, WARM + " with " + plan.other()));
         }
         if (results.containsKey(ALERTMANAGER)) {
-            rows.add(Row.of(median(ALERTMANAGER, "the same alerts in memory, each with its own notification")));
-            rows.add(Row.of(median(GROUPED, "the same with a notification for those of a rule, as it is by default")));
+            rows.add(median(ALERTMANAGER, "the same alerts in memory, each with its own notification"));
+            rows.add(median(GROUPED, "the same with a notification for those of a rule, as it is by default"));
         } else {
-            rows.add(Row.of(new Measurement(
-                    ALERTMANAGER, "not installed, so not compared; on Debian: apt install prometheus-alertmanager")));
+            rows.add(new Measurement(
+                    ALERTMANAGER, "not installed, so not compared; on Debian: apt install prometheus-alertmanager"));
         }
         return rows;
     }
 
-    private Row appliance(String name, String what, double target) {
+    private Measurement appliance(String name, String what) {
         Measurement result = median(name, what);
         List<Measurement> peers = results.get(ALERTMANAGER);
         if (peers != null) {
@@ -158,12 +147,7 @@ final class StormRounds {
             }
             result.with(TIMES_ALERTMANAGER, Quantiles.median(times));
         }
-        return Row.of(
-                result,
-                Target.atLeast(TIMES_ALERTMANAGER, target),
-                Target.atMost(FIRST_MESSAGE, 500),
-                Target.atMost(HEAP, 2048),
-                Target.atMost(DISK, 1500));
+        return result;
     }
 
     private Measurement median(String name, String what) {
@@ -194,17 +178,8 @@ final class StormRounds {
             this.slack = slack;
             this.alerts = alerts;
             ApplianceRules.storm(folder.resolve("rules"));
-            this.appliance = new MemberSetup(
-                            folder,
-                            StormBench.slack(slack),
-                            Map.of("TOCSIN__REHEARSE", "true"),
-                            List.of("-Xmx512m"),
-                            jar)
-                    .start(context);
-        }
-
-        void awaitWarmUp() {
-            appliance.awaitWarmUp();
+            this.appliance =
+                    new MemberSetup(folder, StormBench.slack(slack), Map.of(), List.of("-Xmx512m"), jar).start(context);
         }
 
         /** Fires all alerts of a monitored cluster that had none so far. */

@@ -5,8 +5,6 @@ import io.tocsin.bench.Benches.ClusterPart;
 import io.tocsin.bench.Machine;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.bench.Row;
-import io.tocsin.bench.Target;
 import io.tocsin.bench.process.ApplianceRules;
 import io.tocsin.bench.process.BenchContext;
 import io.tocsin.bench.process.BenchReadings;
@@ -40,7 +38,7 @@ public final class MembersBench {
     private final Clock clock;
     private final BenchContext context;
     private final Machine machine = Machine.here();
-    private final List<Row> rows = new ArrayList<>();
+    private final List<Measurement> rows = new ArrayList<>();
     private String version;
     private boolean good = true;
 
@@ -83,16 +81,16 @@ public final class MembersBench {
                         new FailingNodesLoad(context.vertx(), threeMembers, pager.incidents(), clock));
                 Takeovers takeovers = new Takeovers(threeMembers, load, pager.incidents(), context::show);
                 if (plan.parts().contains(ClusterPart.TAKEOVER) && plan.kills() > 0) {
-                    rows.add(Row.of(takeovers.kills(plan.kills()), Target.atMost(Quantiles.P99, 2000)));
+                    rows.add(takeovers.kills(plan.kills()));
                 }
                 if (plan.parts().contains(ClusterPart.FREEZE) && plan.freezes() > 0) {
-                    rows.add(Row.of(takeovers.freezes(plan.freezes()), Target.atMost(Quantiles.P99, 12_000)));
+                    rows.add(takeovers.freezes(plan.freezes()));
                 }
                 if (plan.parts().contains(ClusterPart.HANDOVER) && plan.handovers() > 0) {
                     List<Measurement> results =
                             new Handovers(context.vertx(), threeMembers, context::show).measure(plan.handovers());
-                    rows.add(Row.of(results.get(0), Target.atMost(Quantiles.MAX, 500)));
-                    rows.add(Row.of(results.get(1)));
+                    rows.add(results.get(0));
+                    rows.add(results.get(1));
                 }
                 context.show("waiting for the last events");
                 load.settle();
@@ -107,11 +105,11 @@ public final class MembersBench {
         count(count, "lost", count.lost(), "incidents never opened, or never closed, at the receiver");
         count(count, "doubled", count.doubled(), "incidents opened more than once");
         count(count, "early", count.early(), "incidents closed before the node recovered");
-        rows.add(Row.of(counted("repeated", count.repeated(), "events sent again, which changed nothing", count)));
+        count(count, "repeated", count.repeated(), "events sent again, which changed nothing");
     }
 
     private void count(Incidents.Count count, String name, int number, String what) {
-        rows.add(Row.of(counted(name, number, what, count), Target.atMost(MembersReport.COUNT, 0)));
+        rows.add(counted(name, number, what, count));
     }
 
     private static Measurement counted(String name, int number, String what, Incidents.Count count) {
@@ -125,12 +123,7 @@ public final class MembersBench {
         ApplianceRules.thresholds(folder.resolve("rules"));
         try (CleanupStack cleanup = context.closeAtEnd(new CleanupStack())) {
             ThreeMembers threeMembers = start(cleanup, folder, new JsonObject());
-            List<Measurement> results =
-                    new Throughput(context.vertx(), threeMembers, plan.seconds(), context::show).measure();
-            rows.add(Row.of(results.get(0)));
-            rows.add(Row.of(results.get(1), Target.atLeast(Throughput.TIMES_ALONE, 0.7)));
-            rows.add(Row.of(results.get(2)));
-            rows.add(Row.of(results.get(3), Target.atMost(Throughput.SHARE, 0.3)));
+            rows.addAll(new Throughput(context.vertx(), threeMembers, plan.seconds(), context::show).measure());
         }
     }
 

@@ -4,8 +4,6 @@ import io.tocsin.bench.BenchOutput;
 import io.tocsin.bench.Machine;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.bench.Row;
-import io.tocsin.bench.Target;
 import io.tocsin.cli.AnsiStyle;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,23 +17,24 @@ import java.util.stream.Collectors;
  *
  * @param machine where it was measured
  * @param database the version of PostgreSQL
- * @param rows the measurements and their targets
+ * @param rows the measurements
  * @param good whether no incident was lost, doubled or closed early
  */
-record MembersReport(Machine machine, String database, List<Row> rows, boolean good) implements BenchOutput {
+record MembersReport(Machine machine, String database, List<Measurement> rows, boolean good) implements BenchOutput {
     /** The number of incidents of a kind. */
     static final String COUNT = "count";
 
-    private static final String LATE = "%-11s %10s %10s %10s  %s  %s%n";
-    private static final String OTHER = "%-11s %-32s  %s  %s%n";
-    private static final int TARGET = 18;
+    private static final String LATE = "%-11s %10s %10s %10s  %s%n";
+    private static final String OTHER = "%-11s %-32s  %s%n";
 
     @Override
     public String json() {
         return new JsonObject()
                 .put("bench", "cluster")
                 .put("machine", machine.json().put("postgresql", database))
-                .put("results", new JsonArray(rows.stream().map(Row::json).toList()))
+                .put(
+                        "results",
+                        new JsonArray(rows.stream().map(Measurement::json).toList()))
                 .encodePrettily();
     }
 
@@ -45,45 +44,43 @@ record MembersReport(Machine machine, String database, List<Row> rows, boolean g
                 .append(", PostgreSQL ")
                 .append(database)
                 .append("\n");
-        List<Row> late = rows.stream().filter(MembersReport::late).toList();
+        List<Measurement> late = rows.stream().filter(MembersReport::late).toList();
         if (!late.isEmpty()) {
             text.append('\n')
-                    .append(paint.bold(String.format(LATE, "", "median", "99 %", "longest", pad("target"), "")
+                    .append(paint.bold(String.format(LATE, "", "median", "99 %", "longest", "")
                             .stripTrailing()))
                     .append('\n');
         }
         late.forEach(row -> text.append(String.format(
                 LATE,
-                row.result().name(),
+                row.name(),
                 millis(row, Quantiles.P50),
                 millis(row, Quantiles.P99),
                 millis(row, Quantiles.MAX),
-                target(row, paint),
                 what(row))));
         if (late.size() < rows.size()) {
             text.append('\n');
         }
         rows.stream()
                 .filter(row -> !late(row))
-                .forEach(row -> text.append(String.format(
-                        OTHER, row.result().name(), figures(row.result()), target(row, paint), what(row))));
+                .forEach(row -> text.append(String.format(OTHER, row.name(), figures(row), what(row))));
         return text.toString().stripTrailing();
     }
 
-    private static boolean late(Row row) {
-        return row.result().figures().containsKey(Quantiles.P50);
+    private static boolean late(Measurement row) {
+        return row.figures().containsKey(Quantiles.P50);
     }
 
-    private static String millis(Row row, String figure) {
-        return String.format(Locale.ROOT, "%,.0f ms", row.result().figure(figure));
+    private static String millis(Measurement row, String figure) {
+        return String.format(Locale.ROOT, "%,.0f ms", row.figure(figure));
     }
 
-    private static String what(Row row) {
-        String times = row.result().figures().entrySet().stream()
+    private static String what(Measurement row) {
+        String times = row.figures().entrySet().stream()
                 .filter(figure -> late(row) && figure.getKey().matches("kills|freezes|stops"))
                 .map(figure -> ", " + times(figure.getValue().intValue()))
                 .collect(Collectors.joining());
-        return row.result().what() + times;
+        return row.what() + times;
     }
 
     private static String times(int number) {
@@ -107,28 +104,5 @@ record MembersReport(Machine machine, String database, List<Row> rows, boolean g
             return String.format(Locale.ROOT, "%,.0f readings/s", result.figure(Measurement.PER_SEC)) + times;
         }
         return String.format(Locale.ROOT, "%.0f of %.0f", result.figure(COUNT), result.figure("accepted"));
-    }
-
-    private static String target(Row row, AnsiStyle paint) {
-        return row.targets().stream()
-                .filter(target -> target.appliesTo(row.result()))
-                .findFirst()
-                .map(target -> target.text(row.result(), limit(target), "%-" + TARGET + "s", paint))
-                .orElse(pad(""));
-    }
-
-    private static String limit(Target target) {
-        return switch (target.figure()) {
-            case Quantiles.P99, Quantiles.MAX -> String.format(Locale.ROOT, "%,.0f ms", target.limit());
-            case Throughput.SHARE -> String.format(Locale.ROOT, "%.0f %%", 100 * target.limit());
-            default ->
-                target.limit() == Math.rint(target.limit())
-                        ? String.format(Locale.ROOT, "%.0f", target.limit())
-                        : String.format(Locale.ROOT, "%.1f", target.limit());
-        };
-    }
-
-    private static String pad(String text) {
-        return String.format("%-" + TARGET + "s", text);
     }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +24,6 @@ public abstract class MemberProcess implements AutoCloseable {
     /** The same for standard error. */
     protected static final String ERR = "err.log";
 
-    private static final Duration WARM_UP_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(8);
     private static final Duration END_TIMEOUT = Duration.ofMinutes(1);
     /** The JVM reports a collection a moment later. */
@@ -234,14 +232,6 @@ public abstract class MemberProcess implements AutoCloseable {
                     .mapToLong(File::length)
                     .sum();
         }
-    }
-
-    /** Waits until the sample alerts after a start with {@code rehearse} have begun and ended. */
-    public void awaitWarmUp() {
-        File data = home.resolve("data").toFile();
-        BooleanSupplier runs = () -> data.list((any, name) -> name.startsWith("rehearsal-")).length > 0;
-        Waits.until("the warm-up has begun", WARM_UP_TIMEOUT, runs);
-        Waits.until("the warm-up has ended", WARM_UP_TIMEOUT, () -> !runs.getAsBoolean());
     }
 
     /** The SQLite file of its store. */

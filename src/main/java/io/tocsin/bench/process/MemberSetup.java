@@ -74,6 +74,7 @@ public record MemberSetup(
                                 .put("port", own.bus())
                                 .put("members", addresses))
                 .put("collect", new JsonObject().put("host", new JsonObject().put("enabled", false)))
+                // an earlier release, as --other, would warm up otherwise
                 .put("rehearse", false)
                 .put("receivers", receivers.copy().put("log", new JsonObject().put("type", "log")));
     }

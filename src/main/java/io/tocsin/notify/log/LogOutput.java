@@ -1,15 +1,11 @@
 package io.tocsin.notify.log;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.classic.util.ContextInitializer;
 import ch.qos.logback.core.joran.spi.JoranException;
-import ch.qos.logback.core.spi.FilterReply;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.Marker;
 
 /**
  * Configures where the log goes and how it looks. The system properties {@code tocsin.color}, {@code tocsin.log.target}
@@ -60,25 +56,5 @@ public final class LogOutput {
      */
     public static void keepOutOfOutput() {
         System.setProperty(LogSetup.TARGET, System.getProperty(LogSetup.TARGET, "System.err"));
-    }
-
-    /** Suppresses the log of all threads in a group, and of threads that they start. */
-    public static void mute(ThreadGroup group) {
-        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        TurboFilter filter = new TurboFilter() {
-            @Override
-            public FilterReply decide(
-                    Marker marker,
-                    ch.qos.logback.classic.Logger logger,
-                    Level level,
-                    String format,
-                    Object[] params,
-                    Throwable thrown) {
-                return Thread.currentThread().getThreadGroup() == group ? FilterReply.DENY : FilterReply.NEUTRAL;
-            }
-        };
-        filter.setContext(context);
-        filter.start();
-        context.addTurboFilter(filter);
     }
 }

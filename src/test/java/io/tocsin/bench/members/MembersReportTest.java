@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.bench.Machine;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.bench.Row;
-import io.tocsin.bench.Target;
 import io.tocsin.cli.AnsiStyle;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -18,27 +16,21 @@ class MembersReportTest {
             new Machine(2, "a JVM", 2048, "a collector", "an OS", 0.5),
             "17.2",
             List.of(
-                    Row.of(
-                            Quantiles.of(
-                                    IntStream.rangeClosed(1, 20)
-                                            .mapToObj(i -> 1000.0 + i)
-                                            .toList(),
-                                    new Measurement("takeover", "killed").with("kills", 20)),
-                            Target.atMost(Quantiles.P99, 1010)),
-                    Row.of(
-                            new Measurement("lost", "never told")
-                                    .with(MembersReport.COUNT, 0)
-                                    .with("accepted", 240),
-                            Target.atMost(MembersReport.COUNT, 0)),
-                    Row.of(
-                            new Measurement("three", "together")
-                                    .with(Measurement.PER_SEC, 160_000)
-                                    .with(Throughput.TIMES_ALONE, 0.8),
-                            Target.atLeast(Throughput.TIMES_ALONE, 0.7))),
+                    Quantiles.of(
+                            IntStream.rangeClosed(1, 20)
+                                    .mapToObj(i -> 1000.0 + i)
+                                    .toList(),
+                            new Measurement("takeover", "killed").with("kills", 20)),
+                    new Measurement("lost", "never told")
+                            .with(MembersReport.COUNT, 0)
+                            .with("accepted", 240),
+                    new Measurement("three", "together")
+                            .with(Measurement.PER_SEC, 160_000)
+                            .with(Throughput.TIMES_ALONE, 0.8)),
             true);
 
     @Test
-    void jsonHasMachineFiguresAndTargets() {
+    void jsonHasMachineAndFigures() {
         JsonObject json = new JsonObject(report.json());
 
         assertThat(json.getString("bench")).isEqualTo("cluster");
@@ -48,17 +40,12 @@ class MembersReportTest {
         assertThat(takeover.getString("name")).isEqualTo("takeover");
         assertThat(takeover.getInteger("p50_ms")).isEqualTo(1010);
         assertThat(takeover.getInteger("p99_ms")).isEqualTo(1020);
-        assertThat(takeover.getJsonArray("targets").getJsonObject(0))
-                .isEqualTo(new JsonObject("{\"figure\": \"p99_ms\", \"at_most\": 1010.0, \"met\": false}"));
-        assertThat(json.getJsonArray("results")
-                        .getJsonObject(2)
-                        .getJsonArray("targets")
-                        .getJsonObject(0))
-                .isEqualTo(new JsonObject("{\"figure\": \"times_alone\", \"at_least\": 0.7, \"met\": true}"));
+        assertThat(json.getJsonArray("results").getJsonObject(2).getDouble("times_alone"))
+                .isEqualTo(0.8);
     }
 
     @Test
-    void tableMarksMetAndMissedTargets() {
+    void tableHasALineForEachMeasurement() {
         List<String> lines = report.table(new AnsiStyle(false)).lines().toList();
 
         assertThat(lines.get(0)).contains("2 cores").contains("load 0.5").endsWith("PostgreSQL 17.2");
@@ -66,13 +53,12 @@ class MembersReportTest {
                 .anySatisfy(line -> assertThat(line)
                         .startsWith("takeover")
                         .contains("1,010 ms")
-                        .contains("≤ 1,010 ms MISSED")
                         .endsWith("killed, 20 times"))
                 .anySatisfy(line ->
-                        assertThat(line).startsWith("lost").contains("0 of 240").contains("met"))
+                        assertThat(line).startsWith("lost").contains("0 of 240").endsWith("never told"))
                 .anySatisfy(line -> assertThat(line)
                         .startsWith("three")
                         .contains("160,000 readings/s, 0.80 × one")
-                        .contains("≥ 0.7 met"));
+                        .endsWith("together"));
     }
 }
