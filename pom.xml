@@ -19,18 +19,14 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <skipITs>false</skipITs>
-    <spotless.check.skip>false</spotless.check.skip>
     <tocsin.target>${project.basedir}/target</tocsin.target>
     <!-- what tests run is compiled quickly rather than well, unless they measure; the code cache that Java chooses then is so
          small that clearing it takes a tenth of the time. Without the size of the metaspace, loading classes causes full
-         collections; large pages spare page faults, which are slow on virtual machines. Bytecode is verified in a process of StartIT
-         and in those of the launcher -->
-    <quick>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quick>
-    <!-- for each test that starts processes; flags that make them last longer need more -->
+         collections; large pages spare page faults, which are slow on virtual machines -->
+    <quick>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quick>
+    <!-- for each test; flags that make tests last longer need more -->
     <it.limit>10m</it.limit>
-    <!-- "mvn verify" runs the unit tests in the process of the integration tests, as each process would warm up Drools, Vert.x
-         and the databases for itself; fault tests have one each -->
-    <it.units>**/*Test.java</it.units>
+    <!-- integration tests share one process; fault tests have several -->
     <it.forks>1</it.forks>
     <it.parallel>true</it.parallel>
     <!-- a collection stops all classes, so the heap has its size from the start, and what lives long is not copied 15 times -->
@@ -522,6 +518,9 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
+        <directory>src/bench/resources</directory>
+      </resource>
+      <resource>
         <!-- "tocsin init" writes them as files to edit -->
         <directory>${project.basedir}</directory>
         <targetPath>io/tocsin/shipped</targetPath>
@@ -651,6 +650,8 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- the class path alone would be 40 kB of each report -->
+          <enablePropertiesElement>false</enablePropertiesElement>
           <!-- one process with a few classes at a time; those that take longest have an @Order and begin -->
           <properties>
             <configurationParameters>
@@ -658,8 +659,8 @@
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 8
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 8
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 6
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 6
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
@@ -676,19 +677,10 @@
             <!-- tests with the same rules compile them only once -->
             <tocsin.compiled>${project.build.directory}/compiled</tocsin.compiled>
             <hazelcast.partition.count>${partitions}</hazelcast.partition.count>
+            <junit.jupiter.execution.timeout.default>${it.limit}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludes>
-                <exclude>**/*$*</exclude>
-                <exclude>${units.later}</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
@@ -871,32 +863,6 @@
         <version>3.6.4</version>
         <executions>
           <execution>
-            <!-- javac uses one core, so a second Maven checks the format on another meanwhile. It decides nothing: it only notes
-                 the files that are clean in Spotless' index, and the check of this build reads all others itself -->
-            <id>format-ahead</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${maven.home}/bin/mvn</executable>
-              <arguments>
-                <argument>--offline</argument>
-                <argument>--batch-mode</argument>
-                <argument>--log-file=${project.build.directory}/format-ahead.log</argument>
-                <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
-                <argument>-Dtocsin.target=${project.build.directory}</argument>
-                <argument>spotless:check</argument>
-              </arguments>
-              <async>true</async>
-              <successCodes>
-                <successCode>0</successCode>
-                <successCode>1</successCode>
-              </successCodes>
-              <skip>${spotless.check.skip}</skip>
-            </configuration>
-          </execution>
-          <execution>
             <!-- compiled here, the shipped rules are loaded in a moment at each start; against the classes of this build -->
             <id>rules</id>
             <phase>process-classes</phase>
@@ -987,7 +953,6 @@
           <includes>
             <!-- they need the jar, a browser or other programs, or take long -->
             <include>**/*IT.java</include>
-            <include>${units.later}</include>
           </includes>
           <!-- the class path alone would be 40 kB of each report -->
           <enablePropertiesElement>false</enablePropertiesElement>
@@ -1106,6 +1071,11 @@
         <version>3.12.0</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/main/java/**/*.java</include>
+              <include>src/bench/java/**/*.java</include>
+              <include>src/test/java/**/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
             </palantirJavaFormat>
@@ -1121,22 +1091,20 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- units.later is what Surefire leaves to Failsafe: it.units if this build goes on to verify its results, else nothing -->
+        <!-- the benches are compiled with the product, as tests use their parts, and packed in a jar of their own -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
           <execution>
-            <id>units-later</id>
-            <phase>process-test-classes</phase>
+            <id>bench</id>
             <goals>
-              <goal>regex-property</goal>
+              <goal>add-source</goal>
             </goals>
             <configuration>
-              <name>units.later</name>
-              <value>${session.goals} skip=${skipITs} ${it.units}</value>
-              <regex>^(?:.*[\[ ](?:verify|install|deploy)[,\]].* skip=false (.*)|.*)$</regex>
-              <replacement>$1</replacement>
+              <sources>
+                <source>src/bench/java</source>
+              </sources>
             </configuration>
           </execution>
         </executions>
@@ -1150,7 +1118,6 @@
       <properties>
         <groups>fault</groups>
         <excludedGroups/>
-        <it.units/>
         <it.forks>4</it.forks>
         <it.parallel>false</it.parallel>
         <it.heap/>
@@ -1186,29 +1153,6 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- Failsafe ignores these two flags, so Surefire keeps the unit tests -->
-    <profile>
-      <id>units-skipped</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-        </property>
-      </activation>
-      <properties>
-        <it.units/>
-      </properties>
-    </profile>
-    <profile>
-      <id>units-chosen</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <it.units/>
-      </properties>
     </profile>
     <profile>
       <id>figures</id>

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The package table of the design: the dependencies that each package may have. */
 class ArchitectureTest {
-    private static final Path SOURCES = Path.of("src/main/java");
+    private static final List<Path> SOURCES = List.of(Path.of("src/main/java"), Path.of("src/bench/java"));
 
     /** With the supertypes of Vert.x; other classes of libraries are checked by name. */
     private static final JavaClasses MAIN = ArchConfiguration.withThreadLocalScope(configuration -> {
@@ -422,8 +422,12 @@ class ArchitectureTest {
     }
 
     private static Stream<Path> sources() throws IOException {
-        try (Stream<Path> walk = Files.walk(SOURCES)) {
-            return walk.filter(file -> file.toString().endsWith(".java")).toList().stream();
+        Stream.Builder<Path> files = Stream.builder();
+        for (Path folder : SOURCES) {
+            try (Stream<Path> walk = Files.walk(folder)) {
+                walk.filter(file -> file.toString().endsWith(".java")).forEach(files);
+            }
         }
+        return files.build();
     }
 }
