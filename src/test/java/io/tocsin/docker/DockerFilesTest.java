@@ -1,8 +1,8 @@
 package io.tocsin.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tocsin.InstalledProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -176,14 +176,11 @@ class DockerFilesTest {
 
     @Test
     void composeAcceptsTheFile() throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(path -> Files.isExecutable(Path.of(path, "docker-compose"))),
-                "docker-compose is not installed");
+        Path compose = InstalledProgram.find("docker-compose");
         Path file = Files.createDirectories(folder.resolve("docker")).resolve("compose.yaml");
         Files.copy(Compose.FILE, file);
         File output = folder.resolve("said").toFile();
-        Process process = new ProcessBuilder("docker-compose", "-f", file.toString(), "config", "--quiet")
+        Process process = new ProcessBuilder(compose.toString(), "-f", file.toString(), "config", "--quiet")
                 .redirectErrorStream(true)
                 .redirectOutput(output)
                 .start();

@@ -71,10 +71,18 @@ class SystemdNotifierTest {
     }
 
     @Test
-    void processWithoutSystemdSendsNothing() {
-        SystemdNotifier notifier = SystemdNotifier.of(Map.of());
-        notifier.ready(null, "", () -> true);
-        notifier.stopping();
+    void processWithoutSystemdSetsNoWatchdogTimer() {
+        Vertx vertx = Vertx.vertx();
+        try {
+            long before = vertx.setTimer(Long.MAX_VALUE, any -> {});
+            SystemdNotifier notifier = SystemdNotifier.of(Map.of("WATCHDOG_USEC", "30000"));
+            notifier.ready(vertx, "http://127.0.0.1:8626", () -> true);
+            notifier.stopping();
+            // Vert.x numbers its timers consecutively
+            assertThat(vertx.setTimer(Long.MAX_VALUE, any -> {})).isEqualTo(before + 1);
+        } finally {
+            vertx.close();
+        }
     }
 
     @Test

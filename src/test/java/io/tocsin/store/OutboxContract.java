@@ -715,9 +715,16 @@ abstract class OutboxContract {
 
     @Test
     void releaseWithoutTheLeaseDoesNothing() {
+        notify(n1(2, AlertState.FIRING), ChangeKind.FIRED, T0, "slack", "log");
         done(store.outbox().release("slack"));
         done(store.outbox().release("slack"));
         done(store.outbox().release("nobody"));
+
+        // the lease of another receiver holds, and the queue of the released one is whole
+        sent(due("log", 0).get(0), 1);
+        assertThat(store.outbox().backlog("log")).isZero();
+        done(store.outbox().acquire("slack"));
+        assertThat(due("slack", 1)).singleElement().matches(n -> n.revision() == 2);
     }
 
     @Test

@@ -2,11 +2,11 @@ package io.tocsin.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
+import io.tocsin.InstalledProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -14,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,18 +25,12 @@ class PgBouncerTest {
     @TempDir
     Path dir;
 
+    private Path program;
     private Process pooler;
 
     @BeforeEach
     void needsPgBouncer() {
-        assumeThat(program()).as("pgbouncer in the path").isPresent();
-    }
-
-    private static Optional<Path> program() {
-        return Stream.concat(Stream.of(System.getenv("PATH").split(":")), Stream.of("/usr/sbin"))
-                .map(folder -> Path.of(folder, "pgbouncer"))
-                .filter(Files::isExecutable)
-                .findFirst();
+        program = InstalledProgram.find("pgbouncer");
     }
 
     private PostgresSettings behind(PostgresSettings server, String mode) throws IOException {
@@ -56,8 +48,8 @@ class PgBouncerTest {
                         server.database(), server.port(), server.user(), port, mode));
         // it does not run as root, and neither does root in a namespace of its own have that name
         List<String> start = System.getProperty("user.name").equals("root")
-                ? List.of("unshare", "-U", program().orElseThrow().toString(), config.toString())
-                : List.of(program().orElseThrow().toString(), config.toString());
+                ? List.of("unshare", "-U", program.toString(), config.toString())
+                : List.of(program.toString(), config.toString());
         pooler = new ProcessBuilder(start)
                 .redirectErrorStream(true)
                 .redirectOutput(dir.resolve("pgbouncer.log").toFile())
