@@ -1,5 +1,12 @@
 package io.tocsin;
 
+import io.tocsin.port.RuleReloads;
+import io.tocsin.port.StatusReport;
+import io.tocsin.port.Port;
+import io.tocsin.port.OnCallPorts;
+import io.tocsin.port.MonitorPorts;
+import io.tocsin.port.NotifyPorts;
+import io.tocsin.api.ApiPorts;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tocsin.api.ApiSources;
@@ -41,7 +48,6 @@ import io.tocsin.owner.lane.ClusterDirectory;
 import io.tocsin.owner.lane.LaneSettings;
 import io.tocsin.owner.lane.LaneSupervisor;
 import io.tocsin.owner.lane.LaneVerticle;
-import io.tocsin.port.Ports;
 import io.tocsin.process.IntakeRateLog;
 import io.tocsin.process.MetricCatalogue;
 import io.tocsin.process.ProcessMetrics;
@@ -97,7 +103,7 @@ public final class Appliance implements AutoCloseable {
     private Store store;
     private Membership members;
     private Vertx vertx;
-    private Ports ports;
+    private ApiPorts ports;
     private AnswerLinks answerLinks;
     private ApiVerticle api;
     private Notifiers notifiers;
@@ -152,7 +158,7 @@ public final class Appliance implements AutoCloseable {
         joinMembers();
         problems = MemberProblems.start(
                 vertx,
-                ports.commands.caller(),
+                ports.monitor().commands().caller(),
                 settings.host().cluster(),
                 settings.host().node());
         SessionKey key = SessionKey.of(settings.http().accounts());
@@ -167,7 +173,7 @@ public final class Appliance implements AutoCloseable {
                 receiver -> onCall.get().personOf(receiver).orElse(receiver));
         Routes routes = new Routes(vertx);
         bindApi(routes);
-        notifiers = new Notifiers(vertx, store, members, ports, clock, registry, answerLinks, onCall);
+        notifiers = new Notifiers(vertx, store, members, new Notifiers.Calls(ports.notifiers(), ports.monitor(), ports.onCall()), clock, registry, answerLinks, onCall);
         Instant sendsSince = clock.instant();
         notifiers.start(settings);
         reconfiguration = new Reconfiguration(settings, onCall, store, notifiers::stop, problems, clock);
@@ -251,7 +257,7 @@ public final class Appliance implements AutoCloseable {
         members = new Membership(settings.hazelcast(), self, options, registry);
         vertx = Deployments.await(members.start(), "event bus and its cluster");
         clock.joined(vertx, members.clock());
-        ports = new Ports(clock);
+        ports = new ApiPorts(new MonitorPorts(clock), new OnCallPorts(clock), new NotifyPorts(clock), new Port<>(StatusReport.class, clock), new Port<>(RuleReloads.class, clock));
         parts.on(vertx);
         http.on(vertx);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
@@ -288,7 +294,7 @@ public final class Appliance implements AutoCloseable {
     private void startRecovery() throws StartException {
         Connector connector = new Connector(vertx, "tocsin-recovery-lookup", settings.proxies());
         RecoveryVerticle recovery =
-                new RecoveryVerticle(settings.recovery(), connector, clock::instant, registry, ports.commands.caller());
+                new RecoveryVerticle(settings.recovery(), connector, clock::instant, registry, ports.monitor().commands().caller());
         parts.deploy(recovery);
         reconfiguration.add(next -> recovery.replace(next.recovery(), connector.through(next::proxies)));
     }
@@ -299,7 +305,7 @@ public final class Appliance implements AutoCloseable {
             reconfiguration.report(settings.mistakes().isEmpty() ? null : String.join("; ", settings.mistakes()));
         }
         reload.onChange(memberHealth::rulesChanged);
-        parts.deploy(reload.verticle(store, registry, ports, reconfiguration, directory::changeRules));
+        parts.deploy(reload.verticle(store, registry, ports.rules(), ports.monitor().commands().caller(), reconfiguration, directory::changeRules));
     }
 
     private void startLanes() throws StartException {
@@ -339,18 +345,18 @@ public final class Appliance implements AutoCloseable {
                 silences);
         lanes = new LaneSupervisor(shared, tools, settings.rules().stuckAfter(), clock::nanos);
         parts.deploy(lanes);
-        parts.deploy(new ClusterRouter(directory, store, settings.telemetry(), members.ownership(), registry, ports));
+        parts.deploy(new ClusterRouter(directory, store, settings.telemetry(), members.ownership(), registry, ports.monitor().commands(), ports.monitor().queries()));
         OlderMembers older = OlderMembers.of(store, members.ownership());
         parts.deploy(new SilenceVerticle(
-                        silences, store.silences(), directory, members.ownership(), clock::instant, registry, ports)
+                        silences, store.silences(), directory, members.ownership(), clock::instant, registry, ports.monitor().silences(), ports.monitor().queries())
                 .beside(older));
         OnCallVerticle rotas = new OnCallVerticle(
-                onCall, store.takeovers(), store.onCall(), members.ownership(), clock::instant, ports);
+                onCall, store.takeovers(), store.onCall(), members.ownership(), clock::instant, ports.onCall());
         parts.deploy(rotas.beside(older));
         reconfiguration.onRotasChanged(rotas::rotasChanged);
         startShiftNotices(silences);
         memberHealth = new MemberHealthReporter(members, rules.hash(), lanes::problem);
-        parts.deploy(new MemberStatusVerticle(store.leases(), members, memberHealth::check, clock, registry, ports));
+        parts.deploy(new MemberStatusVerticle(store.leases(), members, memberHealth::check, clock, registry, ports.monitor().members()));
     }
 
     private void startShiftNotices(Silences silences) throws StartException {
@@ -361,8 +367,7 @@ public final class Appliance implements AutoCloseable {
                 silences::stored,
                 () -> members.ownership().owns(Membership.CLUSTER),
                 clock::instant,
-                clock::every,
-                ports);
+                clock::every, ports.onCall().testMessages());
         notices.avoid(Reconfiguration.names(settings.receivers(), ReceiverSettings::keepsIncidents));
         reconfiguration.add(
                 next -> notices.avoid(Reconfiguration.names(next.receivers(), ReceiverSettings::keepsIncidents)));
@@ -371,7 +376,7 @@ public final class Appliance implements AutoCloseable {
 
     private void startCollectors(Routes routes) throws StartException {
         CollectorStartup collectors = new CollectorStartup(
-                settings, vertx, parts, ports, members.ownership(), capacity.forCollectors(), clock, registry);
+                settings, vertx, parts, ports.targets(), members.ownership(), capacity.forCollectors(), clock, registry);
         collectors.startIntake(routes, store.checkIns());
         Deployments.await(api.open(), "http");
         vertx.eventBus().publish(Address.AUDIT, StartupBanner.auditEntry(rules), Address.LOCAL);
@@ -454,7 +459,7 @@ public final class Appliance implements AutoCloseable {
     /** Requests a reload of rules, configuration, accounts and certificates; returns at once. */
     void reload() {
         api.reloadAccess();
-        ports.rules
+        ports.rules()
                 .caller(Duration.ofSeconds(30))
                 .reloadOnSignal()
                 .onFailure(fault -> LOG.debug(LogFamily.ACTION, "no reload: {}", Deployments.reason(fault)));

@@ -1,5 +1,7 @@
 package io.tocsin;
 
+import io.tocsin.port.StatusReport;
+import io.tocsin.port.Port;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tocsin.bus.Limits;
 import io.tocsin.clock.TimerClock;
@@ -29,7 +31,6 @@ import io.tocsin.connect.ProxySettings;
 import io.tocsin.health.MemberProblems;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
-import io.tocsin.port.Ports;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Vertx;
@@ -43,7 +44,7 @@ final class CollectorStartup {
     private final Settings settings;
     private final Vertx vertx;
     private final Deployments parts;
-    private final Ports ports;
+    private final Port<StatusReport> targets;
     private final Ownership ownership;
     private final TimerClock clock;
     private final PrometheusMeterRegistry registry;
@@ -61,7 +62,7 @@ final class CollectorStartup {
             Settings settings,
             Vertx vertx,
             Deployments parts,
-            Ports ports,
+            Port<StatusReport> targets,
             Ownership ownership,
             SeriesPlaces places,
             TimerClock clock,
@@ -69,7 +70,7 @@ final class CollectorStartup {
         this.settings = settings;
         this.vertx = vertx;
         this.parts = parts;
-        this.ports = ports;
+        this.targets = targets;
         this.ownership = ownership;
         this.clock = clock;
         this.registry = registry;
@@ -143,7 +144,7 @@ final class CollectorStartup {
                         (job, document) -> scrapeJobs.update(job, any -> document)))
                 .reporting(problems::report)
                 .inCluster(ownership.self(), ownership::members, target -> ownership.deliversTo("scrape " + target))
-                .listedAt(ports.targets);
+                .listedAt(targets);
         ownership.onChange(scraper::recheck);
         parts.deploy(scraper);
         if (settings.host().enabled()) {

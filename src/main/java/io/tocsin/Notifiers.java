@@ -1,5 +1,8 @@
 package io.tocsin;
 
+import io.tocsin.port.OnCallPorts;
+import io.tocsin.port.MonitorPorts;
+import io.tocsin.port.NotifyPorts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.answer.AnswerLinks;
 import io.tocsin.collect.host.HostSettings;
@@ -35,7 +38,6 @@ import io.tocsin.notify.webpush.DeviceStore;
 import io.tocsin.notify.webpush.DeviceVerticle;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.port.Ports;
 import io.tocsin.process.MetricCatalogue;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
@@ -62,7 +64,9 @@ final class Notifiers implements AutoCloseable {
     private final Store store;
     private final Membership members;
     private final Ownership ownership;
-    private final Ports ports;
+    private final NotifyPorts ports;
+    private final MonitorPorts monitor;
+    private final OnCallPorts people;
     private final ApplianceClock clock;
     private final MeterRegistry registry;
     private final AnswerLinks answerLinks;
@@ -90,11 +94,14 @@ final class Notifiers implements AutoCloseable {
     /** A deployed dispatcher, and what its receiver was made of. */
     private record Dispatcher(DispatchVerticle verticle, ReceiverSettings settings, ProxySettings proxies) {}
 
+    /** The ports that the notifiers serve or call. */
+    record Calls(NotifyPorts own, MonitorPorts monitor, OnCallPorts people) {}
+
     Notifiers(
             Vertx vertx,
             Store store,
             Membership members,
-            Ports ports,
+            Calls calls,
             ApplianceClock clock,
             MeterRegistry registry,
             AnswerLinks answerLinks,
@@ -104,12 +111,14 @@ final class Notifiers implements AutoCloseable {
         this.store = store;
         this.members = members;
         this.ownership = members.ownership();
-        this.ports = ports;
+        this.ports = calls.own();
+        this.monitor = calls.monitor();
+        this.people = calls.people();
         this.clock = clock;
         this.registry = registry;
         this.answerLinks = answerLinks;
         this.devices = new DeviceStore(vertx, store.push());
-        this.phoneLogs = new PhoneLogs(vertx, store.phone(), ports.queries, clock);
+        this.phoneLogs = new PhoneLogs(vertx, store.phone(), monitor.queries(), clock);
         delivering.on(vertx);
         answering.on(vertx);
     }
@@ -122,17 +131,17 @@ final class Notifiers implements AutoCloseable {
                 ? new HostSettings(host.enabled(), host.every(), host.cluster(), Membership.CLUSTER)
                 : host;
         health = ReceiverHealthReporter.start(vertx, reportedFor, clock, registry, ownership::deliversTo);
-        health.follow(this::contactMethods, ports.ways.caller());
+        health.follow(this::contactMethods, people.ways().caller());
         connect(settings.proxies());
         status = new ReceiverStatusVerticle(
-                        List.of(), members.memberName(), ownership.self(), ownership::members, ports)
+                        List.of(), members.memberName(), ownership.self(), ownership::members, ports.receivers())
                 .withContactHealth(health::ofContactMethod);
-        tests = new TestMessageVerticle(List.of(), testServices(), ports).onAccepted(this::tested);
+        tests = new TestMessageVerticle(List.of(), testServices(), people.testMessages()).onAccepted(this::tested);
         ownership.onChange(this::recheck);
         apply(settings);
         answering.deploy(status);
         answering.deploy(tests);
-        answering.deploy(new DeviceVerticle(this::inForce, devices, clock, ports));
+        answering.deploy(new DeviceVerticle(this::inForce, devices, clock, people.ways().caller(), ports.pushDevices()));
         ownership.onChange(() -> health.endLeftovers(store.history()));
         health.endLeftovers(store.history());
     }
@@ -224,7 +233,7 @@ final class Notifiers implements AutoCloseable {
         DispatchVerticle verticle = new DispatchVerticle(
                         name, settings, receiver, store.outbox(), clock, registry, this::report)
                 .sendingWhen(() -> ownership.deliversTo(name), shared)
-                .figuresFrom(ports.queries)
+                .figuresFrom(monitor.queries())
                 .limitedBy(quota)
                 .succeeding(() -> formerNames(name))
                 .contactMethodWhen(
@@ -259,7 +268,7 @@ final class Notifiers implements AutoCloseable {
                 fence,
                 alertId -> store.outbox().progress(receiver, alertId),
                 answerLinks::path,
-                health.screening(ports.ways.caller()),
+                health.screening(people.ways().caller()),
                 devices,
                 phoneLogs);
     }
@@ -267,7 +276,7 @@ final class Notifiers implements AutoCloseable {
     private ReceiverServices testServices() {
         return ReceiverServices.of(connector, clock::followedInstant)
                 .answeredAt(answerLinks::path)
-                .reaching(health.screening(ports.ways.caller()))
+                .reaching(health.screening(people.ways().caller()))
                 .pushingTo(devices)
                 .calling(phoneLogs);
     }
@@ -313,7 +322,7 @@ final class Notifiers implements AutoCloseable {
     private void takeAnswers(Settings settings) throws StartException {
         List<SlackSettings> slack = ofType(settings, SlackSettings.class, one -> one.answers() != null);
         answering.keep("slack", slack.isEmpty() ? null : List.of(slack, proxies), () -> {
-            slackAnswers = new SlackAnswerVerticle(slack, connector, serviceTime(), ownership::deliversTo, ports);
+            slackAnswers = new SlackAnswerVerticle(slack, connector, serviceTime(), ownership::deliversTo, ports.slack(), ports.answers());
             return slackAnswers;
         });
         slackAnswers = slack.isEmpty() ? null : slackAnswers;
@@ -324,14 +333,13 @@ final class Notifiers implements AutoCloseable {
                 () -> new PagerDutyAnswerVerticle(
                         pagerDuty,
                         new IncidentKeys(vertx, store.serviceIncidents(), connector, clock),
-                        () -> Duration.between(clock.followedInstant(), clock.instant()),
-                        ports));
+                        () -> Duration.between(clock.followedInstant(), clock.instant()), ports.pagerDuty(), monitor.queries(), ports.answers(), monitor.commands()));
         List<PhoneSettings.Way> phones =
                 ofType(settings, PhoneSettings.Way.class, one -> one.phone().takesAnswers());
         answering.keep(
                 "phone",
                 phones.isEmpty() ? null : phones,
-                () -> new PhoneAnswerVerticle(phones, testServices(), ports));
+                () -> new PhoneAnswerVerticle(phones, testServices(), ports.answers(), ports.phone()));
     }
 
     /** The time as other services have it; may go backward. */

@@ -1,10 +1,11 @@
 package io.tocsin.api;
 
+import io.tocsin.port.Port;
+import io.tocsin.port.Queries;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
-import io.tocsin.port.Ports;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
@@ -23,10 +24,10 @@ final class AlertRoutes {
     private final History history;
     private final PresentFiguresClient figures;
 
-    AlertRoutes(Ports ports, BlockingReads reads, History history) {
+    AlertRoutes(Port<Queries> queries, BlockingReads reads, History history) {
         this.reads = reads;
         this.history = history;
-        this.figures = new PresentFiguresClient(ports);
+        this.figures = new PresentFiguresClient(queries);
     }
 
     List<HttpRoute> routes() {

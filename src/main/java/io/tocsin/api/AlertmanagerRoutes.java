@@ -5,7 +5,6 @@ import io.tocsin.api.alertmanager.SilenceDocument;
 import io.tocsin.api.alertmanager.StatusDocument;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.AlertState;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.Refusals;
@@ -42,10 +41,10 @@ final class AlertmanagerRoutes {
     private final ApiSources sources;
     private final Instant since;
 
-    AlertmanagerRoutes(Ports ports, BlockingReads reads, ApiSources sources) {
-        this.members = ports.members.caller();
-        this.queries = ports.queries.caller();
-        this.silences = ports.silences.caller();
+    AlertmanagerRoutes(StatusReport members, Queries queries, SilenceRequests silences, BlockingReads reads, ApiSources sources) {
+        this.members = members;
+        this.queries = queries;
+        this.silences = silences;
         this.reads = reads;
         this.sources = sources;
         this.since = sources.clock().instant();

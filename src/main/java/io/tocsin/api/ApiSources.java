@@ -1,7 +1,6 @@
 package io.tocsin.api;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.tocsin.port.Ports;
 import io.tocsin.store.History;
 import java.time.Clock;
 import java.time.Instant;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
  * @param receivers names of the receivers in force
  */
 public record ApiSources(
-        Ports ports,
+        ApiPorts ports,
         History history,
         Supplier<Readiness> readiness,
         PrometheusMeterRegistry metrics,

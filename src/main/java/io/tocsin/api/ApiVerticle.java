@@ -9,7 +9,6 @@ import io.tocsin.clock.TimerClock;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -182,22 +181,22 @@ public final class ApiVerticle extends VerticleBase {
     }
 
     private void serve() {
-        Ports ports = sources.ports();
+        ApiPorts ports = sources.ports();
         reads = new BlockingReads(vertx, sources.metrics());
-        routes.add(new AlertRoutes(ports, reads, sources.history()).routes());
+        routes.add(new AlertRoutes( ports.monitor().queries(), reads, sources.history()).routes());
         routes.add(new RunbookRoutes(reads, sources.history(), runbooks).routes());
-        routes.add(new WhyRoutes(ports, reads, sources.history(), sources.clock()).routes());
-        routes.add(new CommandRoutes(ports).routes());
-        routes.add(new BulkRoutes(ports, reads, sources.history(), security.auditor()).routes());
-        routes.add(new SilenceRoutes(ports).routes());
-        routes.add(new OnCallRoutes(ports).routes());
-        routes.add(new PersonRoutes(ports).routes());
-        routes.add(new CallbackRoutes(ports, sources.metrics(), sources.clock()).routes());
-        routes.add(new ReceiverRoutes(ports).routes());
-        routes.add(new AlertmanagerRoutes(ports, reads, sources).routes());
-        routes.add(new ClusterRoutes(ports).routes());
+        routes.add(new WhyRoutes( ports.monitor().queries(), reads, sources.history(), sources.clock()).routes());
+        routes.add(new CommandRoutes( ports.monitor().commands().caller()).routes());
+        routes.add(new BulkRoutes( ports.monitor().commands(), ports.monitor().silences(), reads, sources.history(), security.auditor()).routes());
+        routes.add(new SilenceRoutes( ports.monitor().silences().caller()).routes());
+        routes.add(new OnCallRoutes( ports.onCall().requests().caller()).routes());
+        routes.add(new PersonRoutes( ports.onCall().wayRequests().caller()).routes());
+        routes.add(new CallbackRoutes( ports.notifiers().slack(), ports.notifiers().pagerDuty(), ports.notifiers().phone(), sources.metrics(), sources.clock()).routes());
+        routes.add(new ReceiverRoutes( ports.notifiers().receivers().caller(), ports.onCall().testMessages()).routes());
+        routes.add(new AlertmanagerRoutes( ports.monitor().members().caller(), ports.monitor().queries().caller(), ports.monitor().silences().caller(), reads, sources).routes());
+        routes.add(new ClusterRoutes( ports.monitor().queries().caller(), ports.monitor().members().caller(), ports.targets().caller()).routes());
         routes.add(new StatisticsRoutes(reads, sources.history(), sources.clock()).routes());
-        routes.add(new RuleRoutes(ports, reads, sources.history(), this::reloadAccess).routes());
+        routes.add(new RuleRoutes( ports.rules(), ports.monitor().queries().caller(), reads, sources.history(), this::reloadAccess).routes());
         routes.add(new ServiceRoutes(reads, sources).routes());
         routes.add(new StreamRoutes(streams()).routes());
         routes.add(new DiagnosticRoutes(reads, sources.history()).routes());
@@ -228,7 +227,7 @@ public final class ApiVerticle extends VerticleBase {
         // the random part separates processes that start in the same millisecond
         String start = Long.toString(sources.clock().millis(), 36)
                 + Integer.toString(ThreadLocalRandom.current().nextInt(36 * 36 * 36), 36);
-        Queries queries = sources.ports().queries.caller();
+        Queries queries = sources.ports().monitor().queries().caller();
         AlertCountFeed counts = new AlertCountFeed(queries, reads, sources.history(), sources.clock());
         streams =
                 new StreamHub(vertx, queries, start, counts, TimerClock.of(vertx, sources.clock()), sources.metrics());

@@ -1,5 +1,6 @@
 package io.tocsin.api;
 
+import io.tocsin.port.Port;
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
 import io.tocsin.bus.CommandKeys;
@@ -10,7 +11,6 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.port.Command;
 import io.tocsin.port.Commands;
-import io.tocsin.port.Ports;
 import io.tocsin.port.SilenceRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -39,9 +39,9 @@ final class BulkRoutes {
     private final History history;
     private final AuditWriter auditor;
 
-    BulkRoutes(Ports ports, BlockingReads reads, History history, AuditWriter auditor) {
-        this.commands = ports.commands.caller(TIMEOUT);
-        this.silences = ports.silences.caller(TIMEOUT);
+    BulkRoutes(Port<Commands> commands, Port<SilenceRequests> silences, BlockingReads reads, History history, AuditWriter auditor) {
+        this.commands = commands.caller(TIMEOUT);
+        this.silences = silences.caller(TIMEOUT);
         this.reads = reads;
         this.history = history;
         this.auditor = auditor;

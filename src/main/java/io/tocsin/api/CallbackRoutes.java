@@ -1,5 +1,6 @@
 package io.tocsin.api;
 
+import io.tocsin.port.Port;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.access.RateLimiter;
 import io.tocsin.bus.LogFamily;
@@ -7,7 +8,6 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import io.tocsin.port.Callback;
 import io.tocsin.port.PhoneCallbacks;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.BodyLimit;
@@ -49,10 +49,10 @@ final class CallbackRoutes {
     /** A wrong secret refuses every request; the log tells it once a minute. */
     private final RateLimiter logged = new RateLimiter(1, 1 / 60.0);
 
-    CallbackRoutes(Ports ports, MeterRegistry registry, Clock clock) {
-        this.slack = ports.slack.caller(TIMEOUT);
-        this.pagerDuty = ports.pagerDuty.caller(TIMEOUT);
-        this.phone = ports.phone.caller(PHONE_TIMEOUT);
+    CallbackRoutes(Port<Callback> slack, Port<Callback> pagerDuty, Port<PhoneCallbacks> phone, MeterRegistry registry, Clock clock) {
+        this.slack = slack.caller(TIMEOUT);
+        this.pagerDuty = pagerDuty.caller(TIMEOUT);
+        this.phone = phone.caller(PHONE_TIMEOUT);
         this.registry = registry;
         this.clock = clock;
     }

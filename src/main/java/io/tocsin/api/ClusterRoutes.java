@@ -1,6 +1,5 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.StatusReport;
@@ -28,11 +27,11 @@ final class ClusterRoutes {
     private final StatusReport members;
     private final StatusReport targets;
 
-    ClusterRoutes(Ports ports) {
+    ClusterRoutes(Queries queries, StatusReport members, StatusReport targets) {
 
-        this.queries = ports.queries.caller();
-        this.members = ports.members.caller();
-        this.targets = ports.targets.caller();
+        this.queries = queries;
+        this.members = members;
+        this.targets = targets;
     }
 
     List<HttpRoute> routes() {

@@ -5,7 +5,6 @@ import io.tocsin.model.Limit;
 import io.tocsin.port.Answer;
 import io.tocsin.port.Command;
 import io.tocsin.port.Commands;
-import io.tocsin.port.Ports;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
@@ -28,8 +27,8 @@ final class CommandRoutes {
 
     private final Commands commands;
 
-    CommandRoutes(Ports ports) {
-        this.commands = ports.commands.caller();
+    CommandRoutes(Commands commands) {
+        this.commands = commands;
     }
 
     List<HttpRoute> routes() {

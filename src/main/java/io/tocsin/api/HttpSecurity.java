@@ -17,7 +17,6 @@ import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
-import io.tocsin.port.Ports;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
@@ -118,8 +117,8 @@ final class HttpSecurity {
     }
 
     /** Adds the routes for the devices of people, which end with their accounts. */
-    void addPushRoutes(Routes routes, Ports ports) {
-        PushRoutes push = new PushRoutes(ports, access);
+    void addPushRoutes(Routes routes, ApiPorts ports) {
+        PushRoutes push = new PushRoutes( ports.notifiers().pushDevices().caller(), access);
         routes.add(push.routes());
         push.followAccounts(clock);
     }
@@ -130,9 +129,9 @@ final class HttpSecurity {
      *
      * @param alerts reads a stored alert by its id
      */
-    Answers answers(Ports ports, Function<String, Future<Optional<Alert>>> alerts) {
-        Answers answers = new Answers(ports, auditor, alerts);
-        ports.answers.serve(vertx.getOrCreateContext(), new ServiceAnswers(answers, access, auditor));
+    Answers answers(ApiPorts ports, Function<String, Future<Optional<Alert>>> alerts) {
+        Answers answers = new Answers( ports.monitor().commands().caller(), ports.monitor().silences().caller(), auditor, alerts);
+        ports.notifiers().answers().serve(vertx.getOrCreateContext(), new ServiceAnswers(answers, access, auditor));
         return answers;
     }
 

@@ -5,7 +5,6 @@ import io.tocsin.bus.Failure;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Tokens;
 import io.tocsin.port.OnCallRequests;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -35,8 +34,8 @@ final class OnCallRoutes {
 
     private final OnCallRequests onCall;
 
-    OnCallRoutes(Ports ports) {
-        this.onCall = ports.onCall.caller();
+    OnCallRoutes(OnCallRequests onCall) {
+        this.onCall = onCall;
     }
 
     List<HttpRoute> routes() {

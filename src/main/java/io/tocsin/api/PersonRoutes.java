@@ -2,7 +2,6 @@ package io.tocsin.api;
 
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.WayKind;
-import io.tocsin.port.Ports;
 import io.tocsin.port.WayRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -28,8 +27,8 @@ final class PersonRoutes {
 
     private final WayRequests ways;
 
-    PersonRoutes(Ports ports) {
-        this.ways = ports.wayRequests.caller();
+    PersonRoutes(WayRequests wayRequests) {
+        this.ways = wayRequests;
     }
 
     List<HttpRoute> routes() {

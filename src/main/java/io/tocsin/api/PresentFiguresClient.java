@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
+import io.tocsin.port.Port;
 import io.tocsin.bus.AlertJson;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.vertx.core.Future;
@@ -25,8 +25,8 @@ final class PresentFiguresClient {
 
     private final Queries queries;
 
-    PresentFiguresClient(Ports ports) {
-        this.queries = ports.queries.caller(TIMEOUT);
+    PresentFiguresClient(Port<Queries> queries) {
+        this.queries = queries.caller(TIMEOUT);
     }
 
     /** Updates the open ones among some alerts; completes with the given document and never fails. */

@@ -6,7 +6,6 @@ import io.tocsin.bus.CommandKeys;
 import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Secret;
-import io.tocsin.port.Ports;
 import io.tocsin.port.PushDevices;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.BodyLimit;
@@ -44,8 +43,8 @@ final class PushRoutes {
     private final PushDevices devices;
     private final AccessControl access;
 
-    PushRoutes(Ports ports, AccessControl access) {
-        this.devices = ports.pushDevices.caller();
+    PushRoutes(PushDevices pushDevices, AccessControl access) {
+        this.devices = pushDevices;
         this.access = access;
     }
 

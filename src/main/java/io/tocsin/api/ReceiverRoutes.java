@@ -1,6 +1,6 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Ports;
+import io.tocsin.port.Port;
 import io.tocsin.port.StatusReport;
 import io.tocsin.port.TestMessages;
 import io.tocsin.serve.Access;
@@ -22,9 +22,9 @@ final class ReceiverRoutes {
     private final StatusReport receivers;
     private final TestMessages tests;
 
-    ReceiverRoutes(Ports ports) {
-        this.receivers = ports.receivers.caller();
-        this.tests = ports.testMessages.caller(TIMEOUT);
+    ReceiverRoutes(StatusReport receivers, Port<TestMessages> testMessages) {
+        this.receivers = receivers;
+        this.tests = testMessages.caller(TIMEOUT);
     }
 
     List<HttpRoute> routes() {

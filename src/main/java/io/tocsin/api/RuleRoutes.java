@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
+import io.tocsin.port.Port;
 import io.tocsin.model.RuleInfo;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.RuleReloads;
@@ -32,11 +32,11 @@ final class RuleRoutes {
     private final History history;
 
     /** @param reloadAccess has certificates and accounts read again */
-    RuleRoutes(Ports ports, BlockingReads reads, History history, Runnable reloadAccess) {
-        this.reloads = ports.rules.caller();
-        this.reloader = ports.rules.caller(RELOAD_TIMEOUT);
+    RuleRoutes(Port<RuleReloads> rules, Queries queries, BlockingReads reads, History history, Runnable reloadAccess) {
+        this.reloads = rules.caller();
+        this.reloader = rules.caller(RELOAD_TIMEOUT);
         this.reloadAccess = reloadAccess;
-        this.queries = ports.queries.caller();
+        this.queries = queries;
         this.reads = reads;
         this.history = history;
     }

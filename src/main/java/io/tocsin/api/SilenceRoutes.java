@@ -1,7 +1,6 @@
 package io.tocsin.api;
 
 import io.tocsin.bus.CommandKeys;
-import io.tocsin.port.Ports;
 import io.tocsin.port.SilenceRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
@@ -18,8 +17,8 @@ final class SilenceRoutes {
 
     private final SilenceRequests silences;
 
-    SilenceRoutes(Ports ports) {
-        this.silences = ports.silences.caller();
+    SilenceRoutes(SilenceRequests silences) {
+        this.silences = silences;
     }
 
     List<HttpRoute> routes() {

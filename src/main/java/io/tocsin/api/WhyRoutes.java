@@ -1,11 +1,11 @@
 package io.tocsin.api;
 
+import io.tocsin.port.Port;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.RuleInfo;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.serve.Access;
@@ -59,14 +59,14 @@ final class WhyRoutes {
     private final Clock clock;
     private final PresentFiguresClient figures;
 
-    WhyRoutes(Ports ports, BlockingReads reads, History history, Clock clock) {
-        this.queries = ports.queries.caller();
-        this.sessions = ports.queries.caller(SESSION_TIMEOUT);
-        this.simulations = ports.queries.caller(SIMULATION_TIMEOUT);
+    WhyRoutes(Port<Queries> queries, BlockingReads reads, History history, Clock clock) {
+        this.queries = queries.caller();
+        this.sessions = queries.caller(SESSION_TIMEOUT);
+        this.simulations = queries.caller(SIMULATION_TIMEOUT);
         this.reads = reads;
         this.history = history;
         this.clock = clock;
-        this.figures = new PresentFiguresClient(ports);
+        this.figures = new PresentFiguresClient(queries);
     }
 
     List<HttpRoute> routes() {

@@ -7,7 +7,6 @@ import io.tocsin.membership.MemberView;
 import io.tocsin.membership.Membership;
 import io.tocsin.owner.query.LabelledGauge;
 import io.tocsin.port.Port;
-import io.tocsin.port.Ports;
 import io.tocsin.port.StatusReport;
 import io.tocsin.store.Lease;
 import io.tocsin.store.Leases;
@@ -51,13 +50,13 @@ public final class MemberStatusVerticle extends VerticleBase {
      * @param everySecond runs once a second, before the metrics are updated
      */
     public MemberStatusVerticle(
-            Leases leases, Membership members, Runnable everySecond, Clock clock, MeterRegistry registry, Ports ports) {
+            Leases leases, Membership members, Runnable everySecond, Clock clock, MeterRegistry registry, Port<StatusReport> port) {
         this.leases = leases;
         this.members = members;
         this.everySecond = everySecond;
         this.clock = clock;
         this.registry = registry;
-        this.port = ports.members;
+        this.port = port;
         this.epochs = new LabelledGauge(
                 registry, "tocsin_cluster_epoch", "How often the owner of a cluster of this member has changed");
         this.clusters =

@@ -3,7 +3,6 @@ package io.tocsin.notify;
 import io.tocsin.bus.Address;
 import io.tocsin.model.WayKind;
 import io.tocsin.port.Port;
-import io.tocsin.port.Ports;
 import io.tocsin.port.StatusReport;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -43,12 +42,12 @@ public final class ReceiverStatusVerticle extends VerticleBase {
      * @param members the same of all members
      */
     public ReceiverStatusVerticle(
-            List<DispatchVerticle> dispatchers, String name, String self, Supplier<List<String>> members, Ports ports) {
+            List<DispatchVerticle> dispatchers, String name, String self, Supplier<List<String>> members, Port<StatusReport> port) {
         this.dispatchers = List.copyOf(dispatchers);
         this.name = name;
         this.self = self;
         this.members = members;
-        this.port = ports.receivers;
+        this.port = port;
     }
 
     /**

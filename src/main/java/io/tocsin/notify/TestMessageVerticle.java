@@ -17,7 +17,6 @@ import io.tocsin.notify.DeliveryResult.Retry.Cause;
 import io.tocsin.port.PlainText;
 import io.tocsin.port.PlainText.Purpose;
 import io.tocsin.port.Port;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.TestMessages;
 import io.vertx.core.Future;
@@ -61,9 +60,9 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
      *
      * @param services what they are made with
      */
-    public TestMessageVerticle(List<ReceiverSettings> receivers, ReceiverServices services, Ports ports) {
+    public TestMessageVerticle(List<ReceiverSettings> receivers, ReceiverServices services, Port<TestMessages> port) {
         replace(receivers, services);
-        this.port = ports.testMessages;
+        this.port = port;
         this.now = services.now();
     }
 

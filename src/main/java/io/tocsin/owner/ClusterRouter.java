@@ -1,12 +1,14 @@
 package io.tocsin.owner;
 
+import io.tocsin.port.Port;
+import io.tocsin.port.Queries;
+import io.tocsin.port.Commands;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.membership.Ownership;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.owner.lane.ClusterDirectory;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
@@ -29,7 +31,8 @@ public final class ClusterRouter extends VerticleBase {
     private final TelemetrySettings settings;
     private final Ownership ownership;
     private final MeterRegistry registry;
-    private final Ports ports;
+    private final Port<Commands> commandPort;
+    private final Port<Queries> queryPort;
 
     public ClusterRouter(
             ClusterDirectory directory,
@@ -37,13 +40,14 @@ public final class ClusterRouter extends VerticleBase {
             TelemetrySettings settings,
             Ownership ownership,
             MeterRegistry registry,
-            Ports ports) {
+            Port<Commands> commandPort, Port<Queries> queryPort) {
         this.directory = directory;
         this.store = store;
         this.settings = settings;
         this.ownership = ownership;
         this.registry = registry;
-        this.ports = ports;
+        this.commandPort = commandPort;
+        this.queryPort = queryPort;
     }
 
     @Override
@@ -73,8 +77,8 @@ public final class ClusterRouter extends VerticleBase {
                 .<TelemetryBatch>localConsumer(
                         Address.INTAKE, message -> reply(message, telemetry.route(message.body())));
 
-        ports.commands.serve(context, commands::fromPort);
-        ports.queries.serve(context, queries);
+        commandPort.serve(context, commands::fromPort);
+        queryPort.serve(context, queries);
         ownership.onChange(() -> vertx.executeBlocking(() -> refreshDirectory()));
         vertx.setPeriodic(REFRESH_MS, any -> {
             if (ownership.hasOthers()) {

@@ -1,5 +1,6 @@
 package io.tocsin.owner;
 
+import io.tocsin.port.OnCallPorts;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.membership.Ownership;
@@ -14,7 +15,6 @@ import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.Shift;
 import io.tocsin.port.Feature;
 import io.tocsin.port.OnCallRequests;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.TestMessages;
 import io.tocsin.store.DocumentStore;
@@ -46,7 +46,7 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
     private final DocumentStore documents;
     private final Ownership ownership;
     private final Supplier<Instant> clock;
-    private final Ports ports;
+    private final OnCallPorts ports;
     private final Duration patience;
     private OlderMembers older = OlderMembers.NONE;
     private MemberRefresh members;
@@ -58,7 +58,7 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
             DocumentStore documents,
             Ownership ownership,
             Supplier<Instant> clock,
-            Ports ports) {
+            OnCallPorts ports) {
         this(onCall, store, documents, ownership, clock, ports, MemberRefresh.PATIENCE);
     }
 
@@ -69,7 +69,7 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
             DocumentStore documents,
             Ownership ownership,
             Supplier<Instant> clock,
-            Ports ports,
+            OnCallPorts ports,
             Duration patience) {
         this.onCall = onCall;
         this.store = store;
@@ -89,13 +89,13 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
     @Override
     public Future<?> start() {
         calendars = new Calendars(onCall, documents, context);
-        ports.onCall.serve(context, this);
+        ports.requests().serve(context, this);
         members = new MemberRefresh(vertx, ownership, Address.MEMBER_ONCALL, this::read, patience);
         members.start();
         PersonStore people = new PersonStore(onCall, documents, context, members);
-        TestMessages messages = ports.testMessages.caller(SendResult.LONGEST);
-        ports.ways.serve(context, new WayReports(onCall, people, messages));
-        ports.wayRequests.serve(context, new WayChanges(onCall, people, messages, clock, older));
+        TestMessages messages = ports.testMessages().caller(SendResult.LONGEST);
+        ports.ways().serve(context, new WayReports(onCall, people, messages));
+        ports.wayRequests().serve(context, new WayChanges(onCall, people, messages, clock, older));
         // the others follow the rotas that this member has stored; its start does not wait for them
         members.others();
         return latest();

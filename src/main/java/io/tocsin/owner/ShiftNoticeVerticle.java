@@ -1,5 +1,6 @@
 package io.tocsin.owner;
 
+import io.tocsin.port.Port;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Silence;
@@ -17,7 +18,6 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.port.PlainText;
-import io.tocsin.port.Ports;
 import io.tocsin.port.TestMessages;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.History;
@@ -103,7 +103,7 @@ public final class ShiftNoticeVerticle extends VerticleBase {
             BooleanSupplier inCharge,
             Supplier<Instant> clock,
             BiConsumer<Duration, Runnable> every,
-            Ports ports) {
+            Port<TestMessages> testMessages) {
         this.onCall = onCall;
         this.documents = documents;
         this.history = history;
@@ -111,7 +111,7 @@ public final class ShiftNoticeVerticle extends VerticleBase {
         this.inCharge = inCharge;
         this.clock = clock;
         this.every = every;
-        this.messages = ports.testMessages.caller(SendResult.LONGEST);
+        this.messages = testMessages.caller(SendResult.LONGEST);
     }
 
     /** Leaves out these receivers from now on: a notice would open an incident there, which may ring a phone. Any thread. */

@@ -12,7 +12,6 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
 import io.tocsin.owner.lane.ClusterDirectory;
 import io.tocsin.port.Port;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.Refusals;
@@ -79,15 +78,15 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
             Ownership ownership,
             Supplier<Instant> clock,
             MeterRegistry registry,
-            Ports ports) {
+            Port<SilenceRequests> silencePort, Port<Queries> queries) {
         this.silences = silences;
         this.store = store;
         this.directory = directory;
         this.ownership = ownership;
         this.clock = clock;
         this.registry = registry;
-        this.port = ports.silences;
-        this.queries = ports.queries.caller(QUERY_LIMIT);
+        this.port = silencePort;
+        this.queries = queries.caller(QUERY_LIMIT);
     }
 
     /** Has it refuse what these members cannot honour. Call it before the deployment. */

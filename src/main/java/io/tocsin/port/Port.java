@@ -45,7 +45,12 @@ public final class Port<T> {
     private final TimerClock clock;
     private final AtomicReference<Server> server = new AtomicReference<>();
 
-    Port(Class<T> type, TimerClock clock) {
+    /**
+     * Creates a port that is not served yet.
+     *
+     * @param clock ends the calls that take too long
+     */
+    public Port(Class<T> type, TimerClock clock) {
         this.type = type;
         this.clock = clock;
     }

@@ -5,6 +5,6 @@ import io.vertx.core.json.JsonObject;
 
 /** Tells the present state of a part, on all members that answer. */
 public interface StatusReport {
-    /** The document of the API; {@link Ports} has its fields. */
+    /** The document of the API; the record that holds the port names its fields. */
     Future<JsonObject> get();
 }

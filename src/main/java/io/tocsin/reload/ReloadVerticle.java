@@ -1,5 +1,7 @@
 package io.tocsin.reload;
 
+import io.tocsin.port.Commands;
+import io.tocsin.port.Port;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
@@ -7,7 +9,6 @@ import io.tocsin.clock.TimerClock;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.RuleChange;
 import io.tocsin.port.RuleReloads;
@@ -52,7 +53,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
     private final ReloadSchedule schedule = new ReloadSchedule();
     private final Store store;
     private final Clock clock;
-    private final Ports ports;
+    private final Port<RuleReloads> port;
 
     private Future<?> running = Future.succeededFuture();
 
@@ -78,7 +79,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
             Store store,
             Clock clock,
             MeterRegistry registry,
-            Ports ports,
+            Port<RuleReloads> port, Commands commands,
             Function<RuleSet, Future<RuleChange>> lanes) {}
 
     /**
@@ -99,7 +100,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
         this.reloaders = Map.of(Part.RULES, rules, Part.CONFIGURATION, config);
         this.store = services.store();
         this.clock = services.clock();
-        this.ports = services.ports();
+        this.port = services.port();
     }
 
     /** The rules in force are not those in the folder, which had these errors when it was read for the start. */
@@ -113,7 +114,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
         timers = TimerClock.of(vertx, clock);
         worker = vertx.createSharedWorkerExecutor("rules", 1, 10, TimeUnit.MINUTES);
         watchWorker = vertx.createSharedWorkerExecutor("rules-watch", 1);
-        ports.rules.serve(context, this);
+        port.serve(context, this);
         reloaders.values().forEach(reloader -> reloader.useTimers(timers));
         rules.start(vertx);
         config.start(vertx);

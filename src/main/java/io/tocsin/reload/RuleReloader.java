@@ -1,12 +1,13 @@
 package io.tocsin.reload;
 
+import io.tocsin.port.Commands;
+import io.tocsin.port.Port;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.Text;
 import io.tocsin.port.Command;
-import io.tocsin.port.Ports;
 import io.tocsin.port.ProblemReports;
 import io.tocsin.port.RuleChange;
 import io.tocsin.port.RuleReloads;
@@ -37,7 +38,7 @@ final class RuleReloader extends Reloader {
     private final RuleSetPreparation preparation;
     private final Supplier<Instant> clock;
     private final MeterRegistry registry;
-    private final Ports ports;
+    private final Commands commands;
     private final Function<RuleSet, Future<RuleChange>> lanes;
     private final ReloadLog log;
     private Vertx vertx;
@@ -54,7 +55,7 @@ final class RuleReloader extends Reloader {
                 new RuleSetPreparation(settings.folder(), settings.optional(), services.check(), services.store());
         this.clock = services.clock()::instant;
         this.registry = services.registry();
-        this.ports = services.ports();
+        this.commands = services.commands();
         this.lanes = services.lanes();
         this.log = new ReloadLog(settings.folder());
     }
@@ -67,7 +68,7 @@ final class RuleReloader extends Reloader {
     /** Reports the state of the start. */
     void start(Vertx vertx) {
         this.vertx = vertx;
-        problems = ProblemReports.start(vertx, ports.commands.caller());
+        problems = ProblemReports.start(vertx, commands);
         log.ignoredFiles(activeRules.current());
         if (refusedAtStart.isEmpty()) {
             problems.report(SUBJECT, noProblem());

@@ -36,7 +36,6 @@ import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Transition;
 import io.tocsin.port.Command;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.TestPorts;
 import io.tocsin.serve.HttpRoute;
@@ -82,7 +81,7 @@ final class ApiFixture implements AutoCloseable {
     /** Ends calls to other parts, which wait until a test lets their time pass. */
     final ManualClock callClock = new ManualClock(NOW);
 
-    final Ports ports = new Ports(callClock);
+    final TestPorts ports = new TestPorts(callClock);
     final Routes routes = new Routes(vertx);
 
     /** What jobs have reported, {@link #withCollectors}. */
@@ -167,8 +166,7 @@ final class ApiFixture implements AutoCloseable {
         verticle = new ApiVerticle(
                         settings,
                         routes,
-                        new ApiSources(
-                                ports,
+                        new ApiSources( ports.all,
                                 history,
                                 () -> readiness,
                                 metrics,

@@ -11,7 +11,6 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Suppression;
-import io.tocsin.port.Ports;
 import io.tocsin.port.TestPorts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -106,7 +105,7 @@ class DispatchVerticleTest {
         return deploy(settings, new Scripted(concurrency, answer));
     }
 
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
 
     private String deploy(ReceiverSettings settings, Receiver receiver) {
         return deploy(new DispatchVerticle(settings, receiver, outbox, clock, meters, health::add)

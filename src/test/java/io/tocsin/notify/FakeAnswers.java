@@ -1,7 +1,7 @@
 package io.tocsin.notify;
 
+import io.tocsin.port.TestPorts;
 import io.tocsin.fake.SignedRequest;
-import io.tocsin.port.Ports;
 import io.tocsin.port.ReceiverAnswer;
 import io.tocsin.port.Refusals;
 import io.vertx.core.Future;
@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Stands in for the API: passes the requests of a service to its receiver and records the answers in them. */
 public final class FakeAnswers {
-    private final Ports ports;
+    private final TestPorts ports;
     private final List<ReceiverAnswer> taken = new CopyOnWriteArrayList<>();
     private volatile JsonObject reply = new JsonObject();
     private volatile int failure;
     private volatile String reason;
 
-    public FakeAnswers(Vertx vertx, Ports ports) {
+    public FakeAnswers(Vertx vertx, TestPorts ports) {
         this.ports = ports;
         ports.answers.serve(vertx.getOrCreateContext(), answer -> {
             taken.add(answer);

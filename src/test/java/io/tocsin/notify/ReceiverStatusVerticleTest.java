@@ -8,7 +8,6 @@ import io.tocsin.clock.ManualClock;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.NotificationState;
 import io.tocsin.notify.log.LogSettings;
-import io.tocsin.port.Ports;
 import io.tocsin.port.TestPorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class ReceiverStatusVerticleTest {
     private final MemoryOutbox outbox = new MemoryOutbox();
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private final ManualClock clock = new ManualClock(SampleNotifications.T0);
 
     private static <T> T result(Future<T> future) throws Exception {
@@ -45,7 +44,7 @@ class ReceiverStatusVerticleTest {
         result(vertx.deployVerticle(refuses));
         result(vertx.deployVerticle(unused));
         result(vertx.deployVerticle(
-                new ReceiverStatusVerticle(List.of(refuses, unused), "host", null, List::of, ports)));
+                new ReceiverStatusVerticle(List.of(refuses, unused), "host", null, List::of, ports.receivers)));
         await().until(() -> outbox.get(0).state() == NotificationState.FAILED);
         JsonArray receivers = result(ports.receivers.caller().get()).getJsonArray("receivers");
         JsonObject slack = receivers.getJsonObject(0);

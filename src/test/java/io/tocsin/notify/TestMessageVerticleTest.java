@@ -19,7 +19,6 @@ import io.tocsin.notify.pagerduty.PagerDutySettings;
 import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.notify.webhook.WebhookSettings;
 import io.tocsin.port.PlainText;
-import io.tocsin.port.Ports;
 import io.tocsin.port.TestPorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -42,7 +41,7 @@ class TestMessageVerticleTest {
     private FakeChat chat;
     private volatile boolean broken;
 
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
 
     @BeforeEach
     void setUp(Vertx vertx) throws Exception {
@@ -83,8 +82,7 @@ class TestMessageVerticleTest {
                                         throw new IllegalStateException("secret");
                                     }
                                     return links.path(notification);
-                                }),
-                        ports))
+                                }), ports.testMessages))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(2, TimeUnit.MINUTES);

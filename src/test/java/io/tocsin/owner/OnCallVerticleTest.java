@@ -11,7 +11,6 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.owner.lane.FixedOwnership;
 import io.tocsin.port.OnCallRequests;
-import io.tocsin.port.Ports;
 import io.tocsin.port.TestPorts;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Vertx;
@@ -34,7 +33,7 @@ class OnCallVerticleTest {
 
     private final MemoryDocuments documents = new MemoryDocuments();
 
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private final OnCallRequests requests = ports.onCall.caller();
 
     private static OnCall onCall() {
@@ -57,7 +56,7 @@ class OnCallVerticleTest {
         List<OnCall> states = List.of(onCall(), onCall());
         for (int i = 0; i < 2; i++) {
             vertx.deployVerticle(new OnCallVerticle(
-                            states.get(i), store, documents, views.get(i), () -> NOW, ports, Duration.ofMinutes(1)))
+                            states.get(i), store, documents, views.get(i), () -> NOW, ports.all.onCall(), Duration.ofMinutes(1)))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
@@ -83,7 +82,7 @@ class OnCallVerticleTest {
     void storedTakeoverIsInForceAndAnsweredThoughItCannotBeReadAgain(Vertx vertx) {
         MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
         OnCall state = onCall();
-        vertx.deployVerticle(new OnCallVerticle(state, store, documents, Ownership.alone(null), () -> NOW, ports))
+        vertx.deployVerticle(new OnCallVerticle(state, store, documents, Ownership.alone(null), () -> NOW, ports.all.onCall()))
                 .await();
         store.unreadable = true;
 
@@ -98,7 +97,7 @@ class OnCallVerticleTest {
         FixedOwnership members = new FixedOwnership();
         MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
         OnCall state = onCall();
-        vertx.deployVerticle(new OnCallVerticle(state, store, documents, members.of("a"), () -> NOW, ports))
+        vertx.deployVerticle(new OnCallVerticle(state, store, documents, members.of("a"), () -> NOW, ports.all.onCall()))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .join();
@@ -117,7 +116,7 @@ class OnCallVerticleTest {
         MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
         OnCall running = onCall();
         StoredRotas.adopt(running, documents, NOW);
-        vertx.deployVerticle(new OnCallVerticle(running, store, documents, views.get(0), () -> NOW, ports))
+        vertx.deployVerticle(new OnCallVerticle(running, store, documents, views.get(0), () -> NOW, ports.all.onCall()))
                 .await();
         Layer alone =
                 new Layer(List.of("ann"), LocalDateTime.parse("2026-03-02T09:00"), Duration.ofDays(7), true, List.of());
@@ -125,7 +124,7 @@ class OnCallVerticleTest {
         OnCall starting = new OnCall(Set.of("ann", "bob"), running.settings().withRotas(rotas));
 
         StoredRotas.adopt(starting, documents, NOW);
-        vertx.deployVerticle(new OnCallVerticle(starting, store, documents, views.get(1), () -> NOW, ports))
+        vertx.deployVerticle(new OnCallVerticle(starting, store, documents, views.get(1), () -> NOW, ports.all.onCall()))
                 .await();
 
         await().untilAsserted(() -> assertThat(running.get().of(null, Set.of("oncall"), NOW.plus(Duration.ofDays(7))))
@@ -136,7 +135,7 @@ class OnCallVerticleTest {
     void onlyEventsThatChangeGetAHigherSequence(Vertx vertx) {
         MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
         AtomicReference<Instant> now = new AtomicReference<>(NOW);
-        vertx.deployVerticle(new OnCallVerticle(onCall(), store, documents, Ownership.alone(null), now::get, ports))
+        vertx.deployVerticle(new OnCallVerticle(onCall(), store, documents, Ownership.alone(null), now::get, ports.all.onCall()))
                 .await();
 
         assertThat(calendar()).contains(event("0302T09", "0302T10", 0), event("0309T09", "0302T10", 0));

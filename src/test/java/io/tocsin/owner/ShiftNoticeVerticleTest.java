@@ -13,7 +13,6 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.port.PlainText;
-import io.tocsin.port.Ports;
 import io.tocsin.port.TestMessages;
 import io.tocsin.port.TestPorts;
 import io.vertx.core.Future;
@@ -39,7 +38,7 @@ class ShiftNoticeVerticleTest {
     private static final Instant START = Instant.parse("2026-03-02T10:00:00Z");
 
     private final ManualClock clock = new ManualClock(START);
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private final MemoryDocuments documents = new MemoryDocuments();
     private final OnCall onCall = onCall();
     private final List<String> attempts = new CopyOnWriteArrayList<>();
@@ -81,7 +80,7 @@ class ShiftNoticeVerticleTest {
         for (int i = 0; i < 3; i++) {
             // no shift begins, so no alerts are read
             ShiftNoticeVerticle member = new ShiftNoticeVerticle(
-                    onCall, documents, null, List::of, () -> true, clock::instant, clock::every, ports);
+                    onCall, documents, null, List::of, () -> true, clock::instant, clock::every, ports.testMessages);
             member.avoid(Set.of("pager"));
             vertx.deployVerticle(member).await();
         }

@@ -11,7 +11,6 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Silence;
 import io.tocsin.owner.lane.ClusterDirectory;
 import io.tocsin.owner.lane.FixedOwnership;
-import io.tocsin.port.Ports;
 import io.tocsin.port.SilenceRequests;
 import io.tocsin.port.TestPorts;
 import io.tocsin.silence.Silences;
@@ -37,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SilenceVerticleTest {
     private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
 
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private final SilenceRequests silences = ports.silences.caller();
     private final MemoryRecords<Silence> store = new MemoryRecords<>(Silence::id);
 
@@ -49,7 +48,7 @@ class SilenceVerticleTest {
     }
 
     /** Starts a member, and returns the silences that are in force there. */
-    private Silences deploy(Vertx vertx, Ownership ownership, Ports served) {
+    private Silences deploy(Vertx vertx, Ownership ownership, TestPorts served) {
         Silences inForce = new Silences(List.of());
         ClusterDirectory directory = new ClusterDirectory(1, Set.of());
         directory.replaceKnown(List.of("default"));
@@ -164,7 +163,7 @@ class SilenceVerticleTest {
     @Test
     void changeReachesAllMembersWithoutReadingTheOtherSilences(Vertx vertx) {
         FixedOwnership ownership = new FixedOwnership();
-        Ports first = TestPorts.create();
+        TestPorts first = TestPorts.create();
         deploy(vertx, ownership.of("a"), first);
         Silences second = deploy(vertx, ownership.of("b"), TestPorts.create());
         store.listable = false;

@@ -15,7 +15,6 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.owner.lane.FixedOwnership;
 import io.tocsin.port.PlainText;
-import io.tocsin.port.Ports;
 import io.tocsin.port.TestMessages;
 import io.tocsin.port.TestPorts;
 import io.tocsin.port.WayRequests;
@@ -48,7 +47,7 @@ class WayChangesTest {
     private static final String CONFIGURED = "+436601111111";
     private static final String OTHER = "+436602222222";
 
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private final WayRequests requests = ports.wayRequests.caller();
     private final Ways services = ports.ways.caller();
     private final List<OnCall> members = List.of(onCall(), onCall());
@@ -109,8 +108,7 @@ class WayChangesTest {
                             takeovers,
                             documents,
                             views.get(i),
-                            () -> now,
-                            ports,
+                            () -> now, ports.all.onCall(),
                             Duration.ofMinutes(1)))
                     .await();
         }

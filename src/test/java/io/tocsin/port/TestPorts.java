@@ -1,5 +1,7 @@
 package io.tocsin.port;
 
+import io.tocsin.clock.TimerClock;
+import io.tocsin.api.ApiPorts;
 import io.tocsin.clock.ManualClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -10,15 +12,54 @@ import java.util.function.Function;
 
 /** Ports for tests, and stand-ins for the parts that serve them. */
 public final class TestPorts {
-    private TestPorts() {}
+    public final Port<Commands> commands;
+    public final Port<Queries> queries;
+    public final Port<SilenceRequests> silences;
+    public final Port<StatusReport> members;
+    public final Port<OnCallRequests> onCall;
+    public final Port<Ways> ways;
+    public final Port<WayRequests> wayRequests;
+    public final Port<TestMessages> testMessages;
+    public final Port<Callback> slack;
+    public final Port<Callback> pagerDuty;
+    public final Port<PhoneCallbacks> phone;
+    public final Port<ReceiverAnswers> answers;
+    public final Port<StatusReport> receivers;
+    public final Port<PushDevices> pushDevices;
+    public final Port<StatusReport> targets;
+    public final Port<RuleReloads> rules;
+
+    /** The same ports as the API takes them. */
+    public final ApiPorts all;
+
+    /** Ports whose calls end by the time limits of this clock. */
+    public TestPorts(TimerClock clock) {
+        all = new ApiPorts(new MonitorPorts(clock), new OnCallPorts(clock), new NotifyPorts(clock), new Port<>(StatusReport.class, clock), new Port<>(RuleReloads.class, clock));
+        commands = all.monitor().commands();
+        queries = all.monitor().queries();
+        silences = all.monitor().silences();
+        members = all.monitor().members();
+        onCall = all.onCall().requests();
+        ways = all.onCall().ways();
+        wayRequests = all.onCall().wayRequests();
+        testMessages = all.onCall().testMessages();
+        slack = all.notifiers().slack();
+        pagerDuty = all.notifiers().pagerDuty();
+        phone = all.notifiers().phone();
+        answers = all.notifiers().answers();
+        receivers = all.notifiers().receivers();
+        pushDevices = all.notifiers().pushDevices();
+        targets = all.targets();
+        rules = all.rules();
+    }
 
     /** Ports whose calls wait without a limit, as their clock stands still. */
-    public static Ports create() {
-        return new Ports(new ManualClock(Instant.EPOCH));
+    public static TestPorts create() {
+        return new TestPorts(new ManualClock(Instant.EPOCH));
     }
 
     /** Answers each query with a copy of what a function returns for its JSON; an exception of the function is the failure. */
-    public static void answerQueries(Vertx vertx, Ports ports, Function<JsonObject, Object> results) {
+    public static void answerQueries(Vertx vertx, TestPorts ports, Function<JsonObject, Object> results) {
         ports.queries.serve(vertx.getOrCreateContext(), new Queries() {
             @Override
             public <R> Future<R> ask(Query<R> query) {
@@ -30,7 +71,7 @@ public final class TestPorts {
     }
 
     /** Ends each reload of rules with this result; no scenarios run. */
-    public static void answerReloads(Vertx vertx, Ports ports, RuleReloads.Result result) {
+    public static void answerReloads(Vertx vertx, TestPorts ports, RuleReloads.Result result) {
         ports.rules.serve(vertx.getOrCreateContext(), new RuleReloads() {
             @Override
             public Future<Result> reload(boolean force) {
@@ -59,7 +100,7 @@ public final class TestPorts {
      *
      * @param results gets the request, with the name of the method in {@code what} and an id in {@code silence_id}
      */
-    public static void answerSilences(Vertx vertx, Ports ports, Function<JsonObject, JsonObject> results) {
+    public static void answerSilences(Vertx vertx, TestPorts ports, Function<JsonObject, JsonObject> results) {
         ports.silences.serve(vertx.getOrCreateContext(), new SilenceRequests() {
             @Override
             public Future<JsonObject> list() {

@@ -14,7 +14,6 @@ import io.tocsin.notify.Eventually;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.port.Ports;
 import io.tocsin.port.RuleChange;
 import io.tocsin.port.RuleReloads;
 import io.tocsin.port.TestPorts;
@@ -90,7 +89,7 @@ class ReloadVerticleTest {
     private final AtomicReference<RuleSetCheck.Result> scenarios = new AtomicReference<>(RuleSetCheck.Result.NONE);
     private final CountDownLatch finishCheck = new CountDownLatch(1);
     private final List<String> hashesAtLanes = new CopyOnWriteArrayList<>();
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private final RuleReloads reloads = ports.rules.caller();
     private final List<String> verdicts = new CopyOnWriteArrayList<>();
     private ActiveRuleSet activeRules;
@@ -126,7 +125,7 @@ class ReloadVerticleTest {
     private ReloadVerticle verticle(RuleSetCheck check, Clock time) throws Exception {
         FileWatcher watcher = FileWatcher.ofRules(rules, time::instant);
         activeRules = new ActiveRuleSet(RuleSet.load(rules));
-        var services = new ReloadVerticle.Services(watcher, check, store(), time, registry, ports, this::lanes);
+        var services = new ReloadVerticle.Services(watcher, check, store(), time, registry, ports.rules, ports.commands.caller(), this::lanes);
         Settings atStart = ConfigLoader.load(
                         configuration, Map.of(), Map.of(), new Overrides(rules, home.resolve("data")))
                 .settings();

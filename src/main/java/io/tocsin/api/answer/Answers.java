@@ -11,7 +11,6 @@ import io.tocsin.port.Answer;
 import io.tocsin.port.Command;
 import io.tocsin.port.Commands;
 import io.tocsin.port.OlderMemberException;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.SilenceRequests;
 import io.vertx.core.Future;
@@ -43,9 +42,9 @@ public final class Answers {
      *
      * @param alerts reads a stored alert by its id
      */
-    public Answers(Ports ports, AuditWriter auditor, Function<String, Future<Optional<Alert>>> alerts) {
-        this.commands = ports.commands.caller();
-        this.silences = ports.silences.caller();
+    public Answers(Commands commands, SilenceRequests silences, AuditWriter auditor, Function<String, Future<Optional<Alert>>> alerts) {
+        this.commands = commands;
+        this.silences = silences;
         this.auditor = auditor;
         this.alerts = alerts;
     }

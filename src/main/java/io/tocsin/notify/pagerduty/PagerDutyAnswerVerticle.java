@@ -10,7 +10,6 @@ import io.tocsin.port.Callback;
 import io.tocsin.port.Command;
 import io.tocsin.port.Commands;
 import io.tocsin.port.Port;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.ReceiverAnswer;
@@ -80,8 +79,8 @@ public final class PagerDutyAnswerVerticle extends VerticleBase {
      * @param ahead how far the times of alerts are ahead of the clock of this host, after that was set back
      */
     public PagerDutyAnswerVerticle(
-            List<PagerDutySettings> receivers, IncidentKeys keys, Supplier<Duration> ahead, Ports ports) {
-        this(receivers, keys, ahead, ports, LONGEST);
+            List<PagerDutySettings> receivers, IncidentKeys keys, Supplier<Duration> ahead, Port<Callback> pagerDuty, Port<Queries> queries, Port<ReceiverAnswers> answers, Port<Commands> commands) {
+        this(receivers, keys, ahead, pagerDuty, queries, answers, commands, LONGEST);
     }
 
     /** With another time after which an event must be sent again. */
@@ -89,16 +88,16 @@ public final class PagerDutyAnswerVerticle extends VerticleBase {
             List<PagerDutySettings> receivers,
             IncidentKeys keys,
             Supplier<Duration> ahead,
-            Ports ports,
+            Port<Callback> pagerDuty, Port<Queries> queries, Port<ReceiverAnswers> answers, Port<Commands> commands,
             Duration longest) {
         this.keys = keys;
         this.receivers = List.copyOf(receivers);
         this.ahead = ahead;
         this.longest = longest;
-        this.callbacks = ports.pagerDuty;
-        this.queries = ports.queries.caller(longest);
-        this.answers = ports.answers.caller(longest);
-        this.commands = ports.commands.caller(longest);
+        this.callbacks = pagerDuty;
+        this.queries = queries.caller(longest);
+        this.answers = answers.caller(longest);
+        this.commands = commands.caller(longest);
     }
 
     @Override

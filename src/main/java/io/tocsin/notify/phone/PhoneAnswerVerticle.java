@@ -1,5 +1,6 @@
 package io.tocsin.notify.phone;
 
+import io.tocsin.port.ReceiverAnswers;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Limit;
@@ -10,7 +11,6 @@ import io.tocsin.notify.phone.PhoneProvider.Event;
 import io.tocsin.port.Answer;
 import io.tocsin.port.PhoneCallbacks;
 import io.tocsin.port.Port;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.Ways;
 import io.tocsin.store.PhoneStore.Present;
@@ -52,14 +52,14 @@ public final class PhoneAnswerVerticle extends VerticleBase implements PhoneCall
      *
      * @param receivers at least one
      */
-    public PhoneAnswerVerticle(List<PhoneSettings.Way> receivers, ReceiverServices services, Ports ports) {
+    public PhoneAnswerVerticle(List<PhoneSettings.Way> receivers, ReceiverServices services, Port<ReceiverAnswers> answerPort, Port<PhoneCallbacks> phone) {
         this.receivers = receivers.stream().collect(Collectors.toMap(PhoneSettings.Way::name, Function.identity()));
         provider = PhoneProviders.of(receivers.get(0).phone(), services);
         logs = services.phone();
         ways = services.ways();
-        answers = new PhoneAnswers(ports.answers.caller(COMMAND), logs);
+        answers = new PhoneAnswers(answerPort.caller(COMMAND), logs);
         dialogue = new CallDialogue(logs, answers);
-        port = ports.phone;
+        port = phone;
     }
 
     @Override

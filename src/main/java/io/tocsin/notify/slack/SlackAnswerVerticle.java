@@ -15,7 +15,6 @@ import io.tocsin.notify.WebhookClient;
 import io.tocsin.port.Answer;
 import io.tocsin.port.Callback;
 import io.tocsin.port.Port;
-import io.tocsin.port.Ports;
 import io.tocsin.port.ReceiverAnswer;
 import io.tocsin.port.ReceiverAnswers;
 import io.tocsin.port.Refusals;
@@ -82,9 +81,9 @@ public final class SlackAnswerVerticle extends VerticleBase {
             Connector connector,
             Clock clock,
             Predicate<String> servedHere,
-            Ports ports) {
-        this.callbacks = ports.slack;
-        this.answers = ports.answers.caller(ANSWER_LIMIT);
+            Port<Callback> slack, Port<ReceiverAnswers> answers) {
+        this.callbacks = slack;
+        this.answers = answers.caller(ANSWER_LIMIT);
         this.receivers = List.copyOf(receivers);
         this.connector = connector;
         this.clock = clock;

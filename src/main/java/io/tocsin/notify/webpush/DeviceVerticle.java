@@ -1,5 +1,6 @@
 package io.tocsin.notify.webpush;
 
+import io.tocsin.port.Ways;
 import io.tocsin.bus.Failure;
 import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Limit;
@@ -9,7 +10,6 @@ import io.tocsin.model.Tokens;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.port.Port;
-import io.tocsin.port.Ports;
 import io.tocsin.port.PushDevices;
 import io.tocsin.port.Refusals;
 import io.vertx.core.Future;
@@ -43,12 +43,12 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
      * @param receivers those in force, among which are the ways of people
      */
     public DeviceVerticle(
-            Supplier<List<ReceiverSettings>> receivers, DeviceStore store, TimerClock clock, Ports ports) {
+            Supplier<List<ReceiverSettings>> receivers, DeviceStore store, TimerClock clock, Ways ways, Port<PushDevices> pushDevices) {
         this.receivers = receivers;
         this.store = store;
-        this.registry = new DeviceRegistry(store, ports.ways.caller());
+        this.registry = new DeviceRegistry(store, ways);
         this.clock = clock;
-        this.port = ports.pushDevices;
+        this.port = pushDevices;
     }
 
     @Override

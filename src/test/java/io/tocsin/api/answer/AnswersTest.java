@@ -15,7 +15,6 @@ import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Severity;
 import io.tocsin.port.Answer;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.TestPorts;
 import io.tocsin.store.AuditLog;
@@ -43,7 +42,7 @@ class AnswersTest {
             .alert();
 
     private final FakeAuditLog log = new FakeAuditLog();
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private Vertx vertx;
     private Answers answers;
 
@@ -52,8 +51,7 @@ class AnswersTest {
         this.vertx = vertx;
         AuditWriter auditor = new AuditWriter(vertx, log, new ManualClock(NOW), new SimpleMeterRegistry(), "m1");
         auditor.start();
-        answers = new Answers(
-                ports,
+        answers = new Answers( ports.commands.caller(), ports.silences.caller(),
                 auditor,
                 id -> Future.succeededFuture(id.equals(ALERT.id()) ? Optional.of(ALERT) : Optional.empty()));
     }

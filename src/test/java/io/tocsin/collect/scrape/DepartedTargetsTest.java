@@ -12,7 +12,6 @@ import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.SystemState;
-import io.tocsin.port.Ports;
 import io.tocsin.port.TestPorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -49,7 +48,7 @@ class DepartedTargetsTest {
     private final ManualClock clock = new ManualClock(FakeClusterRouter.NOW);
     private final Map<String, String> stored = new ConcurrentHashMap<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private Vertx vertx;
     private FakeClusterRouter router;
     private int port;

@@ -74,7 +74,7 @@ class ScrapeVerticleTest {
 
     private volatile String pageType = TEXT;
 
-    private final io.tocsin.port.Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
 
     @BeforeEach
     void start(Vertx vertx) throws Exception {

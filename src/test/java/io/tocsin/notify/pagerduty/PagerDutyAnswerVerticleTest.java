@@ -20,7 +20,6 @@ import io.tocsin.notify.FakeAnswers;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.notify.SampleNotifications;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.TestPorts;
 import io.tocsin.store.MemoryRecords;
@@ -55,7 +54,7 @@ class PagerDutyAnswerVerticleTest {
     private final MemoryRecords<ServiceIncident> store = new MemoryRecords<>(ServiceIncident::id);
     private final ManualClock clock = new ManualClock(FIRED);
     private Vertx vertx;
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private FakeAnswers answers;
     private FakePagerDuty pagerDuty;
     private String member;
@@ -88,8 +87,7 @@ class PagerDutyAnswerVerticleTest {
                                 receiver("pagerduty", Secret.of(SignedRequest.SECRET), apiKey),
                                 receiver("more", OTHER, null)),
                         new IncidentKeys(vertx, store, new Connector(vertx), clock),
-                        () -> Duration.ZERO,
-                        ports,
+                        () -> Duration.ZERO, ports.pagerDuty, ports.queries, ports.answers, ports.commands,
                         Duration.ofMinutes(1)))
                 .await();
     }

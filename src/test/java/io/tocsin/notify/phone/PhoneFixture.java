@@ -1,5 +1,6 @@
 package io.tocsin.notify.phone;
 
+import io.tocsin.port.TestPorts;
 import static io.tocsin.notify.Eventually.await;
 import static io.tocsin.notify.SampleNotifications.T0;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,7 +36,6 @@ import io.tocsin.notify.phone.twilio.TwilioSettings;
 import io.tocsin.port.Answer;
 import io.tocsin.port.PhoneCallbacks;
 import io.tocsin.port.PlainText;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.ReceiverAnswer;
@@ -95,7 +95,7 @@ final class PhoneFixture implements AutoCloseable {
 
     private final ManualClock dispatcherClock = new ManualClock(T0);
     private final Map<String, Alert> alerts = new ConcurrentHashMap<>();
-    private final Ports ports = new Ports(new ManualClock(T0));
+    private final TestPorts ports = new TestPorts(new ManualClock(T0));
     private final Vertx vertx;
     private final Store store;
     private final long epoch;
@@ -135,7 +135,7 @@ final class PhoneFixture implements AutoCloseable {
     PhoneFixture start(PhoneSettings phone) {
         settings = new PhoneSettings.Way(phone, "ann", way, ZoneOffset.UTC);
         var other = new PhoneSettings.Way(settings.phone(), "abe", way, ZoneOffset.UTC);
-        answering = vertx.deployVerticle(new PhoneAnswerVerticle(List.of(settings, other), member(), ports))
+        answering = vertx.deployVerticle(new PhoneAnswerVerticle(List.of(settings, other), member(), ports.answers, ports.phone))
                 .await();
         dispatch();
         return this;

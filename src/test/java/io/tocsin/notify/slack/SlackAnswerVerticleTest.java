@@ -15,7 +15,6 @@ import io.tocsin.notify.FakeAnswers;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.port.Answer;
-import io.tocsin.port.Ports;
 import io.tocsin.port.ReceiverAnswer;
 import io.tocsin.port.TestPorts;
 import io.vertx.core.Vertx;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class SlackAnswerVerticleTest {
     private FakeSlack slack;
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
     private FakeAnswers answers;
     private SlackAppReceiver receiver;
     private SlackAnswerVerticle verticle;
@@ -62,7 +61,7 @@ class SlackAnswerVerticleTest {
                 alertId -> CompletableFuture.completedStage(
                         List.of(Map.of("channel", "C0123", "ts", "1503435956.000001"))));
         verticle = new SlackAnswerVerticle(
-                List.of(settings), connector, new ManualClock(SampleNotifications.T0), any -> servedHere, ports);
+                List.of(settings), connector, new ManualClock(SampleNotifications.T0), any -> servedHere, ports.slack, ports.answers);
         verticle.recheck(); // members may change before the start
         vertx.deployVerticle(verticle).toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         deliver(1, ChangeKind.FIRED);

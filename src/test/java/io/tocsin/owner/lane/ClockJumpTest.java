@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A lane whose clock jumps and stays there. */
 class ClockJumpTest {
+    private final TestPorts ports = TestPorts.create();
     private final Vertx vertx = Vertx.vertx();
     private Store store;
     private RuleSet rules;
@@ -66,7 +67,7 @@ class ClockJumpTest {
         // a series too many would be refused: those of the monitor before the jump must not count any more
         get(TestLanes.deploy(vertx, 0, TestLanes.settings(rules, telemetry, 1), services));
         get(vertx.deployVerticle(
-                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, TestPorts.create())));
+                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
     }
 
     @AfterEach

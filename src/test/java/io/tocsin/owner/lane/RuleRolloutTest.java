@@ -18,7 +18,6 @@ import io.tocsin.monitor.RuleTexts;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.owner.ClusterRouter;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Query;
 import io.tocsin.port.RuleChange;
 import io.tocsin.port.TestPorts;
@@ -63,7 +62,7 @@ class RuleRolloutTest {
     private RuleSet milder;
 
     private ClusterDirectory directory;
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
 
     @BeforeEach
     void begin() throws Exception {
@@ -82,7 +81,7 @@ class RuleRolloutTest {
             get(TestLanes.deploy(vertx, lane, settings, services));
         }
         get(vertx.deployVerticle(
-                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, ports)));
+                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
         for (int i = 0; i < CLUSTERS; i++) {
             send("c" + i, i % 2 == 0 ? 89 : 95);
         }

@@ -19,7 +19,6 @@ import io.tocsin.monitor.RuleTexts;
 import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.owner.ClusterRouter;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Query;
 import io.tocsin.port.TestPorts;
 import io.tocsin.record.RecordingSettings;
@@ -114,7 +113,7 @@ class SlowStoreTest {
     private String lane;
     private RuleSet rules;
 
-    private final Ports ports = TestPorts.create();
+    private final TestPorts ports = TestPorts.create();
 
     @BeforeEach
     void begin() throws Exception {
@@ -142,7 +141,7 @@ class SlowStoreTest {
                 () -> silences);
         lane = get(TestLanes.deploy(vertx, 0, settings, services));
         get(vertx.deployVerticle(
-                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, ports)));
+                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
     }
 
     private Object callStore(Method method, Object[] args) throws Throwable {

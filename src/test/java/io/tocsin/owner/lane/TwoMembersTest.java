@@ -25,7 +25,6 @@ import io.tocsin.monitor.SampleTelemetry;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.owner.ClusterRouter;
 import io.tocsin.port.Command;
-import io.tocsin.port.Ports;
 import io.tocsin.port.Query;
 import io.tocsin.port.TestPorts;
 import io.tocsin.record.PackedTelemetry;
@@ -153,7 +152,7 @@ class TwoMembersTest {
     private Member west;
 
     private record Member(
-            Vertx vertx, String name, SimpleMeterRegistry registry, List<String> deployments, Ports ports) {
+            Vertx vertx, String name, SimpleMeterRegistry registry, List<String> deployments, TestPorts ports) {
         void send(Telemetry... messages) throws Exception {
             get(vertx.eventBus().request(Address.INTAKE, new TelemetryBatch(List.of(messages)), Address.LOCAL));
         }
@@ -241,9 +240,9 @@ class TwoMembersTest {
         for (int number = 0; number < LANES; number++) {
             deployments.add(get(TestLanes.deploy(vertx, number, lane, services)));
         }
-        Ports ports = TestPorts.create();
+        TestPorts ports = TestPorts.create();
         deployments.add(
-                0, get(vertx.deployVerticle(new ClusterRouter(directory, store, telemetry, view, registry, ports))));
+                0, get(vertx.deployVerticle(new ClusterRouter(directory, store, telemetry, view, registry, ports.commands, ports.queries))));
         Member member = new Member(vertx, name, registry, deployments, ports);
         members.add(member);
         return member;

@@ -1,0 +1,24 @@
+package io.tocsin.api;
+
+import io.tocsin.port.MonitorPorts;
+import io.tocsin.port.NotifyPorts;
+import io.tocsin.port.OnCallPorts;
+import io.tocsin.port.Port;
+import io.tocsin.port.RuleReloads;
+import io.tocsin.port.StatusReport;
+
+/**
+ * The parts of a member that the API calls. {@link ApiVerticle} gives each group of routes the ports that it needs.
+ *
+ * @param monitor alerts, clusters and silences
+ * @param onCall people and rotas
+ * @param notifiers receivers, and what people answer at their services
+ * @param targets the scraped targets, as {@code {targets: [...], problems: [{job, problem}]}}
+ * @param rules reloads; not served if the rules were given compiled
+ */
+public record ApiPorts(
+        MonitorPorts monitor,
+        OnCallPorts onCall,
+        NotifyPorts notifiers,
+        Port<StatusReport> targets,
+        Port<RuleReloads> rules) {}
