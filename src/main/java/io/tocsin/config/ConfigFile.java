@@ -18,11 +18,11 @@ record ConfigFile(Path path, YamlNode.Mapping keys, String hash) {
     /** Reads the file, and reports why it cannot. */
     static ConfigFile read(Path file, ProblemCollector report) {
         if (file == null) {
-            return new ConfigFile(null, new YamlNode.Mapping(ConfigPlace.NOWHERE), "");
+            return new ConfigFile(null, new YamlNode.Mapping(SettingPlace.NOWHERE), "");
         }
         // a pipe has its content once
         String hash = Files.isRegularFile(file) ? hash(file) : "";
-        ConfigPlace top = ConfigPlace.file(file.toString(), 1, 1);
+        SettingPlace top = SettingPlace.file(file.toString(), 1, 1);
         YamlNode root = YamlReader.read(
                 file,
                 (place, path, what, hint) -> report.problem(place, path, hint.isEmpty() ? what : what + "; " + hint));

@@ -81,9 +81,9 @@ public final class ConfigLoader {
             throws ConfigProblems {
         Settings settings = settings(source, tree, report);
         if (report.failed()) {
-            throw new ConfigProblems(report.problems(), report.warnings(), report.values());
+            throw ConfigProblems.of(report.problems(), report);
         }
-        return new LoadedConfig(settings, report.warnings(), report.values());
+        return LoadedConfig.of(settings, report);
     }
 
     /** @param copy the one that was read in the place of the file; null if none was */
@@ -163,26 +163,26 @@ public final class ConfigLoader {
     private static LoadedConfig validParts(
             ConfigSource source, ConfigFile file, ProblemCollector reading, LastInForce copy) throws ConfigProblems {
         YamlNode.Mapping tree = tree(source, file.keys(), reading);
-        List<ConfigProblem> found = new ArrayList<>(reading.problems());
+        List<SettingProblem> found = new ArrayList<>(reading.problems());
         FaultyParts faulty = new FaultyParts(tree);
         ProblemCollector report = new ProblemCollector();
         Settings settings = settings(source, tree, report);
         found.addAll(report.problems());
         while (report.failed()) {
             if (!faulty.remove(report.problems())) {
-                throw new ConfigProblems(found, report.warnings(), report.values());
+                throw ConfigProblems.of(found, report);
             }
             report = new ProblemCollector();
             settings = settings(source, tree, report);
         }
         if (!found.stream().allMatch(problem -> FaultyParts.isOptional(problem.key()))) {
-            throw new ConfigProblems(found, report.warnings(), report.values());
+            throw ConfigProblems.of(found, report);
         }
         if (copy != null) {
             found.replaceAll(copy::explained);
         }
         LoadedConfig valid =
-                new LoadedConfig(withMistakes(settings, found, faulty.removed()), report.warnings(), report.values());
+                LoadedConfig.of(withMistakes(settings, found, faulty.removed()), report);
         return withOrigin(valid, source, file, tree, copy, faulty.removed());
     }
 
@@ -190,9 +190,9 @@ public final class ConfigLoader {
      * The settings with their mistakes in words. If only the log is left of the receivers, no heartbeat is sent either, so that
      * the external monitor raises an alarm.
      */
-    private static Settings withMistakes(Settings settings, List<ConfigProblem> found, List<String> removed) {
+    private static Settings withMistakes(Settings settings, List<SettingProblem> found, List<String> removed) {
         List<String> mistakes =
-                new ArrayList<>(found.stream().map(ConfigProblem::toString).toList());
+                new ArrayList<>(found.stream().map(SettingProblem::toString).toList());
         mistakes.addAll(leftOut(removed));
         boolean silent = settings.watchdog() != null
                 && removed.stream().anyMatch(part -> part.startsWith("receivers"))
@@ -292,7 +292,7 @@ public final class ConfigLoader {
         if (overrides.rules() != null) {
             path = overrides.rules();
             report.value(
-                    "rules.path", path.toString(), new ConfigPlace(ConfigPlace.Source.COMMAND_LINE, "--rules", 0, 0));
+                    "rules.path", path.toString(), new SettingPlace(SettingPlace.Source.COMMAND_LINE, "--rules", 0, 0));
         }
         return section.with("path", path).build(RulesSettings.class);
     }

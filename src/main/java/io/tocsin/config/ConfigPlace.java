@@ -21,34 +21,16 @@ public record ConfigPlace(Source source, String text, int line, int column) {
         COMMAND_LINE
     }
 
-    /** The place of a default. */
-    static final ConfigPlace NOWHERE = new ConfigPlace(Source.DEFAULT, "default", 0, 0);
-
     /** A place in a file; line and column from 1. */
     public static ConfigPlace file(String file, int line, int column) {
-        return new ConfigPlace(Source.FILE, file + ":" + line + ":" + column, line, column);
+        return of(SettingPlace.file(file, line, column));
     }
 
-    /** A file as a whole, such as one that is missing. */
-    static ConfigPlace file(String file) {
-        return new ConfigPlace(Source.FILE, file, 0, 0);
+    static ConfigPlace of(SettingPlace place) {
+        return new ConfigPlace(Source.valueOf(place.source().name()), place.text(), place.line(), place.column());
     }
 
-    static ConfigPlace set(String key) {
-        return new ConfigPlace(Source.COMMAND_LINE, "--set " + key, 0, 0);
-    }
-
-    static ConfigPlace variable(String name) {
-        return new ConfigPlace(Source.ENVIRONMENT, name, 0, 0);
-    }
-
-    /** The place some lines further down; this one outside files. */
-    ConfigPlace below(int lines) {
-        return source == Source.FILE ? file(text.replaceFirst(":\\d+:\\d+$", ""), line + lines, column) : this;
-    }
-
-    /** Whether the value is outside the file, where a list is one text. */
-    boolean inline() {
-        return source == Source.ENVIRONMENT || source == Source.COMMAND_LINE;
+    SettingPlace asRead() {
+        return new SettingPlace(SettingPlace.Source.valueOf(source.name()), text, line, column);
     }
 }

@@ -1,6 +1,6 @@
 package io.tocsin.config;
 
-import io.tocsin.model.Text;
+import java.util.List;
 
 /**
  * One problem of the configuration.
@@ -13,13 +13,22 @@ public record ConfigProblem(ConfigPlace place, String key, String what) {
     /** {@code config/tocsin.yaml:12:5: receivers.slack.url: set either url or url_file, not both}. */
     @Override
     public String toString() {
-        return Text.clean(place.text()) + ": " + message();
+        return asRead().toString();
     }
 
     /** The key and the problem, without the place. */
     public String message() {
-        boolean placeHasKey = place.source() == ConfigPlace.Source.COMMAND_LINE
-                && place.text().equals("--set " + key);
-        return Text.clean((key.isEmpty() || placeHasKey ? "" : key + ": ") + what);
+        return asRead().message();
+    }
+
+    /** The problems that readers have found, as programs that load a configuration get them. */
+    static List<ConfigProblem> of(List<SettingProblem> found) {
+        return found.stream()
+                .map(one -> new ConfigProblem(ConfigPlace.of(one.place()), one.key(), one.what()))
+                .toList();
+    }
+
+    private SettingProblem asRead() {
+        return new SettingProblem(place.asRead(), key, what);
     }
 }

@@ -261,14 +261,14 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** Where a name was written; the place of its section if it is not set. */
-    ConfigPlace place(String key) {
+    SettingPlace place(String key) {
         return written.place(key);
     }
 
     /** The place of a line, from 1, of the template of a key. */
-    ConfigPlace line(String key, int number) {
+    SettingPlace line(String key, int number) {
         if (isSet(key + Key.FILE) && node(key + Key.FILE) instanceof YamlNode.Scalar file) {
-            return ConfigPlace.file(file.text().strip(), number, 1);
+            return SettingPlace.file(file.text().strip(), number, 1);
         }
         // a block begins below its indicator
         return isSet(key) && node(key) instanceof YamlNode.Scalar leaf
@@ -277,8 +277,8 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** Where each name that is set was written, in the order of the file. */
-    Map<String, ConfigPlace> places() {
-        Map<String, ConfigPlace> places = new LinkedHashMap<>();
+    Map<String, SettingPlace> places() {
+        Map<String, SettingPlace> places = new LinkedHashMap<>();
         written.entries().keySet().stream().filter(this::isSet).forEach(key -> places.put(key, place(key)));
         return places;
     }
@@ -294,7 +294,7 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** The same for a place within its value. */
-    void problem(ConfigPlace place, String key, String what) {
+    void problem(SettingPlace place, String key, String what) {
         used.add(written(key));
         report.problem(place, full(written(key)), what);
     }
@@ -321,7 +321,7 @@ final class ConfigSection implements AutoCloseable {
 
     /** Records the value in force as it may be shown. */
     void show(String key, Object value) {
-        report.value(full(key), Objects.toString(value, ""), isSet(key) ? place(key) : ConfigPlace.NOWHERE);
+        report.value(full(key), Objects.toString(value, ""), isSet(key) ? place(key) : SettingPlace.NOWHERE);
     }
 
     /** Accepts whatever keys are not read, as a problem keeps them from being checked. */

@@ -51,7 +51,7 @@ public final class ExportersReader {
     }
 
     /** Whether a mistake is in these files. */
-    public static boolean concerns(ConfigProblem mistake) {
+    public static boolean concerns(SettingProblem mistake) {
         return mistake.key().startsWith(SECTION + ".");
     }
 
@@ -61,7 +61,7 @@ public final class ExportersReader {
             report.problem(
                     root.place(SECTION), SECTION, "is not a key; write a file exporters/NAME.yaml beside this one");
         }
-        YamlNode.Mapping all = new YamlNode.Mapping(ConfigPlace.NOWHERE);
+        YamlNode.Mapping all = new YamlNode.Mapping(SettingPlace.NOWHERE);
         Path folder = folder(config);
         if (!Files.isDirectory(folder)) {
             SHIPPED.forEach(name -> add(all, name, shipped(name, report)));
@@ -73,18 +73,18 @@ public final class ExportersReader {
                         name = name.substring(0, name.length() - YAML.length());
                         add(all, name, YamlReader.read(file, problems(name, report)));
                     } else if (name.endsWith(".yml")) {
-                        ConfigPlace place = ConfigPlace.file(file.toString(), 1, 1);
+                        SettingPlace place = SettingPlace.file(file.toString(), 1, 1);
                         report.warning(place, SECTION, "this file is ignored; rename it to end with .yaml");
                     }
                 }
             } catch (IOException fault) {
                 report.problem(
-                        ConfigPlace.file(folder.toString(), 1, 1),
+                        SettingPlace.file(folder.toString(), 1, 1),
                         SECTION,
                         "cannot be read: " + Text.clean(fault.getMessage()));
             }
         }
-        root.entries().put(SECTION, new YamlNode.Entry(ConfigPlace.NOWHERE, all));
+        root.entries().put(SECTION, new YamlNode.Entry(SettingPlace.NOWHERE, all));
     }
 
     private static void add(YamlNode.Mapping all, String name, YamlNode file) {

@@ -54,9 +54,9 @@ final class FaultyParts {
     }
 
     /** Removes the smallest part that each mistake is in; returns whether there was one. */
-    boolean remove(List<ConfigProblem> problems) {
+    boolean remove(List<SettingProblem> problems) {
         Set<String> gone = new HashSet<>();
-        for (ConfigProblem problem : problems) {
+        for (SettingProblem problem : problems) {
             // a part with several mistakes is removed once, not what it was in too
             String key = problem.key() + ".";
             if (gone.stream().noneMatch(part -> key.startsWith(part + ".")) && remove(problem.key())) {
@@ -92,7 +92,7 @@ final class FaultyParts {
         List<YamlNode> valid = items.stream()
                 .filter(item -> item instanceof YamlNode.Scalar one && OnCallReader.isCountryCode(one.text()))
                 .toList();
-        ConfigPlace at = place.in.place(place.name);
+        SettingPlace at = place.in.place(place.name);
         return new YamlNode.Entry(at, new YamlNode.Sequence(at, valid.size() == items.size() ? List.of() : valid));
     }
 

@@ -26,7 +26,7 @@ final class HeadersReader {
             String name = declared.name();
             Secret value = (Secret) section.value(declared);
             // a variable cannot contain the - of a header
-            String header = place.source() == ConfigPlace.Source.ENVIRONMENT ? name.replace('_', '-') : name;
+            String header = place.source() == SettingPlace.Source.ENVIRONMENT ? name.replace('_', '-') : name;
             if (!NAME.matcher(header).matches() || RESERVED.contains(header.toLowerCase(Locale.ROOT))) {
                 section.problem(key, "is not a header that can be set here");
             } else if (value != null && !VALUE.matcher(value.reveal()).matches()) {

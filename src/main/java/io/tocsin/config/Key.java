@@ -126,7 +126,7 @@ record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, Key> ke
     Key with(Attribute attribute, String text) {
         Map<Attribute, YamlNode> changed = new EnumMap<>(Attribute.class);
         changed.putAll(attributes);
-        changed.put(attribute, new YamlNode.Scalar(ConfigPlace.NOWHERE, text, text));
+        changed.put(attribute, new YamlNode.Scalar(SettingPlace.NOWHERE, text, text));
         return new Key(name, changed, keys, kinds);
     }
 

@@ -23,9 +23,9 @@ final class LastInForce {
     private final boolean empty;
 
     /** The place of the secrets that the copy of an earlier release lacks; null if this copy was not read. */
-    private final ConfigPlace lacking;
+    private final SettingPlace lacking;
 
-    private LastInForce(Supplier<JsonNode> keys, boolean empty, ConfigPlace lacking) {
+    private LastInForce(Supplier<JsonNode> keys, boolean empty, SettingPlace lacking) {
         this.keys = keys;
         this.empty = empty;
         this.lacking = lacking;
@@ -99,21 +99,21 @@ final class LastInForce {
             return Optional.empty();
         }
         JsonNode keys = new HashedSecrets(source.file()).restored(document.path("keys"));
-        ConfigPlace lacking = ConfigPlace.file(file + " (of an earlier release)");
+        SettingPlace lacking = SettingPlace.file(file + " (of an earlier release)");
         LastInForce copy = new LastInForce(() -> keys, keys.isEmpty(), lacking);
-        return copy.node(keys, ConfigPlace.file(file.toString())) instanceof YamlNode.Mapping tree
+        return copy.node(keys, SettingPlace.file(file.toString())) instanceof YamlNode.Mapping tree
                 ? Optional.of(new Saved(copy, tree, document.path("waiting").asText()))
                 : Optional.empty();
     }
 
     /** The same mistake of this copy; in plain words if it is about a secret that the copy lacks. */
-    ConfigProblem explained(ConfigProblem problem) {
+    SettingProblem explained(SettingProblem problem) {
         return problem.place().equals(lacking)
-                ? new ConfigProblem(problem.place(), problem.key(), "is not copied, and the file no longer has it")
+                ? new SettingProblem(problem.place(), problem.key(), "is not copied, and the file no longer has it")
                 : problem;
     }
 
-    private YamlNode node(JsonNode json, ConfigPlace place) {
+    private YamlNode node(JsonNode json, SettingPlace place) {
         if (HashedSecrets.isHashed(json)) {
             return new YamlNode.Sequence(lacking, List.of());
         }

@@ -15,6 +15,11 @@ public record LoadedConfig(Settings settings, List<ConfigProblem> warnings, List
         values = List.copyOf(values);
     }
 
+    /** The settings with the warnings and values that were collected while they were read. */
+    static LoadedConfig of(Settings settings, ProblemCollector report) {
+        return new LoadedConfig(settings, ConfigProblem.of(report.warnings()), Value.of(report.values()));
+    }
+
     /**
      * One value in force.
      *
@@ -22,5 +27,11 @@ public record LoadedConfig(Settings settings, List<ConfigProblem> warnings, List
      * @param shown the value as it may be shown
      * @param from where it was set, {@code default} if nowhere
      */
-    public record Value(String key, String shown, String from) {}
+    public record Value(String key, String shown, String from) {
+        static List<Value> of(List<SettingValue> read) {
+            return read.stream()
+                    .map(one -> new Value(one.key(), one.shown(), one.from()))
+                    .toList();
+        }
+    }
 }

@@ -12,7 +12,7 @@ public final class MaintenanceReader {
     private MaintenanceReader() {}
 
     /** The windows below the key {@code maintenance} of another file; their default zone is UTC. */
-    public static List<MaintenanceSettings> read(YamlNode.Mapping keys, Consumer<ConfigProblem> problems) {
+    public static List<MaintenanceSettings> read(YamlNode.Mapping keys, Consumer<SettingProblem> problems) {
         ProblemCollector report = new ProblemCollector();
         ConfigSection root = new ConfigSection(keys, report);
         List<MaintenanceSettings> windows = read(root, ZoneOffset.UTC);

@@ -56,7 +56,7 @@ public final class OnCallReader {
     }
 
     /** The people and rotas below the key {@code oncall} of another file; their default zone is UTC. */
-    public static OnCallSettings read(YamlNode.Mapping keys, Consumer<ConfigProblem> problems) {
+    public static OnCallSettings read(YamlNode.Mapping keys, Consumer<SettingProblem> problems) {
         ProblemCollector report = new ProblemCollector();
         OnCallSettings settings = new OnCallReader(Map.of(), Set.of(), Set.of(WayKind.values()))
                 .read(new ConfigSection(keys, report), ZoneOffset.UTC, ZoneOffset.UTC);

@@ -26,7 +26,7 @@ final class OverrideLayers {
         new TreeMap<>(variables).forEach((name, value) -> {
             if (name.toUpperCase(Locale.ROOT).startsWith(PREFIX)) {
                 put(
-                        ConfigPlace.variable(name),
+                        SettingPlace.variable(name),
                         List.of(name.substring(PREFIX.length()).split("__", -1)),
                         value,
                         true);
@@ -36,10 +36,10 @@ final class OverrideLayers {
 
     /** Applies {@code a.b=c}. */
     void commandLine(Map<String, String> sets) {
-        sets.forEach((key, value) -> put(ConfigPlace.set(key), Arrays.asList(key.split("\\.", -1)), value, false));
+        sets.forEach((key, value) -> put(SettingPlace.set(key), Arrays.asList(key.split("\\.", -1)), value, false));
     }
 
-    private void put(ConfigPlace place, List<String> path, String value, boolean ignoreCase) {
+    private void put(SettingPlace place, List<String> path, String value, boolean ignoreCase) {
         if (path.stream().anyMatch(String::isBlank)) {
             report.problem(
                     place, "", "is not a key; write words with " + (ignoreCase ? "__" : "a dot") + " between them");
@@ -71,7 +71,7 @@ final class OverrideLayers {
         return end;
     }
 
-    private YamlNode.Mapping childOf(YamlNode.Mapping at, String key, String full, ConfigPlace place) {
+    private YamlNode.Mapping childOf(YamlNode.Mapping at, String key, String full, SettingPlace place) {
         YamlNode present = at.get(key);
         if (present instanceof YamlNode.Mapping branch) {
             return branch;

@@ -13,29 +13,29 @@ import java.util.regex.Pattern;
 final class ProblemCollector {
     private static final Pattern DERIVED = Pattern.compile("receivers\\.[^:]+:\\w+=");
 
-    private final List<ConfigProblem> problems = new ArrayList<>();
-    private final List<ConfigProblem> warnings = new ArrayList<>();
-    private final Map<String, LoadedConfig.Value> values = new LinkedHashMap<>();
+    private final List<SettingProblem> problems = new ArrayList<>();
+    private final List<SettingProblem> warnings = new ArrayList<>();
+    private final Map<String, SettingValue> values = new LinkedHashMap<>();
     private final Set<String> unreadable = new HashSet<>();
 
-    void problem(ConfigPlace place, String key, String what) {
+    void problem(SettingPlace place, String key, String what) {
         if (unreadable.stream().noneMatch(above -> (key + ".").startsWith(above + "."))) {
-            problems.add(new ConfigProblem(place, key, what));
+            problems.add(new SettingProblem(place, key, what));
         }
     }
 
     /** Reports a value of the wrong form. What follows from that, such as keys that are missing in it, is not reported. */
-    void wrongForm(ConfigPlace place, String key, String what) {
+    void wrongForm(SettingPlace place, String key, String what) {
         problem(place, key, what);
         unreadable.add(key);
     }
 
-    void warning(ConfigPlace place, String key, String what) {
-        warnings.add(new ConfigProblem(place, key, what));
+    void warning(SettingPlace place, String key, String what) {
+        warnings.add(new SettingProblem(place, key, what));
     }
 
-    void value(String key, String shown, ConfigPlace from) {
-        values.put(key, new LoadedConfig.Value(key, shown, from.text()));
+    void value(String key, String shown, SettingPlace from) {
+        values.put(key, new SettingValue(key, shown, from.text()));
     }
 
     boolean hasProblem(String key) {
@@ -46,16 +46,16 @@ final class ProblemCollector {
         return !problems.isEmpty();
     }
 
-    List<ConfigProblem> problems() {
+    List<SettingProblem> problems() {
         return once(problems);
     }
 
-    List<ConfigProblem> warnings() {
+    List<SettingProblem> warnings() {
         return once(warnings);
     }
 
     /** In the order of their places. Receivers that are derived for a label do not repeat what is wrong with their origin. */
-    private static List<ConfigProblem> once(List<ConfigProblem> all) {
+    private static List<SettingProblem> once(List<SettingProblem> all) {
         return all.stream()
                 .distinct()
                 .filter(one -> !DERIVED.matcher(one.key()).lookingAt()
@@ -67,12 +67,12 @@ final class ProblemCollector {
                 .toList();
     }
 
-    List<LoadedConfig.Value> values() {
+    List<SettingValue> values() {
         return List.copyOf(values.values());
     }
 
-    private static Comparator<ConfigProblem> byPlace() {
-        return Comparator.comparing((ConfigProblem p) -> p.place().source())
+    private static Comparator<SettingProblem> byPlace() {
+        return Comparator.comparing((SettingProblem p) -> p.place().source())
                 .thenComparingInt(p -> p.place().line())
                 .thenComparingInt(p -> p.place().column());
     }

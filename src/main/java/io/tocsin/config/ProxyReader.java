@@ -34,7 +34,7 @@ final class ProxyReader {
                 .findFirst()
                 .filter(name -> section.get(key) == null && section.get(key + "_file") == null)
                 .ifPresent(name -> {
-                    ConfigPlace place = ConfigPlace.variable(name);
+                    SettingPlace place = SettingPlace.variable(name);
                     String value = environment.get(name);
                     section.entries().put(key, new YamlNode.Entry(place, new YamlNode.Scalar(place, value, value)));
                 }));
@@ -45,7 +45,7 @@ final class ProxyReader {
 
     static ProxySettings read(ConfigSection section) {
         // the variable is written for other programs, which skip what they cannot read; the other hosts must count
-        boolean shared = section.place("no_proxy").source() == ConfigPlace.Source.ENVIRONMENT;
+        boolean shared = section.place("no_proxy").source() == SettingPlace.Source.ENVIRONMENT;
         List<String> direct = new ArrayList<>();
         // it is also written with blanks
         section.list("no_proxy").stream()

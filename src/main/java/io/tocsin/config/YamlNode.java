@@ -8,7 +8,7 @@ import java.util.Map;
 /** A node of a YAML file with its place. */
 public sealed interface YamlNode {
     /** Where the value begins. */
-    ConfigPlace place();
+    SettingPlace place();
 
     /** The node as maps, lists and plain values. */
     Object plain();
@@ -19,12 +19,12 @@ public sealed interface YamlNode {
      * @param key the place of the key
      * @param value the value
      */
-    record Entry(ConfigPlace key, YamlNode value) {}
+    record Entry(SettingPlace key, YamlNode value) {}
 
     /** Keys with their values, in the order of the file. */
-    record Mapping(ConfigPlace place, Map<String, Entry> entries) implements YamlNode {
+    record Mapping(SettingPlace place, Map<String, Entry> entries) implements YamlNode {
         /** An empty mapping. */
-        Mapping(ConfigPlace place) {
+        Mapping(SettingPlace place) {
             this(place, new LinkedHashMap<>());
         }
 
@@ -42,14 +42,14 @@ public sealed interface YamlNode {
         }
 
         /** The place of a key; that of the mapping if the key is missing. */
-        public ConfigPlace place(String key) {
+        public SettingPlace place(String key) {
             Entry entry = entries.get(key);
             return entry == null ? place : entry.key();
         }
     }
 
     /** A list. */
-    record Sequence(ConfigPlace place, List<YamlNode> items) implements YamlNode {
+    record Sequence(SettingPlace place, List<YamlNode> items) implements YamlNode {
         @Override
         public List<Object> plain() {
             List<Object> plain = new ArrayList<>();
@@ -64,5 +64,5 @@ public sealed interface YamlNode {
      * @param text as written; null for an empty value
      * @param plain a text, number or boolean; null for an empty value
      */
-    record Scalar(ConfigPlace place, String text, Object plain) implements YamlNode {}
+    record Scalar(SettingPlace place, String text, Object plain) implements YamlNode {}
 }

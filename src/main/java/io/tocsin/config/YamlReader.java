@@ -51,7 +51,7 @@ public final class YamlReader {
          * @param what what was found
          * @param hint what to do about it; may be empty
          */
-        void add(ConfigPlace place, String path, String what, String hint);
+        void add(SettingPlace place, String path, String what, String hint);
     }
 
     /**
@@ -59,13 +59,13 @@ public final class YamlReader {
      * be read.
      */
     public static YamlNode read(Path path, Problems problems) {
-        ConfigPlace top = ConfigPlace.file(path.toString(), 1, 1);
+        SettingPlace top = SettingPlace.file(path.toString(), 1, 1);
         try {
             return read(path.toString(), bytes(path), problems);
         } catch (TooLargeException fault) {
             problems.add(top, "", fault.getMessage(), "");
         } catch (NoSuchFileException fault) {
-            problems.add(ConfigPlace.file(path.toString()), "", "no such file or folder", "");
+            problems.add(SettingPlace.file(path.toString()), "", "no such file or folder", "");
         } catch (IOException fault) {
             problems.add(top, "", "cannot be read: " + Text.clean(fault.getMessage()), "");
         }
@@ -92,7 +92,7 @@ public final class YamlReader {
 
     /** The same for the content of a file that is read already. */
     static YamlNode read(String file, byte[] content, Problems problems) {
-        ConfigPlace top = ConfigPlace.file(file, 1, 1);
+        SettingPlace top = SettingPlace.file(file, 1, 1);
         String text = "";
         try {
             text = FileText.decode(content);
@@ -101,7 +101,7 @@ public final class YamlReader {
             }
         } catch (FileText.UnknownEncodingException fault) {
             problems.add(
-                    ConfigPlace.file(file, fault.line(), fault.column()), "", "is " + fault.what(), "save it as UTF-8");
+                    SettingPlace.file(file, fault.line(), fault.column()), "", "is " + fault.what(), "save it as UTF-8");
         } catch (JsonProcessingException fault) {
             reportSyntax(file, text, fault, problems);
         } catch (IOException fault) {
@@ -114,7 +114,7 @@ public final class YamlReader {
 
     /** Names the usual causes of a syntax error, which the parser notices in their line or the next. */
     private static void reportSyntax(String file, String text, JsonProcessingException fault, Problems problems) {
-        ConfigPlace place = place(file, fault);
+        SettingPlace place = place(file, fault);
         List<String> lines = text.lines().toList();
         for (int number = Math.min(place.line(), lines.size()); number >= Math.max(1, place.line() - 1); number--) {
             String line = lines.get(number - 1);
@@ -122,7 +122,7 @@ public final class YamlReader {
             int tab = line.substring(0, indent).indexOf('\t');
             if (tab >= 0) {
                 problems.add(
-                        ConfigPlace.file(file, number, tab + 1),
+                        SettingPlace.file(file, number, tab + 1),
                         "",
                         "a tab begins the line",
                         "YAML is indented with spaces");
@@ -130,7 +130,7 @@ public final class YamlReader {
             }
             String key = keyWithoutBlank(line.substring(indent));
             if (key != null) {
-                problems.add(ConfigPlace.file(file, number, indent + 1), "", "write a blank after " + key, "");
+                problems.add(SettingPlace.file(file, number, indent + 1), "", "write a blank after " + key, "");
                 return;
             }
         }
@@ -145,7 +145,7 @@ public final class YamlReader {
 
     private YamlNode document() throws IOException {
         if (parser.nextToken() == null) {
-            return new YamlNode.Scalar(ConfigPlace.file(file, 1, 1), null, null);
+            return new YamlNode.Scalar(SettingPlace.file(file, 1, 1), null, null);
         }
         YamlNode root = value("");
         if (parser.nextToken() != null) {
@@ -155,7 +155,7 @@ public final class YamlReader {
     }
 
     private YamlNode value(String path) throws IOException {
-        ConfigPlace place = here();
+        SettingPlace place = here();
         if (++depth > MAX_DEPTH) {
             throw new JsonParseException(parser, "nested deeper than " + MAX_DEPTH + " levels");
         }
@@ -179,12 +179,12 @@ public final class YamlReader {
         return node;
     }
 
-    private YamlNode.Mapping mapping(ConfigPlace place, String path) throws IOException {
+    private YamlNode.Mapping mapping(SettingPlace place, String path) throws IOException {
         YamlNode.Mapping mapping = new YamlNode.Mapping(place);
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String key = parser.currentName();
             String full = path.isEmpty() ? key : path + "." + key;
-            ConfigPlace at = here();
+            SettingPlace at = here();
             parser.nextToken();
             YamlNode.Entry first = mapping.entries().putIfAbsent(key, new YamlNode.Entry(at, value(full)));
             if (first != null) {
@@ -199,7 +199,7 @@ public final class YamlReader {
     }
 
     /** Jackson returns an alias as the text of its name. */
-    private YamlNode text(ConfigPlace place, String path) throws IOException {
+    private YamlNode text(SettingPlace place, String path) throws IOException {
         if (parser.isCurrentAlias()) {
             problems.add(place, path, "YAML aliases (*name) are not supported", "write the value out");
             return new YamlNode.Scalar(place, null, null);
@@ -207,22 +207,22 @@ public final class YamlReader {
         return new YamlNode.Scalar(place, parser.getText(), parser.getText());
     }
 
-    private ConfigPlace here() {
+    private SettingPlace here() {
         return place(file, parser.currentTokenLocation());
     }
 
-    private static ConfigPlace place(String file, JsonLocation at) {
+    private static SettingPlace place(String file, JsonLocation at) {
         return at == null
-                ? ConfigPlace.file(file, 1, 1)
-                : ConfigPlace.file(file, Math.max(1, at.getLineNr()), Math.max(1, at.getColumnNr()));
+                ? SettingPlace.file(file, 1, 1)
+                : SettingPlace.file(file, Math.max(1, at.getLineNr()), Math.max(1, at.getColumnNr()));
     }
 
     /** The message contains the place where the context began and then that of the problem. */
-    private static ConfigPlace place(String file, JsonProcessingException fault) {
-        ConfigPlace place = place(file, fault.getLocation());
+    private static SettingPlace place(String file, JsonProcessingException fault) {
+        SettingPlace place = place(file, fault.getLocation());
         Matcher named = PLACE.matcher(String.valueOf(fault.getOriginalMessage()));
         while (named.find()) {
-            place = ConfigPlace.file(file, Integer.parseInt(named.group(1)), Integer.parseInt(named.group(2)));
+            place = SettingPlace.file(file, Integer.parseInt(named.group(1)), Integer.parseInt(named.group(2)));
         }
         return place;
     }

@@ -1,6 +1,6 @@
 package io.tocsin.cli.scenario;
 
-import io.tocsin.config.ConfigPlace;
+import io.tocsin.config.SettingPlace;
 import io.tocsin.config.YamlNode;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.DidYouMean;
@@ -23,7 +23,7 @@ final class ScenarioProblems {
         this.file = file;
     }
 
-    void add(ConfigPlace place, String what, String hint) {
+    void add(SettingPlace place, String what, String hint) {
         boolean known =
                 problems.stream().anyMatch(other -> other.line() == place.line() && other.column() == place.column());
         if (problems.size() < MAX_PROBLEMS && !known) {

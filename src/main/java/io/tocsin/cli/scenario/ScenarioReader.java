@@ -1,6 +1,6 @@
 package io.tocsin.cli.scenario;
 
-import io.tocsin.config.ConfigPlace;
+import io.tocsin.config.SettingPlace;
 import io.tocsin.config.MaintenanceReader;
 import io.tocsin.config.OnCallReader;
 import io.tocsin.config.YamlNode;
@@ -54,7 +54,7 @@ public final class ScenarioReader {
 
     /** The keys of a file; null, after reporting why, if there are none. */
     private static YamlNode.Mapping keys(Path path, ScenarioProblems problems) {
-        ConfigPlace top = ConfigPlace.file(path.toString(), 1, 1);
+        SettingPlace top = SettingPlace.file(path.toString(), 1, 1);
         try {
             if (Files.exists(path) && !Files.isRegularFile(path)) {
                 problems.add(top, "is not a regular file", "");

@@ -1,6 +1,6 @@
 package io.tocsin.cli.scenario;
 
-import io.tocsin.config.ConfigPlace;
+import io.tocsin.config.SettingPlace;
 import io.tocsin.config.YamlNode;
 import io.tocsin.evaluate.rules.RouteFiles;
 import io.tocsin.model.LabelMatcher;
@@ -135,7 +135,7 @@ final class TimelineReader {
         return at;
     }
 
-    private void add(Duration at, ConfigPlace place, Scenario.Action action) {
+    private void add(Duration at, SettingPlace place, Scenario.Action action) {
         if (action != null) {
             actions.add(new Scenario.TimedAction(at, place.line(), action));
         }
@@ -278,7 +278,7 @@ final class TimelineReader {
     }
 
     /** Adds a silence at the time at which it begins. */
-    private void silence(YamlNode node, ConfigPlace place, Duration at) {
+    private void silence(YamlNode node, SettingPlace place, Duration at) {
         if (!(node instanceof YamlNode.Mapping silence)) {
             problems.expected(node, "silence", "{matchers: [node=n1], for: 2h, by: ann}");
             return;
