@@ -1,6 +1,6 @@
 package io.tocsin.config;
 
-import io.tocsin.collect.probe.ProbeSettings;
+import java.net.URISyntaxException;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Secret;
 import java.net.URI;
@@ -29,7 +29,13 @@ final class Addresses {
 
     /** Parses an http or https URL whose host has no underscore; empty for anything else. */
     static Optional<URI> web(String text) {
-        return ProbeSettings.Http.parse(text).filter(url -> url.getHost() != null);
+        try {
+            URI url = new URI(text.strip());
+            boolean web = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
+            return web && url.getHost() != null ? Optional.of(url) : Optional.empty();
+        } catch (URISyntaxException invalid) {
+            return Optional.empty();
+        }
     }
 
     /**

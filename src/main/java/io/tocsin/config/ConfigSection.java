@@ -38,6 +38,7 @@ final class ConfigSection implements AutoCloseable {
     private final Map<String, Object> values = new HashMap<>();
     private final Map<String, ConfigSection> sections = new LinkedHashMap<>();
     private final Set<String> used = new LinkedHashSet<>();
+    private final Map<String, Function<String, ?>> parsers = new HashMap<>();
     private final Key declaration;
 
     /** The top level. */
@@ -79,6 +80,21 @@ final class ConfigSection implements AutoCloseable {
                             .with(attribute, value instanceof Duration time ? Text.duration(time) : value.toString()));
         }
         return this;
+    }
+
+    /**
+     * Sets how the text of a key that is not read yet becomes its value, instead of its declared type.
+     *
+     * @param parser is called for each item of a list. It refuses a text with an {@link IllegalArgumentException} that says what
+     *     is wrong and what is allowed, and that does not repeat a secret
+     */
+    ConfigSection parsedBy(String key, Function<String, ?> parser) {
+        parsers.put(declared(key).name(), parser);
+        return this;
+    }
+
+    Function<String, ?> parser(Key key) {
+        return parsers.getOrDefault(key.name(), key.type()::parse);
     }
 
     /** Sets the default of a key that is not read yet; nothing for null. */

@@ -15,7 +15,7 @@ final class HttpReader {
 
     /** @param data the folder for all files that Tocsin writes */
     static HttpSettings read(ConfigSection root, Path data) {
-        ConfigSection section = root.section("http");
+        ConfigSection section = root.section("http").parsedBy("trusted_proxies", HttpSettings::checkedProxy);
         String host = section.text("host");
         boolean open = !Loopback.is(host);
         HttpSettings http = section.byDefault("intake_limit", open ? HttpSettings.INTAKE_LIMIT : 0)

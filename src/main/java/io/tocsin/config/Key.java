@@ -141,7 +141,7 @@ record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, Key> ke
 
     /** The allowed values; empty if they are not enumerated. */
     List<String> choices() {
-        return has(Attribute.ONE_OF) ? list(Attribute.ONE_OF) : type().choices();
+        return list(Attribute.ONE_OF);
     }
 
     /** The other name under which it can be set, its synonym or that for a file; null for none. */

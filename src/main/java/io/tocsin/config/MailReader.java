@@ -1,5 +1,6 @@
 package io.tocsin.config;
 
+import io.tocsin.model.Text;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Secret;
 import io.tocsin.notify.mail.MailSettings;
@@ -28,6 +29,7 @@ final class MailReader {
 
     /** @param keys has what all receivers have */
     static MailSettings read(ConfigSection entry, RecordBuilder keys) {
+        entry.parsedBy("from", MailReader::address).parsedBy("to", MailReader::address);
         entry.byDefault("job_output", true);
         if (entry.<Boolean>value("allow_http") && !entry.has("oauth")) {
             entry.warning("allow_http", "has no effect without oauth; mail to another host is always encrypted");
@@ -117,5 +119,11 @@ final class MailReader {
                     "names no provider; set tenant for Microsoft 365, service_account_file or refresh_token_file for Google, or token_url");
         }
         return section.build(Client.class);
+    }
+
+    private static Address address(String text) {
+        return Address.parse(text)
+                .orElseThrow(() -> new IllegalArgumentException(Text.quoted(text, 80)
+                        + " is not a mail address; write ann@example.org or Ann <ann@example.org>"));
     }
 }

@@ -44,6 +44,7 @@ final class ProxyReader {
     }
 
     static ProxySettings read(ConfigSection section) {
+        section.parsedBy("https", ProxyReader::proxy).parsedBy("http", ProxyReader::proxy);
         // the variable is written for other programs, which skip what they cannot read; the other hosts must count
         boolean shared = section.place("no_proxy").source() == SettingPlace.Source.ENVIRONMENT;
         List<String> direct = new ArrayList<>();
@@ -64,5 +65,10 @@ final class ProxyReader {
         section.show("https", proxies.https());
         section.show("http", proxies.http());
         return proxies;
+    }
+
+    /** Null for {@code none}. */
+    private static ProxySettings.Proxy proxy(String text) {
+        return text.equals("none") ? null : ProxySettings.Proxy.parse(text);
     }
 }

@@ -1,5 +1,6 @@
 package io.tocsin.config;
 
+import io.tocsin.collect.scrape.ScrapeProtocol;
 import io.tocsin.collect.scrape.HttpDiscoverySettings;
 import io.tocsin.collect.scrape.ScrapeSettings;
 import io.tocsin.connect.ClientTlsSettings;
@@ -21,6 +22,8 @@ final class ScrapeReader {
     private ScrapeReader() {}
 
     static ScrapeSettings read(ConfigSection entry) {
+        entry.parsedBy("targets", ScrapeReader::target);
+        entry.parsedBy("fallback_scrape_protocol", name -> ScrapeProtocol.named(name).orElseThrow());
         if (!entry.has("http_sd")
                 && Stream.of("targets", "files", "dns")
                         .allMatch(key -> entry.list(key).isEmpty() && entry.isValid(key))) {
@@ -45,6 +48,13 @@ final class ScrapeReader {
         // the files may be written after the start
         job.problemsOfFiles().forEach(problem -> entry.warning("files", Text.clean(problem)));
         return job;
+    }
+
+    private static String target(String text) {
+        ScrapeSettings.problem(text).ifPresent(problem -> {
+            throw new IllegalArgumentException(problem);
+        });
+        return text;
     }
 
     private static ScrapeSettings.Limits limits(ConfigSection entry) {

@@ -80,7 +80,7 @@ final class ValueReader {
         Object value = text == null ? null : checked(text);
         if (value == null && key.has(DEFAULT)) {
             text = key.get(DEFAULT);
-            value = type.parse(text);
+            value = section.parser(key).apply(text);
         }
         section.show(
                 name,
@@ -95,7 +95,7 @@ final class ValueReader {
             return refuse(invalid(text, "unknown " + name + " {value}{hint}"));
         }
         try {
-            Object value = type.parse(text);
+            Object value = section.parser(key).apply(text);
             return key.has(MIN) && !text.equals(key.get(DEFAULT)) ? inRange(value) : value;
         } catch (IllegalArgumentException wrong) {
             return refuse(
@@ -137,7 +137,7 @@ final class ValueReader {
                 orOne ? Stream.ofNullable(line()).toList() : section.isSet(name) ? items() : key.list(DEFAULT);
         section.show(name, orOne ? String.join("", texts) : texts);
         if (type != ValueType.COMMAND && texts.stream().anyMatch(text -> hasVariable(ConfigVariables.in(text)))) {
-            return key.list(DEFAULT).stream().map(type::parse).toList();
+            return key.list(DEFAULT).stream().<Object>map(section.parser(key)).toList();
         }
         if (texts.isEmpty() && key.has(REQUIRED)) {
             refuse("is missing; " + key.get(REQUIRED));

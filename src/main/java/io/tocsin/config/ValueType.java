@@ -1,24 +1,20 @@
 package io.tocsin.config;
 
-import io.tocsin.api.HttpSettings;
-import io.tocsin.collect.scrape.ScrapeProtocol;
-import io.tocsin.collect.scrape.ScrapeSettings;
-import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
 import io.tocsin.model.WeekTime;
-import io.tocsin.notify.mail.MailSettings;
-import io.tocsin.notify.webhook.WebhookSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** The types that keys are declared with. A value is a text unless its type names another class. */
+/**
+ * The types that keys are declared with. A value is a text unless its type names another class. For a value that only one
+ * feature knows, such as a mail address, the feature's reader calls {@link ConfigSection#parsedBy}.
+ */
 enum ValueType {
     /** One line. */
     TEXT,
@@ -46,18 +42,6 @@ enum ValueType {
     DATABASE,
     /** {@code host:port}. */
     HOST_PORT,
-    /** An IP address or a network. */
-    NETWORK,
-    /** A {@link ProxySettings.Proxy}; null for {@code none}. */
-    PROXY,
-    /** What is scraped: {@code host:port}, a host or a URL. */
-    TARGET,
-    /** A {@link ScrapeProtocol}. */
-    SCRAPE_PROTOCOL,
-    /** The name of a preset for webhooks. */
-    PRESET,
-    /** A {@link MailSettings.Address}. */
-    MAIL,
     /** A phone number or a sender of SMS; invisible direction marks in it are left out. */
     PHONE,
     /** A regular expression. */
@@ -72,13 +56,6 @@ enum ValueType {
     MAP,
     /** Secrets by the names of HTTP headers. */
     HEADERS;
-
-    /** The allowed values; empty if they are not enumerated. */
-    List<String> choices() {
-        return this == PRESET
-                ? WebhookSettings.presets()
-                : this == SCRAPE_PROTOCOL ? ScrapeProtocol.names() : List.of();
-    }
 
     /**
      * The value that a text stands for.
@@ -110,14 +87,6 @@ enum ValueType {
                         Addresses.hostPort(text).isEmpty(),
                         "is not a host and port; write host:port, port 1 to 65535",
                         text);
-            case NETWORK -> HttpSettings.checkedProxy(text);
-            case PROXY -> text.equals("none") ? null : ProxySettings.Proxy.parse(text);
-            case TARGET -> ScrapeSettings.problem(text).map(ValueType::refuse).orElse(text);
-            case SCRAPE_PROTOCOL -> ScrapeProtocol.named(text).orElseThrow();
-            case MAIL ->
-                MailSettings.Address.parse(text)
-                        .orElseThrow(() -> new IllegalArgumentException(Text.quoted(text, 80)
-                                + " is not a mail address; write ann@example.org or Ann <ann@example.org>"));
             case REGEX -> regex(text);
             case MATCHER -> LabelMatcher.parse(text);
             default -> text;

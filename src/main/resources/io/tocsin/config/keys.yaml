@@ -99,7 +99,7 @@ configuration:
         {type: number, min: 0, max: 1000000, example: 200, otherwise: "0 on loopback, 200 on other addresses",
          skippable: true, about: "telemetry requests per second that one client may send, 0 for no limit"}
       trusted_proxies:
-        {type: network, list: true, example: [10.0.0.5, "fd00::/8"], skippable: true, about: "reverse proxies, addresses or
+        {list: true, example: [10.0.0.5, "fd00::/8"], skippable: true, about: "reverse proxies, addresses or
          networks: limits and the audit log use the client's address in their X-Forwarded-For"}
       answer_links:
         {type: duration, default: 24h, min: 0s, max: 30d, about: "how long the link in a notification answers it without a
@@ -225,10 +225,10 @@ configuration:
     reload: true
     keys:
       https:
-        {type: proxy, secret: true, example: "http://user:password@proxy.example.org:3128",
+        {secret: true, example: "http://user:password@proxy.example.org:3128",
          about: "for https:// addresses; none: connect directly"}
       http:
-        {type: proxy, secret: true, example: "http://proxy.example.org:3128", about: "for http:// addresses; none: connect directly"}
+        {secret: true, example: "http://proxy.example.org:3128", about: "for http:// addresses; none: connect directly"}
       no_proxy:
         {list: true, example: [localhost, .example.org, 10.0.0.0/8], about: 'reached directly: names with their subdomains,
          addresses, networks, each with :port if it is for one port; or "*"'}
@@ -370,7 +370,7 @@ configuration:
         reload: true
         include: [headers, login]
         keys:
-          targets: {type: target, list: true, example: ["web-1:9100"], about: "host:port, host or URL each"}
+          targets: {list: true, example: ["web-1:9100"], about: "host:port, host or URL each"}
           files:
             {list: true, example: [targets/*.yaml], pattern: '([^*]*/)?[^/]*', about: as file_sd_configs reads them,
              invalid: "has a * in the name of a folder; allowed: in that of a file"}
@@ -393,7 +393,8 @@ configuration:
           honor_labels: {type: flag, default: false, about: "true: labels of the target's own replace them"}
           honor_timestamps: {type: flag, default: true, about: "false: samples are of the time of the scrape"}
           fallback_scrape_protocol:
-            {type: scrape_protocol, example: PrometheusText0.0.4, field: fallbackProtocol,
+            {one_of: [PrometheusText0.0.4, PrometheusText1.0.0, OpenMetricsText0.0.1, OpenMetricsText1.0.0],
+             example: PrometheusText0.0.4, field: fallbackProtocol,
              invalid: '"{value}" is not a format that Tocsin reads; allowed: {allowed}',
              about: the format of an answer with a wrong Content-Type}
           drop: {list: true, example: [go_*], about: names of metrics that are not wanted}
@@ -443,9 +444,9 @@ configuration:
               service_account: {secret: true, about: "Google Workspace: the JSON key, instead of the keys above"}
               token_url: {type: receiver_url, example: "https://login.example.org/token", otherwise: that of Microsoft or Google, about: gives tokens}
               scope: {otherwise: that for SMTP at Microsoft or Google, about: what tokens are for}
-          from: {type: mail, example: Tocsin <tocsin@example.org>, required: write the sender's address, about: the sender}
+          from: {example: Tocsin <tocsin@example.org>, required: write the sender's address, about: the sender}
           to:
-            {type: mail, list: true, example: [oncall@example.org], about: the recipients,
+            {list: true, example: [oncall@example.org], about: the recipients,
              required: "write a list of addresses, such as [oncall@example.org]"}
       slack:
         about: by an incoming webhook or an app
@@ -486,7 +487,9 @@ configuration:
         about: any service that takes HTTP requests, see docs/notifications.md#phones-and-chat-services
         include: [headers, plain_http, message]
         keys:
-          preset: {type: preset, example: ntfy, about: "the service, if it needs no body"}
+          preset:
+            {one_of: [alertmanager, apprise, discord, google-chat, gotify, matrix, mattermost, ntfy, opsgenie, pushover, teams, telegram],
+             example: ntfy, about: "the service, if it needs no body"}
           url:
             {type: receiver_url, secret: true, example: "https://ntfy.sh/…", required: write the address that takes the messages,
              about: takes the messages}

@@ -1,5 +1,7 @@
 package io.tocsin.config;
 
+import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.collect.scrape.ScrapeProtocol;
 import static io.tocsin.config.Key.Attribute.ABOUT;
 import static io.tocsin.config.Key.Attribute.DEFAULT;
 import static io.tocsin.config.Key.Attribute.ENTRY;
@@ -88,6 +90,14 @@ class KeysTest {
                                 attribute -> assertAllowed(key, key.attributes().get(attribute)));
             }
         });
+    }
+
+    @Test
+    void declaredChoicesAreThoseThatTheFeaturesHave() {
+        Key job = Key.ROOT.keys().get("collect").keys().get("scrape");
+        assertThat(job.keys().get("fallback_scrape_protocol").choices()).isEqualTo(ScrapeProtocol.names());
+        Key webhook = Key.ROOT.keys().get("receivers").kinds().get("webhook");
+        assertThat(webhook.keys().get("preset").choices()).isEqualTo(WebhookSettings.presets());
     }
 
     private static void assertAllowed(Key key, YamlNode value) {
