@@ -1,14 +1,8 @@
 package io.tocsin;
 
-import io.tocsin.port.RuleReloads;
-import io.tocsin.port.StatusReport;
-import io.tocsin.port.Port;
-import io.tocsin.port.OnCallPorts;
-import io.tocsin.port.MonitorPorts;
-import io.tocsin.port.NotifyPorts;
-import io.tocsin.api.ApiPorts;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tocsin.api.ApiPorts;
 import io.tocsin.api.ApiSources;
 import io.tocsin.api.ApiVerticle;
 import io.tocsin.api.Readiness;
@@ -48,6 +42,12 @@ import io.tocsin.owner.lane.ClusterDirectory;
 import io.tocsin.owner.lane.LaneSettings;
 import io.tocsin.owner.lane.LaneSupervisor;
 import io.tocsin.owner.lane.LaneVerticle;
+import io.tocsin.port.MonitorPorts;
+import io.tocsin.port.NotifyPorts;
+import io.tocsin.port.OnCallPorts;
+import io.tocsin.port.Port;
+import io.tocsin.port.RuleReloads;
+import io.tocsin.port.StatusReport;
 import io.tocsin.process.IntakeRateLog;
 import io.tocsin.process.MetricCatalogue;
 import io.tocsin.process.ProcessMetrics;
@@ -138,13 +138,16 @@ public final class Appliance implements AutoCloseable {
         } catch (StartException fault) {
             appliance.close();
             throw fault;
+        } catch (StartFailure failure) {
+            appliance.close();
+            throw new StartException(List.of(failure.getMessage()), failure.getCause());
         } catch (RuntimeException fault) {
             appliance.close();
             throw new StartException(List.of(Deployments.reason(fault)), fault);
         }
     }
 
-    private void begin() throws StartException {
+    private void begin() throws StartException, StartFailure {
         Connector.disableNameCache();
         processMetrics.bind(registry);
         MetricCatalogue.register(registry);
@@ -173,11 +176,19 @@ public final class Appliance implements AutoCloseable {
                 receiver -> onCall.get().personOf(receiver).orElse(receiver));
         Routes routes = new Routes(vertx);
         bindApi(routes);
-        notifiers = new Notifiers(vertx, store, members, new Notifiers.Calls(ports.notifiers(), ports.monitor(), ports.onCall()), clock, registry, answerLinks, onCall);
+        notifiers = new Notifiers(
+                vertx,
+                store,
+                members,
+                new Notifiers.Calls(ports.notifiers(), ports.monitor(), ports.onCall()),
+                clock,
+                registry,
+                answerLinks::path,
+                onCall);
         Instant sendsSince = clock.instant();
-        notifiers.start(settings);
+        notifiers.start(PartSettings.notifiers(settings));
         reconfiguration = new Reconfiguration(settings, onCall, store, notifiers::stop, problems, clock);
-        reconfiguration.add(notifiers::apply);
+        reconfiguration.add(next -> notifiers.apply(PartSettings.notifiers(next)));
         reconfiguration.follow(
                 new FormerReceivers(store, members.ownership(), problems), notifiers::dispatch, sendsSince);
         members.ownership().onChange(reconfiguration::reviewSoon);
@@ -244,7 +255,7 @@ public final class Appliance implements AutoCloseable {
         }
     }
 
-    private void joinMembers() throws StartException {
+    private void joinMembers() throws StartFailure {
         // the wall clock as it is: members agree on a time of their own where it jumps
         LocalMember self = LocalMember.of(
                         settings.host().node(), settings.store().shared(), clock::wallInstant)
@@ -257,13 +268,18 @@ public final class Appliance implements AutoCloseable {
         members = new Membership(settings.hazelcast(), self, options, registry);
         vertx = Deployments.await(members.start(), "event bus and its cluster");
         clock.joined(vertx, members.clock());
-        ports = new ApiPorts(new MonitorPorts(clock), new OnCallPorts(clock), new NotifyPorts(clock), new Port<>(StatusReport.class, clock), new Port<>(RuleReloads.class, clock));
+        ports = new ApiPorts(
+                new MonitorPorts(clock),
+                new OnCallPorts(clock),
+                new NotifyPorts(clock),
+                new Port<>(StatusReport.class, clock),
+                new Port<>(RuleReloads.class, clock));
         parts.on(vertx);
         http.on(vertx);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
     }
 
-    private void bindApi(Routes routes) throws StartException {
+    private void bindApi(Routes routes) throws StartFailure {
         Supplier<Readiness> readiness = () -> new Readiness(
                 members.joined(),
                 store.reachable(),
@@ -291,24 +307,34 @@ public final class Appliance implements AutoCloseable {
         return reconfiguration == null ? settings : reconfiguration.inForce();
     }
 
-    private void startRecovery() throws StartException {
+    private void startRecovery() throws StartFailure {
         Connector connector = new Connector(vertx, "tocsin-recovery-lookup", settings.proxies());
-        RecoveryVerticle recovery =
-                new RecoveryVerticle(settings.recovery(), connector, clock::instant, registry, ports.monitor().commands().caller());
+        RecoveryVerticle recovery = new RecoveryVerticle(
+                settings.recovery(),
+                connector,
+                clock::instant,
+                registry,
+                ports.monitor().commands().caller());
         parts.deploy(recovery);
         reconfiguration.add(next -> recovery.replace(next.recovery(), connector.through(next::proxies)));
     }
 
-    private void startReload() throws StartException {
+    private void startReload() throws StartFailure {
         // of a copy, the first reload reports why the file is refused
         if (!settings.origin().isCopy()) {
             reconfiguration.report(settings.mistakes().isEmpty() ? null : String.join("; ", settings.mistakes()));
         }
         reload.onChange(memberHealth::rulesChanged);
-        parts.deploy(reload.verticle(store, registry, ports.rules(), ports.monitor().commands().caller(), reconfiguration, directory::changeRules));
+        parts.deploy(reload.verticle(
+                store,
+                registry,
+                ports.rules(),
+                ports.monitor().commands().caller(),
+                reconfiguration,
+                directory::changeRules));
     }
 
-    private void startLanes() throws StartException {
+    private void startLanes() throws StartFailure {
         PersonStore.load(onCall, store.onCall());
         Deployments.await(
                 Future.fromCompletionStage(StoredRotas.adopt(onCall, store.onCall(), clock.instant())), "rotas");
@@ -345,10 +371,24 @@ public final class Appliance implements AutoCloseable {
                 silences);
         lanes = new LaneSupervisor(shared, tools, settings.rules().stuckAfter(), clock::nanos);
         parts.deploy(lanes);
-        parts.deploy(new ClusterRouter(directory, store, settings.telemetry(), members.ownership(), registry, ports.monitor().commands(), ports.monitor().queries()));
+        parts.deploy(new ClusterRouter(
+                directory,
+                store,
+                settings.telemetry(),
+                members.ownership(),
+                registry,
+                ports.monitor().commands(),
+                ports.monitor().queries()));
         OlderMembers older = OlderMembers.of(store, members.ownership());
         parts.deploy(new SilenceVerticle(
-                        silences, store.silences(), directory, members.ownership(), clock::instant, registry, ports.monitor().silences(), ports.monitor().queries())
+                        silences,
+                        store.silences(),
+                        directory,
+                        members.ownership(),
+                        clock::instant,
+                        registry,
+                        ports.monitor().silences(),
+                        ports.monitor().queries())
                 .beside(older));
         OnCallVerticle rotas = new OnCallVerticle(
                 onCall, store.takeovers(), store.onCall(), members.ownership(), clock::instant, ports.onCall());
@@ -356,10 +396,16 @@ public final class Appliance implements AutoCloseable {
         reconfiguration.onRotasChanged(rotas::rotasChanged);
         startShiftNotices(silences);
         memberHealth = new MemberHealthReporter(members, rules.hash(), lanes::problem);
-        parts.deploy(new MemberStatusVerticle(store.leases(), members, memberHealth::check, clock, registry, ports.monitor().members()));
+        parts.deploy(new MemberStatusVerticle(
+                store.leases(),
+                members,
+                memberHealth::check,
+                clock,
+                registry,
+                ports.monitor().members()));
     }
 
-    private void startShiftNotices(Silences silences) throws StartException {
+    private void startShiftNotices(Silences silences) throws StartFailure {
         ShiftNoticeVerticle notices = new ShiftNoticeVerticle(
                 onCall,
                 store.onCall(),
@@ -367,24 +413,32 @@ public final class Appliance implements AutoCloseable {
                 silences::stored,
                 () -> members.ownership().owns(Membership.CLUSTER),
                 clock::instant,
-                clock::every, ports.onCall().testMessages());
+                clock::every,
+                ports.onCall().testMessages());
         notices.avoid(Reconfiguration.names(settings.receivers(), ReceiverSettings::keepsIncidents));
         reconfiguration.add(
                 next -> notices.avoid(Reconfiguration.names(next.receivers(), ReceiverSettings::keepsIncidents)));
         parts.deploy(notices);
     }
 
-    private void startCollectors(Routes routes) throws StartException {
+    private void startCollectors(Routes routes) throws StartFailure {
         CollectorStartup collectors = new CollectorStartup(
-                settings, vertx, parts, ports.targets(), members.ownership(), capacity.forCollectors(), clock, registry);
+                PartSettings.collectors(settings),
+                vertx,
+                parts,
+                ports.targets(),
+                members.ownership(),
+                capacity.forCollectors(),
+                clock,
+                registry);
         collectors.startIntake(routes, store.checkIns());
         Deployments.await(api.open(), "http");
         vertx.eventBus().publish(Address.AUDIT, StartupBanner.auditEntry(rules), Address.LOCAL);
-        collectors.startSources(store.scrapeJobs(), problems);
-        reconfiguration.add(collectors::apply);
+        collectors.startSources(store.scrapeJobs(), problems::report);
+        reconfiguration.add(next -> collectors.apply(PartSettings.collectors(next)));
     }
 
-    private void applyWatchdog(Settings next) throws StartException {
+    private void applyWatchdog(Settings next) throws StartFailure {
         var site = new WatchdogVerticle.Site(
                 members.memberName(), () -> members.ownership().owns(Membership.CLUSTER), clock);
         parts.keep(
@@ -475,7 +529,7 @@ public final class Appliance implements AutoCloseable {
         if (memberHealth != null && members.size() > 1) {
             try {
                 Deployments.await(memberHealth.leave().timeout(DRAIN.toMillis(), TimeUnit.MILLISECONDS));
-            } catch (StartException unanswered) {
+            } catch (StartFailure unanswered) {
                 LOG.debug("the end was not announced: {}", Deployments.reason(unanswered));
             }
         }

@@ -1,10 +1,9 @@
 package io.tocsin;
 
-import io.tocsin.port.StatusReport;
-import io.tocsin.port.Port;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tocsin.bus.Limits;
 import io.tocsin.clock.TimerClock;
+import io.tocsin.collect.CollectSettings;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.IntakeVerticle;
 import io.tocsin.collect.Protocol;
@@ -25,12 +24,12 @@ import io.tocsin.collect.push.RemoteWriteProtocol;
 import io.tocsin.collect.push.SeriesFinder;
 import io.tocsin.collect.scrape.ScrapeVerticle;
 import io.tocsin.collect.scrape.TargetMemory;
-import io.tocsin.config.Settings;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
-import io.tocsin.health.MemberProblems;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
+import io.tocsin.port.Port;
+import io.tocsin.port.StatusReport;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Vertx;
@@ -38,10 +37,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Deploys the verticles that collect telemetry, and gives them reloaded settings. */
 final class CollectorStartup {
-    private final Settings settings;
+    private final CollectSettings settings;
     private final Vertx vertx;
     private final Deployments parts;
     private final Port<StatusReport> targets;
@@ -59,7 +59,7 @@ final class CollectorStartup {
     private Connector connector;
 
     CollectorStartup(
-            Settings settings,
+            CollectSettings settings,
             Vertx vertx,
             Deployments parts,
             Port<StatusReport> targets,
@@ -74,24 +74,21 @@ final class CollectorStartup {
         this.ownership = ownership;
         this.clock = clock;
         this.registry = registry;
-        this.limits = new Limits(
-                settings.httpIntake().maxMessages(),
-                settings.telemetry().defaultTtl(),
-                settings.telemetry().infoLabels());
+        this.limits = settings.limits();
         this.context =
                 new CollectorContext(settings.host().cluster(), settings.host().node(), clock, registry);
         // one for all metrics protocols, so that their samples of one node belong together
         this.metrics = new MetricsMapper(
                 settings.sources().mapping(),
                 settings.sources().exporters(),
-                settings.telemetry().infoLabels(),
-                settings.telemetry().maxSeries(),
+                limits.infoLabels(),
+                settings.maxSeries(),
                 places,
                 registry);
     }
 
     /** Adds the routes that take telemetry; call it before the API opens. */
-    void startIntake(Routes routes, DocumentStore checkIns) throws StartException {
+    void startIntake(Routes routes, DocumentStore checkIns) throws StartFailure {
         checkInWatch = new CheckInVerticle(
                 settings.sources().checkIns(),
                 new CheckInVerticle.Documents(checkIns::update, checkIns::all),
@@ -129,7 +126,7 @@ final class CollectorStartup {
     }
 
     /** Starts what reads the event bus, probes, scrapes and samples this host. */
-    void startSources(DocumentStore scrapeJobs, MemberProblems problems) throws StartException {
+    void startSources(DocumentStore scrapeJobs, BiConsumer<String, String> problems) throws StartFailure {
         if (settings.busIntake().enabled()) {
             parts.deploy(new BusIntakeVerticle(limits, context));
         }
@@ -142,7 +139,7 @@ final class CollectorStartup {
                 .remembering(new TargetMemory(
                         settings.sources().scrape().isEmpty() ? Map.of() : scrapeJobs.all(),
                         (job, document) -> scrapeJobs.update(job, any -> document)))
-                .reporting(problems::report)
+                .reporting(problems)
                 .inCluster(ownership.self(), ownership::members, target -> ownership.deliversTo("scrape " + target))
                 .listedAt(targets);
         ownership.onChange(scraper::recheck);
@@ -153,7 +150,7 @@ final class CollectorStartup {
     }
 
     /** Puts the probes, scrape jobs, check-ins and mappings of exporters of a reloaded configuration in force. Blocks. */
-    void apply(Settings next) throws StartException {
+    void apply(CollectSettings next) throws StartFailure {
         metrics.replaceExporters(next.sources().exporters());
         checkInWatch.replace(next.sources().checkIns());
         connect(next.proxies());
@@ -168,7 +165,7 @@ final class CollectorStartup {
         }
     }
 
-    private void applyProbes(List<ProbeSettings> configured) throws StartException {
+    private void applyProbes(List<ProbeSettings> configured) throws StartFailure {
         Map<String, ProbeVerticle> former = new HashMap<>(probes);
         for (ProbeSettings probe : configured) {
             Object madeOf = probe.target() instanceof ProbeSettings.Http ? List.of(probe, proxies) : probe;

@@ -34,7 +34,7 @@ final class Deployments implements AutoCloseable {
         this.vertx = vertx;
     }
 
-    void deploy(Deployable verticle) throws StartException {
+    void deploy(Deployable verticle) throws StartFailure {
         deployed.push(await(vertx.deployVerticle(verticle), name(verticle)));
     }
 
@@ -44,7 +44,7 @@ final class Deployments implements AutoCloseable {
      *
      * @param settings all that the verticle is made of; null for no verticle
      */
-    void keep(String key, Object settings, Supplier<? extends Deployable> verticle) throws StartException {
+    void keep(String key, Object settings, Supplier<? extends Deployable> verticle) throws StartFailure {
         Kept former = kept.get(key);
         if (Objects.equals(settings, former == null ? null : former.settings())) {
             return;
@@ -68,7 +68,7 @@ final class Deployments implements AutoCloseable {
         return "part " + verticle.getClass().getSimpleName().replace("Verticle", "");
     }
 
-    static <T> T await(Future<T> future) throws StartException {
+    static <T> T await(Future<T> future) throws StartFailure {
         return await(future, "answer");
     }
 
@@ -77,16 +77,16 @@ final class Deployments implements AutoCloseable {
      *
      * @param what what is waited for, named if a minute is not enough
      */
-    static <T> T await(Future<T> future, String what) throws StartException {
+    static <T> T await(Future<T> future, String what) throws StartFailure {
         try {
             return future.toCompletionStage().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException fault) {
-            throw new StartException(List.of(reason(fault.getCause())), fault.getCause());
+            throw new StartFailure(reason(fault.getCause()), fault.getCause());
         } catch (TimeoutException fault) {
-            throw new StartException(List.of(what + ": not ready within " + START_SECONDS + " s"), fault);
+            throw new StartFailure(what + ": not ready within " + START_SECONDS + " s", fault);
         } catch (InterruptedException fault) {
             Thread.currentThread().interrupt();
-            throw new StartException(List.of("interrupted"), fault);
+            throw new StartFailure("interrupted", fault);
         }
     }
 

@@ -1,23 +1,20 @@
 package io.tocsin;
 
-import io.tocsin.port.OnCallPorts;
-import io.tocsin.port.MonitorPorts;
-import io.tocsin.port.NotifyPorts;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.api.answer.AnswerLinks;
-import io.tocsin.collect.host.HostSettings;
-import io.tocsin.config.Settings;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.health.ContactMethods;
 import io.tocsin.health.ReceiverHealthReporter;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.Notification;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.DailyQuota;
 import io.tocsin.notify.DispatchVerticle;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.NotifySettings;
 import io.tocsin.notify.Receiver;
+import io.tocsin.notify.ReceiverCounters;
 import io.tocsin.notify.ReceiverFactory;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.ReceiverServices;
@@ -38,7 +35,9 @@ import io.tocsin.notify.webpush.DeviceStore;
 import io.tocsin.notify.webpush.DeviceVerticle;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.process.MetricCatalogue;
+import io.tocsin.port.MonitorPorts;
+import io.tocsin.port.NotifyPorts;
+import io.tocsin.port.OnCallPorts;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -50,8 +49,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -69,7 +70,7 @@ final class Notifiers implements AutoCloseable {
     private final OnCallPorts people;
     private final ApplianceClock clock;
     private final MeterRegistry registry;
-    private final AnswerLinks answerLinks;
+    private final Function<Notification, Optional<String>> answerPaths;
     private final DeviceStore devices;
     private final OnCall onCall;
     private final PhoneLogs phoneLogs;
@@ -104,7 +105,7 @@ final class Notifiers implements AutoCloseable {
             Calls calls,
             ApplianceClock clock,
             MeterRegistry registry,
-            AnswerLinks answerLinks,
+            Function<Notification, Optional<String>> answerPaths,
             OnCall onCall) {
         this.onCall = onCall;
         this.vertx = vertx;
@@ -116,7 +117,7 @@ final class Notifiers implements AutoCloseable {
         this.people = calls.people();
         this.clock = clock;
         this.registry = registry;
-        this.answerLinks = answerLinks;
+        this.answerPaths = answerPaths;
         this.devices = new DeviceStore(vertx, store.push());
         this.phoneLogs = new PhoneLogs(vertx, store.phone(), monitor.queries(), clock);
         delivering.on(vertx);
@@ -124,13 +125,9 @@ final class Notifiers implements AutoCloseable {
     }
 
     /** Deploys what every configuration has, then what this one has. */
-    void start(Settings settings) throws StartException {
-        HostSettings host = settings.host();
-        // several members take turns in delivering to a receiver, so its health belongs to all of them together
-        HostSettings reportedFor = settings.store().shared()
-                ? new HostSettings(host.enabled(), host.every(), host.cluster(), Membership.CLUSTER)
-                : host;
-        health = ReceiverHealthReporter.start(vertx, reportedFor, clock, registry, ownership::deliversTo);
+    void start(NotifySettings settings) throws StartFailure {
+        health = ReceiverHealthReporter.start(
+                vertx, settings.healthCluster(), settings.healthNode(), clock, registry, ownership::deliversTo);
         health.follow(this::contactMethods, people.ways().caller());
         connect(settings.proxies());
         status = new ReceiverStatusVerticle(
@@ -141,19 +138,20 @@ final class Notifiers implements AutoCloseable {
         apply(settings);
         answering.deploy(status);
         answering.deploy(tests);
-        answering.deploy(new DeviceVerticle(this::inForce, devices, clock, people.ways().caller(), ports.pushDevices()));
+        answering.deploy(
+                new DeviceVerticle(this::inForce, devices, clock, people.ways().caller(), ports.pushDevices()));
         ownership.onChange(() -> health.endLeftovers(store.history()));
         health.endLeftovers(store.history());
     }
 
     /** Puts the receivers of a configuration in force. The dispatcher of one that it lacks goes on until {@link #stop}. */
-    void apply(Settings settings) throws StartException {
+    void apply(NotifySettings settings) throws StartFailure {
         connect(settings.proxies());
         List<String> former = names;
         configured = settings.receivers();
         names = settings.receivers().stream().map(ReceiverSettings::name).toList();
         for (ReceiverSettings receiver : settings.receivers()) {
-            dispatch(receiver.name(), receiver, settings.store().shared());
+            dispatch(receiver.name(), receiver, settings.sharedStore());
         }
         former.stream().filter(name -> !names.contains(name)).forEach(health::forget);
         status.replace(
@@ -211,7 +209,7 @@ final class Notifiers implements AutoCloseable {
     }
 
     /** Delivers what is addressed to a name with these settings, which are those of its successor if it was renamed. */
-    void dispatch(String name, ReceiverSettings settings, boolean shared) throws StartException {
+    void dispatch(String name, ReceiverSettings settings, boolean shared) throws StartFailure {
         Dispatcher former = dispatchers.get(name);
         if (former != null
                 && former.settings().equals(settings)
@@ -228,7 +226,7 @@ final class Notifiers implements AutoCloseable {
             return;
         }
         if (!(settings instanceof WaySettings)) {
-            MetricCatalogue.register(registry, settings);
+            ReceiverCounters.register(registry, settings);
         }
         DispatchVerticle verticle = new DispatchVerticle(
                         name, settings, receiver, store.outbox(), clock, registry, this::report)
@@ -267,7 +265,7 @@ final class Notifiers implements AutoCloseable {
                 clock::followedInstant,
                 fence,
                 alertId -> store.outbox().progress(receiver, alertId),
-                answerLinks::path,
+                answerPaths,
                 health.screening(people.ways().caller()),
                 devices,
                 phoneLogs);
@@ -275,7 +273,7 @@ final class Notifiers implements AutoCloseable {
 
     private ReceiverServices testServices() {
         return ReceiverServices.of(connector, clock::followedInstant)
-                .answeredAt(answerLinks::path)
+                .answeredAt(answerPaths)
                 .reaching(health.screening(people.ways().caller()))
                 .pushingTo(devices)
                 .calling(phoneLogs);
@@ -319,10 +317,11 @@ final class Notifiers implements AutoCloseable {
     }
 
     /** Takes what people answer at the services of receivers. */
-    private void takeAnswers(Settings settings) throws StartException {
+    private void takeAnswers(NotifySettings settings) throws StartFailure {
         List<SlackSettings> slack = ofType(settings, SlackSettings.class, one -> one.answers() != null);
         answering.keep("slack", slack.isEmpty() ? null : List.of(slack, proxies), () -> {
-            slackAnswers = new SlackAnswerVerticle(slack, connector, serviceTime(), ownership::deliversTo, ports.slack(), ports.answers());
+            slackAnswers = new SlackAnswerVerticle(
+                    slack, connector, serviceTime(), ownership::deliversTo, ports.slack(), ports.answers());
             return slackAnswers;
         });
         slackAnswers = slack.isEmpty() ? null : slackAnswers;
@@ -333,7 +332,11 @@ final class Notifiers implements AutoCloseable {
                 () -> new PagerDutyAnswerVerticle(
                         pagerDuty,
                         new IncidentKeys(vertx, store.serviceIncidents(), connector, clock),
-                        () -> Duration.between(clock.followedInstant(), clock.instant()), ports.pagerDuty(), monitor.queries(), ports.answers(), monitor.commands()));
+                        () -> Duration.between(clock.followedInstant(), clock.instant()),
+                        ports.pagerDuty(),
+                        monitor.queries(),
+                        ports.answers(),
+                        monitor.commands()));
         List<PhoneSettings.Way> phones =
                 ofType(settings, PhoneSettings.Way.class, one -> one.phone().takesAnswers());
         answering.keep(
@@ -347,7 +350,8 @@ final class Notifiers implements AutoCloseable {
         return ((InstantSource) clock::followedInstant).withZone(ZoneOffset.UTC);
     }
 
-    private static <T extends ReceiverSettings> List<T> ofType(Settings settings, Class<T> type, Predicate<T> which) {
+    private static <T extends ReceiverSettings> List<T> ofType(
+            NotifySettings settings, Class<T> type, Predicate<T> which) {
         return settings.receivers().stream()
                 .filter(type::isInstance)
                 .map(type::cast)

@@ -67,13 +67,13 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
     @FunctionalInterface
     interface Part {
         /** Changes what differs from the last call or the start, and nothing else. May block. */
-        void apply(Settings next) throws StartException;
+        void apply(Settings next) throws StartFailure;
     }
 
     /** See {@link Notifiers#dispatch}. */
     @FunctionalInterface
     interface Dispatch {
-        void start(String name, ReceiverSettings settings, boolean shared) throws StartException;
+        void start(String name, ReceiverSettings settings, boolean shared) throws StartFailure;
     }
 
     /** A receiver whose dispatcher goes on. */
@@ -174,7 +174,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
         }
         try {
             deliverFor(memory.review(settings, since, own, personal, clock.instant()), settings, own);
-        } catch (StartException | StoreException fault) {
+        } catch (StartFailure | StoreException fault) {
             if (!closed) {
                 LOG.warn(
                         LogFamily.FAILURE,
@@ -195,7 +195,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
     /** Does nothing if the reviewed receivers have changed meanwhile: each change is followed by another review. */
     private synchronized void deliverFor(
             Map<String, FormerReceivers.Former> next, Settings reviewed, List<ReceiverSettings> own)
-            throws StartException {
+            throws StartFailure {
         if (closed || inForce != reviewed || !ownReceivers().equals(own)) {
             return;
         }
@@ -291,23 +291,23 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
                 () -> {
                     try {
                         applyNow(next);
-                    } catch (StartException fault) {
+                    } catch (StartFailure fault) {
                         throw new CompletionException(fault);
                     }
                 },
                 OWN_THREAD);
     }
 
-    private synchronized void applyNow(Settings next) throws StartException {
+    private synchronized void applyNow(Settings next) throws StartFailure {
         if (closed) {
-            throw new StartException(List.of("Tocsin is stopping"), null);
+            throw new StartFailure("Tocsin is stopping", null);
         }
         Set<String> names = names(next.receivers(), any -> true);
         Map<String, Rota> rotas = storeChangedRotas(inForce, next);
         Instant since = clock.instant();
         try {
             applyToParts(next);
-        } catch (StartException | RuntimeException fault) {
+        } catch (StartFailure | RuntimeException fault) {
             takeBack(next);
             throw fault;
         }
@@ -323,7 +323,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
         }
     }
 
-    private void applyToParts(Settings settings) throws StartException {
+    private void applyToParts(Settings settings) throws StartFailure {
         for (Part part : parts) {
             part.apply(settings);
         }
@@ -340,7 +340,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
             if (!storeChangedRotas(failed, inForce).isEmpty()) {
                 rotasChanged.run();
             }
-        } catch (StartException | RuntimeException fault) {
+        } catch (StartFailure | RuntimeException fault) {
             LOG.error(
                     LogFamily.FAILURE,
                     "❌ parts of a configuration that has failed are in force until the next reload: {}",
@@ -349,7 +349,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
     }
 
     /** Only those that this edit changes: the others may be in force as another member has changed them. */
-    private Map<String, Rota> storeChangedRotas(Settings former, Settings next) throws StartException {
+    private Map<String, Rota> storeChangedRotas(Settings former, Settings next) throws StartFailure {
         Set<String> receivers = names(next.receivers(), any -> true);
         Map<String, Rota> changed = new HashMap<>(next.onCall().rotas());
         changed.entrySet().removeAll(former.onCall().rotas().entrySet());
@@ -357,7 +357,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
             return changed;
         }
         if (!store.reachable()) {
-            throw new StartException(List.of("a changed rota has to be stored, and the store is unavailable"), null);
+            throw new StartFailure("a changed rota has to be stored, and the store is unavailable", null);
         }
         Map<String, Rota> stored = Deployments.await(
                 Future.fromCompletionStage(StoredRotas.store(

@@ -1,8 +1,5 @@
 package io.tocsin;
 
-import io.tocsin.port.Commands;
-import io.tocsin.port.RuleReloads;
-import io.tocsin.port.Port;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.cli.scenario.CaseThreads;
@@ -13,7 +10,10 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.port.Commands;
+import io.tocsin.port.Port;
 import io.tocsin.port.RuleChange;
+import io.tocsin.port.RuleReloads;
 import io.tocsin.reload.ActiveRuleSet;
 import io.tocsin.reload.ConfigTarget;
 import io.tocsin.reload.FileWatcher;
@@ -130,7 +130,8 @@ final class RuleReload implements AutoCloseable {
     ReloadVerticle verticle(
             Store store,
             MeterRegistry registry,
-            Port<RuleReloads> port, Commands commands,
+            Port<RuleReloads> port,
+            Commands commands,
             ConfigTarget target,
             Function<RuleSet, Future<RuleChange>> lanes) {
         Gauge.builder("tocsin_rules_trial_threads_lost", threads, CaseThreads::stuck)
@@ -145,7 +146,8 @@ final class RuleReload implements AutoCloseable {
                         activeRules,
                         settings,
                         target,
-                        new ReloadVerticle.Services(folder, this::runScenarios, store, clock, registry, port, commands, lanes))
+                        new ReloadVerticle.Services(
+                                folder, this::runScenarios, store, clock, registry, port, commands, lanes))
                 .withErrorsAtStart(refused);
     }
 

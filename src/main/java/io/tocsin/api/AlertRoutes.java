@@ -1,11 +1,11 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Port;
-import io.tocsin.port.Queries;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
+import io.tocsin.port.Port;
+import io.tocsin.port.Queries;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

@@ -41,7 +41,8 @@ final class AlertmanagerRoutes {
     private final ApiSources sources;
     private final Instant since;
 
-    AlertmanagerRoutes(StatusReport members, Queries queries, SilenceRequests silences, BlockingReads reads, ApiSources sources) {
+    AlertmanagerRoutes(
+            StatusReport members, Queries queries, SilenceRequests silences, BlockingReads reads, ApiSources sources) {
         this.members = members;
         this.queries = queries;
         this.silences = silences;

@@ -91,7 +91,7 @@ final class AnswerRoutes {
         this.auditor = auditor;
         this.clock = sources.clock();
         this.registry = sources.metrics();
-        this.figures = new PresentFiguresClient( sources.ports().monitor().queries());
+        this.figures = new PresentFiguresClient(sources.ports().monitor().queries());
     }
 
     List<HttpRoute> routes() {

@@ -183,20 +183,46 @@ public final class ApiVerticle extends VerticleBase {
     private void serve() {
         ApiPorts ports = sources.ports();
         reads = new BlockingReads(vertx, sources.metrics());
-        routes.add(new AlertRoutes( ports.monitor().queries(), reads, sources.history()).routes());
+        routes.add(new AlertRoutes(ports.monitor().queries(), reads, sources.history()).routes());
         routes.add(new RunbookRoutes(reads, sources.history(), runbooks).routes());
-        routes.add(new WhyRoutes( ports.monitor().queries(), reads, sources.history(), sources.clock()).routes());
-        routes.add(new CommandRoutes( ports.monitor().commands().caller()).routes());
-        routes.add(new BulkRoutes( ports.monitor().commands(), ports.monitor().silences(), reads, sources.history(), security.auditor()).routes());
-        routes.add(new SilenceRoutes( ports.monitor().silences().caller()).routes());
-        routes.add(new OnCallRoutes( ports.onCall().requests().caller()).routes());
-        routes.add(new PersonRoutes( ports.onCall().wayRequests().caller()).routes());
-        routes.add(new CallbackRoutes( ports.notifiers().slack(), ports.notifiers().pagerDuty(), ports.notifiers().phone(), sources.metrics(), sources.clock()).routes());
-        routes.add(new ReceiverRoutes( ports.notifiers().receivers().caller(), ports.onCall().testMessages()).routes());
-        routes.add(new AlertmanagerRoutes( ports.monitor().members().caller(), ports.monitor().queries().caller(), ports.monitor().silences().caller(), reads, sources).routes());
-        routes.add(new ClusterRoutes( ports.monitor().queries().caller(), ports.monitor().members().caller(), ports.targets().caller()).routes());
+        routes.add(new WhyRoutes(ports.monitor().queries(), reads, sources.history(), sources.clock()).routes());
+        routes.add(new CommandRoutes(ports.monitor().commands().caller()).routes());
+        routes.add(new BulkRoutes(
+                        ports.monitor().commands(),
+                        ports.monitor().silences(),
+                        reads,
+                        sources.history(),
+                        security.auditor())
+                .routes());
+        routes.add(new SilenceRoutes(ports.monitor().silences().caller()).routes());
+        routes.add(new OnCallRoutes(ports.onCall().requests().caller()).routes());
+        routes.add(new PersonRoutes(ports.onCall().wayRequests().caller()).routes());
+        routes.add(new CallbackRoutes(
+                        ports.notifiers().slack(),
+                        ports.notifiers().pagerDuty(),
+                        ports.notifiers().phone(),
+                        sources.metrics(),
+                        sources.clock())
+                .routes());
+        routes.add(new ReceiverRoutes(
+                        ports.notifiers().receivers().caller(), ports.onCall().testMessages())
+                .routes());
+        routes.add(new AlertmanagerRoutes(
+                        ports.monitor().members().caller(),
+                        ports.monitor().queries().caller(),
+                        ports.monitor().silences().caller(),
+                        reads,
+                        sources)
+                .routes());
+        routes.add(new ClusterRoutes(
+                        ports.monitor().queries().caller(),
+                        ports.monitor().members().caller(),
+                        ports.targets().caller())
+                .routes());
         routes.add(new StatisticsRoutes(reads, sources.history(), sources.clock()).routes());
-        routes.add(new RuleRoutes( ports.rules(), ports.monitor().queries().caller(), reads, sources.history(), this::reloadAccess).routes());
+        routes.add(new RuleRoutes(
+                        ports.rules(), ports.monitor().queries().caller(), reads, sources.history(), this::reloadAccess)
+                .routes());
         routes.add(new ServiceRoutes(reads, sources).routes());
         routes.add(new StreamRoutes(streams()).routes());
         routes.add(new DiagnosticRoutes(reads, sources.history()).routes());

@@ -1,6 +1,5 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Port;
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
 import io.tocsin.bus.CommandKeys;
@@ -11,6 +10,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.port.Command;
 import io.tocsin.port.Commands;
+import io.tocsin.port.Port;
 import io.tocsin.port.SilenceRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -39,7 +39,12 @@ final class BulkRoutes {
     private final History history;
     private final AuditWriter auditor;
 
-    BulkRoutes(Port<Commands> commands, Port<SilenceRequests> silences, BlockingReads reads, History history, AuditWriter auditor) {
+    BulkRoutes(
+            Port<Commands> commands,
+            Port<SilenceRequests> silences,
+            BlockingReads reads,
+            History history,
+            AuditWriter auditor) {
         this.commands = commands.caller(TIMEOUT);
         this.silences = silences.caller(TIMEOUT);
         this.reads = reads;

@@ -1,6 +1,5 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Port;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.access.RateLimiter;
 import io.tocsin.bus.LogFamily;
@@ -8,6 +7,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import io.tocsin.port.Callback;
 import io.tocsin.port.PhoneCallbacks;
+import io.tocsin.port.Port;
 import io.tocsin.port.Refusals;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.BodyLimit;
@@ -49,7 +49,12 @@ final class CallbackRoutes {
     /** A wrong secret refuses every request; the log tells it once a minute. */
     private final RateLimiter logged = new RateLimiter(1, 1 / 60.0);
 
-    CallbackRoutes(Port<Callback> slack, Port<Callback> pagerDuty, Port<PhoneCallbacks> phone, MeterRegistry registry, Clock clock) {
+    CallbackRoutes(
+            Port<Callback> slack,
+            Port<Callback> pagerDuty,
+            Port<PhoneCallbacks> phone,
+            MeterRegistry registry,
+            Clock clock) {
         this.slack = slack.caller(TIMEOUT);
         this.pagerDuty = pagerDuty.caller(TIMEOUT);
         this.phone = phone.caller(PHONE_TIMEOUT);

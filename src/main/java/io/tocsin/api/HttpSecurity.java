@@ -118,7 +118,7 @@ final class HttpSecurity {
 
     /** Adds the routes for the devices of people, which end with their accounts. */
     void addPushRoutes(Routes routes, ApiPorts ports) {
-        PushRoutes push = new PushRoutes( ports.notifiers().pushDevices().caller(), access);
+        PushRoutes push = new PushRoutes(ports.notifiers().pushDevices().caller(), access);
         routes.add(push.routes());
         push.followAccounts(clock);
     }
@@ -130,7 +130,8 @@ final class HttpSecurity {
      * @param alerts reads a stored alert by its id
      */
     Answers answers(ApiPorts ports, Function<String, Future<Optional<Alert>>> alerts) {
-        Answers answers = new Answers( ports.monitor().commands().caller(), ports.monitor().silences().caller(), auditor, alerts);
+        Answers answers = new Answers(
+                ports.monitor().commands().caller(), ports.monitor().silences().caller(), auditor, alerts);
         ports.notifiers().answers().serve(vertx.getOrCreateContext(), new ServiceAnswers(answers, access, auditor));
         return answers;
     }

@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Port;
 import io.tocsin.bus.AlertJson;
+import io.tocsin.port.Port;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.vertx.core.Future;

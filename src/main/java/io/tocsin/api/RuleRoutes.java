@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Port;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.port.Port;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.RuleReloads;

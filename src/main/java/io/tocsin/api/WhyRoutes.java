@@ -1,11 +1,11 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Port;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.port.Port;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.serve.Access;

@@ -1,9 +1,9 @@
 package io.tocsin.config;
 
-import java.net.URISyntaxException;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Secret;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -181,8 +181,7 @@ public final class ConfigLoader {
         if (copy != null) {
             found.replaceAll(copy::explained);
         }
-        LoadedConfig valid =
-                LoadedConfig.of(withMistakes(settings, found, faulty.removed()), report);
+        LoadedConfig valid = LoadedConfig.of(withMistakes(settings, found, faulty.removed()), report);
         return withOrigin(valid, source, file, tree, copy, faulty.removed());
     }
 

@@ -19,7 +19,9 @@ public final class ConfigProblems extends Exception {
     /** These problems, with the warnings and values that were collected while the configuration was read. */
     static ConfigProblems of(List<SettingProblem> problems, ProblemCollector report) {
         return new ConfigProblems(
-                ConfigProblem.of(problems), ConfigProblem.of(report.warnings()), LoadedConfig.Value.of(report.values()));
+                ConfigProblem.of(problems),
+                ConfigProblem.of(report.warnings()),
+                LoadedConfig.Value.of(report.values()));
     }
 
     /** Every problem, those of the file first and in its order. */

@@ -50,9 +50,9 @@ public final class ExportersReader {
         return Files.isDirectory(beside) ? beside : DEFAULT_FOLDER;
     }
 
-    /** Whether a mistake is in these files. */
-    public static boolean concerns(SettingProblem mistake) {
-        return mistake.key().startsWith(SECTION + ".");
+    /** Whether the dotted key of a mistake is in these files. */
+    public static boolean concerns(String key) {
+        return key.startsWith(SECTION + ".");
     }
 
     /** Adds the files to the keys of the configuration, each with its name below {@code exporters}. */

@@ -59,7 +59,7 @@ record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, Key> ke
     }
 
     private static YamlNode.Mapping declarations() {
-        try (InputStream file = Key.class.getResourceAsStream("keys.yaml")) {
+        try (InputStream file = Key.class.getResourceAsStream("/io/tocsin/config/keys.yaml")) {
             return (YamlNode.Mapping) YamlReader.read("keys.yaml", file.readAllBytes(), (place, path, what, hint) -> {
                 throw new IllegalStateException(place.text() + ": " + what);
             });

@@ -1,8 +1,8 @@
 package io.tocsin.config;
 
-import io.tocsin.model.Text;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Secret;
+import io.tocsin.model.Text;
 import io.tocsin.notify.mail.MailSettings;
 import io.tocsin.notify.mail.MailSettings.Address;
 import io.tocsin.notify.mail.MailSettings.Encryption;

@@ -1,7 +1,7 @@
 package io.tocsin.config;
 
-import io.tocsin.collect.scrape.ScrapeProtocol;
 import io.tocsin.collect.scrape.HttpDiscoverySettings;
+import io.tocsin.collect.scrape.ScrapeProtocol;
 import io.tocsin.collect.scrape.ScrapeSettings;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
@@ -23,7 +23,8 @@ final class ScrapeReader {
 
     static ScrapeSettings read(ConfigSection entry) {
         entry.parsedBy("targets", ScrapeReader::target);
-        entry.parsedBy("fallback_scrape_protocol", name -> ScrapeProtocol.named(name).orElseThrow());
+        entry.parsedBy(
+                "fallback_scrape_protocol", name -> ScrapeProtocol.named(name).orElseThrow());
         if (!entry.has("http_sd")
                 && Stream.of("targets", "files", "dns")
                         .allMatch(key -> entry.list(key).isEmpty() && entry.isValid(key))) {

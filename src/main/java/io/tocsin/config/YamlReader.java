@@ -101,7 +101,10 @@ public final class YamlReader {
             }
         } catch (FileText.UnknownEncodingException fault) {
             problems.add(
-                    SettingPlace.file(file, fault.line(), fault.column()), "", "is " + fault.what(), "save it as UTF-8");
+                    SettingPlace.file(file, fault.line(), fault.column()),
+                    "",
+                    "is " + fault.what(),
+                    "save it as UTF-8");
         } catch (JsonProcessingException fault) {
             reportSyntax(file, text, fault, problems);
         } catch (IOException fault) {

@@ -50,7 +50,12 @@ public final class MemberStatusVerticle extends VerticleBase {
      * @param everySecond runs once a second, before the metrics are updated
      */
     public MemberStatusVerticle(
-            Leases leases, Membership members, Runnable everySecond, Clock clock, MeterRegistry registry, Port<StatusReport> port) {
+            Leases leases,
+            Membership members,
+            Runnable everySecond,
+            Clock clock,
+            MeterRegistry registry,
+            Port<StatusReport> port) {
         this.leases = leases;
         this.members = members;
         this.everySecond = everySecond;

@@ -3,7 +3,6 @@ package io.tocsin.health;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.TelemetryBatch;
-import io.tocsin.collect.host.HostSettings;
 import io.tocsin.health.ContactMethods.Method;
 import io.tocsin.health.FaultAttribution.Blame;
 import io.tocsin.health.FaultAttribution.Failure;
@@ -60,7 +59,8 @@ public final class ReceiverHealthReporter {
     private static final int MOST_RECEIVERS = 1000;
 
     private final Vertx vertx;
-    private final HostSettings host;
+    private final String cluster;
+    private final String node;
     private final Clock clock;
     private final MeterRegistry registry;
     private final Predicate<String> sends;
@@ -91,9 +91,10 @@ public final class ReceiverHealthReporter {
      * @param sends whether this member delivers to a receiver, or speaks for another check
      */
     ReceiverHealthReporter(
-            Vertx vertx, HostSettings host, Clock clock, MeterRegistry registry, Predicate<String> sends) {
+            Vertx vertx, String cluster, String node, Clock clock, MeterRegistry registry, Predicate<String> sends) {
         this.vertx = vertx;
-        this.host = host;
+        this.cluster = cluster;
+        this.node = node;
         this.clock = clock;
         this.registry = registry;
         this.sends = sends;
@@ -101,8 +102,8 @@ public final class ReceiverHealthReporter {
 
     /** Starts one that shares its reports with other members and repeats them. */
     public static ReceiverHealthReporter start(
-            Vertx vertx, HostSettings host, Clock clock, MeterRegistry registry, Predicate<String> sends) {
-        ReceiverHealthReporter reporter = new ReceiverHealthReporter(vertx, host, clock, registry, sends);
+            Vertx vertx, String cluster, String node, Clock clock, MeterRegistry registry, Predicate<String> sends) {
+        ReceiverHealthReporter reporter = new ReceiverHealthReporter(vertx, cluster, node, clock, registry, sends);
         vertx.eventBus().<Object>consumer(Address.MEMBER_RECEIVERS, message -> reporter.receive(message.body()));
         vertx.setPeriodic(EVERY_MS, any -> reporter.repeat());
         return reporter;
@@ -186,8 +187,8 @@ public final class ReceiverHealthReporter {
         History.Query open = new History.Query(
                 Set.of(AlertState.PENDING, AlertState.FIRING, AlertState.ACKNOWLEDGED),
                 Set.of(),
-                host.cluster(),
-                host.node(),
+                cluster,
+                node,
                 null,
                 null,
                 MOST_RECEIVERS);
@@ -270,7 +271,7 @@ public final class ReceiverHealthReporter {
 
     private HealthCheck check(String name, Result result) {
         return new HealthCheck(
-                Head.of(host.cluster(), host.node(), clock.instant(), TTL),
+                Head.of(cluster, node, clock.instant(), TTL),
                 HealthCheck.RECEIVER + name,
                 result.passes() ? CheckResult.PASS : CheckResult.FAIL,
                 null,

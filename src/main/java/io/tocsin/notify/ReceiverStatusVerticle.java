@@ -42,7 +42,11 @@ public final class ReceiverStatusVerticle extends VerticleBase {
      * @param members the same of all members
      */
     public ReceiverStatusVerticle(
-            List<DispatchVerticle> dispatchers, String name, String self, Supplier<List<String>> members, Port<StatusReport> port) {
+            List<DispatchVerticle> dispatchers,
+            String name,
+            String self,
+            Supplier<List<String>> members,
+            Port<StatusReport> port) {
         this.dispatchers = List.copyOf(dispatchers);
         this.name = name;
         this.self = self;

@@ -1,20 +1,18 @@
 package io.tocsin.owner;
 
-import io.tocsin.port.Port;
-import io.tocsin.port.Queries;
-import io.tocsin.port.Commands;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.membership.Ownership;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.owner.lane.ClusterDirectory;
+import io.tocsin.port.Commands;
+import io.tocsin.port.Port;
+import io.tocsin.port.Queries;
 import io.tocsin.port.Refusals;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.eventbus.Message;
-import io.vertx.core.eventbus.ReplyException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -40,7 +38,8 @@ public final class ClusterRouter extends VerticleBase {
             TelemetrySettings settings,
             Ownership ownership,
             MeterRegistry registry,
-            Port<Commands> commandPort, Port<Queries> queryPort) {
+            Port<Commands> commandPort,
+            Port<Queries> queryPort) {
         this.directory = directory;
         this.store = store;
         this.settings = settings;
@@ -67,7 +66,7 @@ public final class ClusterRouter extends VerticleBase {
             reachable.add(vertx.eventBus()
                     .consumer(
                             Address.MEMBER_COMMAND + ownership.self(),
-                            message -> replyToMember(message, commands.fromMember(message.body())))
+                            message -> Refusals.replyToMember(message, commands.fromMember(message.body())))
                     .completion());
             reachable.add(serve(Address.MEMBER_QUERY + ownership.self(), queries::fromMember));
         }
@@ -75,7 +74,7 @@ public final class ClusterRouter extends VerticleBase {
         reachable.add(serve(Address.COMMAND_RESOLVE, request -> commands.fromBus(request, false)));
         vertx.eventBus()
                 .<TelemetryBatch>localConsumer(
-                        Address.INTAKE, message -> reply(message, telemetry.route(message.body())));
+                        Address.INTAKE, message -> Refusals.reply(message, telemetry.route(message.body())));
 
         commandPort.serve(context, commands::fromPort);
         queryPort.serve(context, queries);
@@ -91,22 +90,8 @@ public final class ClusterRouter extends VerticleBase {
     /** Completes when other members can reach the address. */
     private Future<Void> serve(String address, Function<Object, Future<?>> router) {
         return vertx.eventBus()
-                .consumer(address, message -> reply(message, router.apply(message.body())))
+                .consumer(address, message -> Refusals.reply(message, router.apply(message.body())))
                 .completion();
-    }
-
-    /** Replies to a client, with the result or the reason of a failure. */
-    static void reply(Message<?> message, Future<?> answer) {
-        answer.onComplete(message::reply, failure -> fail(message, Refusals.forClient(failure)));
-    }
-
-    /** As {@link #reply}, but a member learns that the cluster is {@linkplain Failure#ELSEWHERE elsewhere}, and tries again. */
-    private static void replyToMember(Message<?> message, Future<?> answer) {
-        answer.onComplete(message::reply, failure -> fail(message, Refusals.forMember(failure)));
-    }
-
-    private static void fail(Message<?> message, ReplyException refusal) {
-        message.fail(refusal.failureCode(), refusal.getMessage());
     }
 
     /** Reads the clusters from the store, since other members add some. */

@@ -10,7 +10,6 @@ import io.tocsin.model.Text;
 import io.tocsin.owner.lane.ClusterDirectory;
 import io.tocsin.port.Command;
 import io.tocsin.port.CommandReader;
-import io.tocsin.port.Feature;
 import io.tocsin.port.Refusals;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
@@ -98,7 +97,7 @@ final class CommandRouter {
             return Refusals.failed(
                     Failure.ELSEWHERE, "cluster " + cluster + " has no owner at present; try again in a second");
         }
-        return older.requireAt(owner, Feature.of(command))
+        return older.requireAt(owner, command.needs())
                 .compose(supported -> vertx.eventBus()
                         .<JsonObject>request(
                                 Address.MEMBER_COMMAND + owner, command.json().put("cluster", cluster), TIMEOUT))

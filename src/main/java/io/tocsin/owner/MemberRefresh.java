@@ -1,6 +1,7 @@
 package io.tocsin.owner;
 
 import io.tocsin.membership.Ownership;
+import io.tocsin.port.Refusals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -71,7 +72,7 @@ final class MemberRefresh {
             vertx.eventBus()
                     .consumer(
                             address + ownership.self(),
-                            message -> ClusterRouter.reply(
+                            message -> Refusals.reply(
                                     message,
                                     here(String.valueOf(message.body())).map("")));
         }

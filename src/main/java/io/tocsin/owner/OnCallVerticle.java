@@ -1,6 +1,5 @@
 package io.tocsin.owner;
 
-import io.tocsin.port.OnCallPorts;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.membership.Ownership;
@@ -14,6 +13,7 @@ import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.Shift;
 import io.tocsin.port.Feature;
+import io.tocsin.port.OnCallPorts;
 import io.tocsin.port.OnCallRequests;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.TestMessages;

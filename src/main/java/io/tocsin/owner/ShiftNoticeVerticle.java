@@ -1,6 +1,5 @@
 package io.tocsin.owner;
 
-import io.tocsin.port.Port;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Silence;
@@ -18,6 +17,7 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.port.PlainText;
+import io.tocsin.port.Port;
 import io.tocsin.port.TestMessages;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.History;

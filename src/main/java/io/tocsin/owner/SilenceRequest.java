@@ -6,6 +6,7 @@ import io.tocsin.model.SentLabels;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
 import io.tocsin.port.Feature;
+import io.tocsin.port.RequestFields;
 import io.tocsin.silence.MatcherSet;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -13,7 +14,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +25,6 @@ import java.util.function.Supplier;
 final class SilenceRequest {
     private static final int MAX_NAME = 256;
     private static final int MAX_COMMENT = 4096;
-    private static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
 
     private final JsonObject body;
 
@@ -49,7 +48,8 @@ final class SilenceRequest {
         for (Object one :
                 given instanceof JsonArray list ? list : given == null ? new JsonArray() : JsonArray.of(given)) {
             if (!(one instanceof String text)) {
-                throw new IllegalArgumentException("matchers: found " + found(one) + "; allowed: text such as node=n3");
+                throw new IllegalArgumentException(
+                        "matchers: found " + RequestFields.found(one) + "; allowed: text such as node=n3");
             }
             matchers.add(named("matchers: ", () -> LabelMatcher.parse(text)));
         }
@@ -132,22 +132,13 @@ final class SilenceRequest {
         }
         String text = String.valueOf(value);
         try {
-            return time(text).truncatedTo(ChronoUnit.MILLIS);
+            return RequestFields.time(text).truncatedTo(ChronoUnit.MILLIS);
         } catch (DateTimeException invalid) {
             throw new IllegalArgumentException(
-                    field + ": found " + found(text) + (isLocal(text) ? ", which has no time zone" : "")
+                    field + ": found " + RequestFields.found(text) + (isLocal(text) ? ", which has no time zone" : "")
                             + "; allowed: times such as 2026-03-01T16:00:00Z or 2026-03-01T16:00:00+01:00",
                     invalid);
         }
-    }
-
-    /** Parses a time before the year 10000; later ones cannot all be stored. */
-    static Instant time(String text) {
-        Instant time = OffsetDateTime.parse(text).toInstant();
-        if (!time.isBefore(YEAR_10000)) {
-            throw new DateTimeException("after the year 9999");
-        }
-        return time;
     }
 
     private static boolean isLocal(String text) {
@@ -159,24 +150,7 @@ final class SilenceRequest {
     }
 
     private String text(String field, int max, boolean required) {
-        return text(body, field, max, required);
-    }
-
-    /** A text of a request; empty if it may be missing and is. */
-    static String text(JsonObject body, String field, int max, boolean required) {
-        Object value = body.getValue(field);
-        if (value == null && !required) {
-            return "";
-        }
-        if (!(value instanceof String text) || required && text.isBlank() || text.length() > max) {
-            throw new IllegalArgumentException(field + ": expected " + (required ? "1" : "0") + " to " + max
-                    + " characters, found " + found(value));
-        }
-        return Text.clean(text);
-    }
-
-    private static String found(Object value) {
-        return value == null ? "nothing" : Text.quoted(value.toString(), 40);
+        return RequestFields.text(body, field, max, required);
     }
 
     private static <T> T named(String where, Supplier<T> reading) {

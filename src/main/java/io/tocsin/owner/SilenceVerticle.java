@@ -15,6 +15,7 @@ import io.tocsin.port.Port;
 import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.Refusals;
+import io.tocsin.port.RequestFields;
 import io.tocsin.port.SilenceRequests;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.Silences;
@@ -78,7 +79,8 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
             Ownership ownership,
             Supplier<Instant> clock,
             MeterRegistry registry,
-            Port<SilenceRequests> silencePort, Port<Queries> queries) {
+            Port<SilenceRequests> silencePort,
+            Port<Queries> queries) {
         this.silences = silences;
         this.store = store;
         this.directory = directory;
@@ -145,7 +147,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
         } catch (IllegalArgumentException invalid) {
             answer = failed(Failure.INVALID, invalid.getMessage());
         }
-        ClusterRouter.reply(message, answer);
+        Refusals.reply(message, answer);
         answer.onSuccess(silence -> audit.put("outcome", "ok").put("target", silence.getString("id")))
                 .onFailure(fault -> audit.put("outcome", "refused").put("detail", fault.getMessage()))
                 .onComplete(any -> vertx.eventBus().publish(Address.AUDIT, audit, Address.LOCAL));
@@ -178,8 +180,8 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     }
 
     private Future<JsonObject> expireAsRequested(JsonObject request) {
-        String id = SilenceRequest.text(request, "silence_id", MAX_NAME, true);
-        SilenceRequest.text(request, "expired_by", MAX_NAME, true);
+        String id = RequestFields.text(request, "silence_id", MAX_NAME, true);
+        RequestFields.text(request, "expired_by", MAX_NAME, true);
         return expire(id);
     }
 

@@ -6,6 +6,7 @@ import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.port.RequestFields;
 import io.vertx.core.json.JsonObject;
 import java.text.Normalizer;
 import java.time.DateTimeException;
@@ -30,8 +31,8 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
     private static final String USUAL = "oncall";
 
     Takeover read() {
-        String createdBy = SilenceRequest.text(body, "created_by", MAX_NAME, true);
-        String rota = rota(settings, SilenceRequest.text(body, "rota", MAX_NAME, false));
+        String createdBy = RequestFields.text(body, "created_by", MAX_NAME, true);
+        String rota = rota(settings, RequestFields.text(body, "rota", MAX_NAME, false));
         Instant present = now.truncatedTo(ChronoUnit.SECONDS);
         Instant startsAt = body.getValue(key("from")) == null ? present : time(key("from"), rota, present);
         startsAt = startsAt.isBefore(present) ? present : startsAt;
@@ -61,7 +62,7 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
 
     /** The person named, else the sender: the account or the user before {@code @host}. */
     private String person(String createdBy) {
-        String given = SilenceRequest.text(body, "person", MAX_NAME, false);
+        String given = RequestFields.text(body, "person", MAX_NAME, false);
         String name = given.isEmpty() ? createdBy.replaceFirst("@.*", "") : given;
         List<String> allowed =
                 recipients.people().stream().filter(recipients::reaches).toList();
@@ -111,7 +112,7 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
         String text = body.getValue(field).toString();
         try {
             if (!text.matches("\\d{1,2}:\\d\\d")) {
-                return SilenceRequest.time(text).truncatedTo(ChronoUnit.SECONDS);
+                return RequestFields.time(text).truncatedTo(ChronoUnit.SECONDS);
             }
             ZoneId zone = settings.rotas().get(rota).zone();
             ZonedDateTime day = after.atZone(zone);

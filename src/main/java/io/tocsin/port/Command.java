@@ -265,4 +265,21 @@ public sealed interface Command {
         }
         return json;
     }
+
+    /** What the owner of a cluster needs to carry out this command; null if every release does, or if Tocsin itself gives it. */
+    default Feature needs() {
+        if (this instanceof NextPerson next) {
+            return next.to() == null ? Feature.ESCALATE_NOW : Feature.ESCALATE_TO;
+        }
+        if (this instanceof AcknowledgeForTeam) {
+            return Feature.TEAM_ANSWERS;
+        }
+        if (this instanceof Unacknowledge) {
+            return Feature.UNACKNOWLEDGE;
+        }
+        if (this instanceof HandsOff || this instanceof HandsOffNode) {
+            return Feature.HANDS_OFF;
+        }
+        return this instanceof Forget ? Feature.FORGET : null;
+    }
 }

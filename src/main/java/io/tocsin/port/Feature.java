@@ -49,23 +49,6 @@ public enum Feature {
         return words;
     }
 
-    /** What the owner of a cluster needs to carry out a command; null if every release does, or if Tocsin itself gives it. */
-    public static Feature of(Command command) {
-        if (command instanceof Command.NextPerson next) {
-            return next.to() == null ? ESCALATE_NOW : ESCALATE_TO;
-        }
-        if (command instanceof Command.AcknowledgeForTeam) {
-            return TEAM_ANSWERS;
-        }
-        if (command instanceof Command.Unacknowledge) {
-            return UNACKNOWLEDGE;
-        }
-        if (command instanceof Command.HandsOff || command instanceof Command.HandsOffNode) {
-            return HANDS_OFF;
-        }
-        return command instanceof Command.Forget ? FORGET : null;
-    }
-
     /** What a member needs to answer the query of this name; null if every release does. */
     public static Feature ofQuery(String what) {
         return switch (what) {

@@ -11,13 +11,18 @@ import io.tocsin.clock.TimerClock;
  * @param silences creating, listing and expiring silences
  * @param members {@code {member, minority, members: [...], strangers: [...]}}
  */
-public record MonitorPorts(Port<Commands> commands, Port<Queries> queries, Port<SilenceRequests> silences, Port<StatusReport> members) {
+public record MonitorPorts(
+        Port<Commands> commands, Port<Queries> queries, Port<SilenceRequests> silences, Port<StatusReport> members) {
     /**
      * Creates ports that are not served yet.
      *
      * @param clock ends the calls that take too long
      */
     public MonitorPorts(TimerClock clock) {
-        this(new Port<>(Commands.class, clock), new Port<>(Queries.class, clock), new Port<>(SilenceRequests.class, clock), new Port<>(StatusReport.class, clock));
+        this(
+                new Port<>(Commands.class, clock),
+                new Port<>(Queries.class, clock),
+                new Port<>(SilenceRequests.class, clock),
+                new Port<>(StatusReport.class, clock));
     }
 }

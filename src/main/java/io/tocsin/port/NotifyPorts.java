@@ -13,13 +13,25 @@ import io.tocsin.clock.TimerClock;
  * @param receivers {@code {receivers: [...]}}, how deliveries to each go
  * @param pushDevices the devices that get push notifications
  */
-public record NotifyPorts(Port<Callback> slack, Port<Callback> pagerDuty, Port<PhoneCallbacks> phone, Port<ReceiverAnswers> answers, Port<StatusReport> receivers, Port<PushDevices> pushDevices) {
+public record NotifyPorts(
+        Port<Callback> slack,
+        Port<Callback> pagerDuty,
+        Port<PhoneCallbacks> phone,
+        Port<ReceiverAnswers> answers,
+        Port<StatusReport> receivers,
+        Port<PushDevices> pushDevices) {
     /**
      * Creates ports that are not served yet.
      *
      * @param clock ends the calls that take too long
      */
     public NotifyPorts(TimerClock clock) {
-        this(new Port<>(Callback.class, clock), new Port<>(Callback.class, clock), new Port<>(PhoneCallbacks.class, clock), new Port<>(ReceiverAnswers.class, clock), new Port<>(StatusReport.class, clock), new Port<>(PushDevices.class, clock));
+        this(
+                new Port<>(Callback.class, clock),
+                new Port<>(Callback.class, clock),
+                new Port<>(PhoneCallbacks.class, clock),
+                new Port<>(ReceiverAnswers.class, clock),
+                new Port<>(StatusReport.class, clock),
+                new Port<>(PushDevices.class, clock));
     }
 }

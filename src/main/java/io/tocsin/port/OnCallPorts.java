@@ -10,13 +10,21 @@ import io.tocsin.clock.TimerClock;
  * @param wayRequests changes to a person's contact methods
  * @param testMessages messages that are no alert; the notifiers serve this port
  */
-public record OnCallPorts(Port<OnCallRequests> requests, Port<Ways> ways, Port<WayRequests> wayRequests, Port<TestMessages> testMessages) {
+public record OnCallPorts(
+        Port<OnCallRequests> requests,
+        Port<Ways> ways,
+        Port<WayRequests> wayRequests,
+        Port<TestMessages> testMessages) {
     /**
      * Creates ports that are not served yet.
      *
      * @param clock ends the calls that take too long
      */
     public OnCallPorts(TimerClock clock) {
-        this(new Port<>(OnCallRequests.class, clock), new Port<>(Ways.class, clock), new Port<>(WayRequests.class, clock), new Port<>(TestMessages.class, clock));
+        this(
+                new Port<>(OnCallRequests.class, clock),
+                new Port<>(Ways.class, clock),
+                new Port<>(WayRequests.class, clock),
+                new Port<>(TestMessages.class, clock));
     }
 }

@@ -3,6 +3,7 @@ package io.tocsin.port;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Text;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.util.concurrent.CompletionException;
@@ -53,5 +54,19 @@ public final class Refusals {
     /** The same for a client, to which {@link Failure#ELSEWHERE} is {@link Failure#BUSY} too. */
     public static ReplyException forClient(Throwable failure) {
         return code(failure) == Failure.ELSEWHERE ? of(Failure.BUSY, failure.getMessage()) : forMember(failure);
+    }
+
+    /** Replies to a client, with the result or the reason of a failure. */
+    public static void reply(Message<?> message, Future<?> answer) {
+        answer.onComplete(message::reply, failure -> fail(message, forClient(failure)));
+    }
+
+    /** As {@link #reply}, but a member learns that the cluster is {@linkplain Failure#ELSEWHERE elsewhere}, and tries again. */
+    public static void replyToMember(Message<?> message, Future<?> answer) {
+        answer.onComplete(message::reply, failure -> fail(message, forMember(failure)));
+    }
+
+    private static void fail(Message<?> message, ReplyException refusal) {
+        message.fail(refusal.failureCode(), refusal.getMessage());
     }
 }

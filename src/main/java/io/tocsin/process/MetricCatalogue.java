@@ -7,7 +7,6 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.RuleInfo;
-import io.tocsin.notify.ReceiverSettings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -79,23 +78,6 @@ public final class MetricCatalogue {
         Timer.builder("tocsin_rules_pause")
                 .description("How long a cluster was not evaluated during a rule change")
                 .register(registry);
-    }
-
-    /** Registers the counters of a receiver. */
-    public static void register(MeterRegistry registry, ReceiverSettings receiver) {
-        Tags tags = Tags.of("receiver", receiver.name());
-        for (String outcome : List.of("failed", "retry", "sent", "skipped", "unsent")) {
-            counter(
-                    registry,
-                    "tocsin_notifications",
-                    "Results of delivery attempts; each notification in a digest counts",
-                    tags.and("outcome", outcome));
-        }
-        counter(
-                registry,
-                "tocsin_notification_outbox_errors",
-                "Outbox calls that failed and are retried",
-                tags.and("outcome", "backlog"));
     }
 
     /** Registers the counters of the rules at the start. */

@@ -56,7 +56,9 @@ record ConfigAttempt(
 
     /** The mistakes in the mappings of exporters, a line each. */
     JsonArray exporterProblems() {
-        return lines(problems.stream().filter(ExportersReader::concerns).toList());
+        return lines(problems.stream()
+                .filter(problem -> ExportersReader.concerns(problem.key()))
+                .toList());
     }
 
     /** The differences that a reload puts in force. */

@@ -1,7 +1,5 @@
 package io.tocsin.reload;
 
-import io.tocsin.port.Commands;
-import io.tocsin.port.Port;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
@@ -9,6 +7,8 @@ import io.tocsin.clock.TimerClock;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.port.Commands;
+import io.tocsin.port.Port;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.RuleChange;
 import io.tocsin.port.RuleReloads;
@@ -79,7 +79,8 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
             Store store,
             Clock clock,
             MeterRegistry registry,
-            Port<RuleReloads> port, Commands commands,
+            Port<RuleReloads> port,
+            Commands commands,
             Function<RuleSet, Future<RuleChange>> lanes) {}
 
     /**

@@ -1,13 +1,12 @@
 package io.tocsin.reload;
 
-import io.tocsin.port.Commands;
-import io.tocsin.port.Port;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.Text;
 import io.tocsin.port.Command;
+import io.tocsin.port.Commands;
 import io.tocsin.port.ProblemReports;
 import io.tocsin.port.RuleChange;
 import io.tocsin.port.RuleReloads;

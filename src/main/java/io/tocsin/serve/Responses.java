@@ -4,7 +4,7 @@ import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
-import io.tocsin.store.StoreException;
+import io.tocsin.port.UnavailableException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
@@ -126,7 +126,7 @@ public final class Responses {
         if (failure instanceof ReplyException reply) {
             return reply(ctx, reply);
         }
-        if (failure instanceof StoreException) {
+        if (failure instanceof UnavailableException) {
             log.warn(LogFamily.FAILURE, "❌ {} failed: {}", request(ctx), Text.clean(failure.getMessage()));
             return HttpFault.busy("the store cannot be read; try again later, the log has the reason");
         }

@@ -1,7 +1,9 @@
 package io.tocsin.store;
 
+import io.tocsin.port.UnavailableException;
+
 /** An operation of the store failed; the message says where, what was found and what to do. */
-public class StoreException extends RuntimeException {
+public class StoreException extends UnavailableException {
     private static final long serialVersionUID = 1;
 
     /** With a message for users and its cause, or null. */

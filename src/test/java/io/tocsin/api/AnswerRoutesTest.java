@@ -24,7 +24,6 @@ import io.tocsin.model.Suppression;
 import io.tocsin.notify.LogCapture;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.port.Command;
-import io.tocsin.port.Feature;
 import io.tocsin.port.OlderMemberException;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.TestPorts;
@@ -275,7 +274,7 @@ class AnswerRoutesTest {
         api.start();
         api.ports.commands.serve(
                 api.vertx.getOrCreateContext(),
-                command -> Future.failedFuture(new OlderMemberException(List.of("old:5701"), Feature.of(command))));
+                command -> Future.failedFuture(new OlderMemberException(List.of("old:5701"), command.needs())));
         TestPorts.answerSilences(api.vertx, api.ports, request -> {
             silences.add(request);
             return JsonObject.of("id", "s1");

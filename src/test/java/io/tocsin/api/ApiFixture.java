@@ -166,7 +166,8 @@ final class ApiFixture implements AutoCloseable {
         verticle = new ApiVerticle(
                         settings,
                         routes,
-                        new ApiSources( ports.all,
+                        new ApiSources(
+                                ports.all,
                                 history,
                                 () -> readiness,
                                 metrics,

@@ -184,7 +184,8 @@ class ServiceRoutesTest {
         ApiVerticle early = new ApiVerticle(
                         new HttpSettings("127.0.0.1", 0, false),
                         new Routes(api.vertx),
-                        new ApiSources( api.ports.all,
+                        new ApiSources(
+                                api.ports.all,
                                 api.history,
                                 () -> api.readiness,
                                 api.metrics,

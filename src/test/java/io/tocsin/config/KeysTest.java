@@ -1,7 +1,5 @@
 package io.tocsin.config;
 
-import io.tocsin.notify.webhook.WebhookSettings;
-import io.tocsin.collect.scrape.ScrapeProtocol;
 import static io.tocsin.config.Key.Attribute.ABOUT;
 import static io.tocsin.config.Key.Attribute.DEFAULT;
 import static io.tocsin.config.Key.Attribute.ENTRY;
@@ -14,7 +12,9 @@ import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.alertmanager.AlertmanagerSettings;
 import io.tocsin.collect.push.PushSettings;
+import io.tocsin.collect.scrape.ScrapeProtocol;
 import io.tocsin.monitor.TelemetrySettings;
+import io.tocsin.notify.webhook.WebhookSettings;
 import io.tocsin.store.RetentionSettings;
 import io.tocsin.store.StoreSettings;
 import io.vertx.core.json.JsonObject;

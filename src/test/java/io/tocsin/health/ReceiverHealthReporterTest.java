@@ -7,7 +7,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.TelemetryBatch;
-import io.tocsin.collect.host.HostSettings;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.notify.ReceiverHealth;
@@ -15,7 +14,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -31,8 +29,6 @@ class ReceiverHealthReporterTest {
     private static final ReceiverHealth DOWN = new ReceiverHealth("pagerduty", false, "HTTP 500", "a-1");
     private static final ReceiverHealth UP = new ReceiverHealth("pagerduty", true, null, null);
 
-    private static final HostSettings HOST = new HostSettings(true, Duration.ofSeconds(5), "main", "here");
-
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final List<HealthCheck> received = new CopyOnWriteArrayList<>();
     private Vertx vertx;
@@ -42,7 +38,7 @@ class ReceiverHealthReporterTest {
     void setUp(Vertx vertx) {
         this.vertx = vertx;
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
-        reporter = new ReceiverHealthReporter(vertx, HOST, CLOCK, registry, any -> true);
+        reporter = new ReceiverHealthReporter(vertx, "main", "here", CLOCK, registry, any -> true);
     }
 
     private void listen() {
@@ -92,7 +88,8 @@ class ReceiverHealthReporterTest {
     @Test
     void nextSenderRepeatsTheLatestReportUntilItHasItsOwn() {
         AtomicBoolean sending = new AtomicBoolean();
-        ReceiverHealthReporter next = ReceiverHealthReporter.start(vertx, HOST, CLOCK, registry, any -> sending.get());
+        ReceiverHealthReporter next =
+                ReceiverHealthReporter.start(vertx, "main", "here", CLOCK, registry, any -> sending.get());
         listen();
         reporter.report(DOWN);
         awaitReceived(1);
@@ -119,7 +116,8 @@ class ReceiverHealthReporterTest {
     @Test
     void invalidReportsAreCountedAndIgnored() {
         AtomicBoolean sending = new AtomicBoolean();
-        ReceiverHealthReporter next = ReceiverHealthReporter.start(vertx, HOST, CLOCK, registry, any -> sending.get());
+        ReceiverHealthReporter next =
+                ReceiverHealthReporter.start(vertx, "main", "here", CLOCK, registry, any -> sending.get());
         listen();
         List<Object> garbage = List.of(
                 17,

@@ -82,7 +82,8 @@ class TestMessageVerticleTest {
                                         throw new IllegalStateException("secret");
                                     }
                                     return links.path(notification);
-                                }), ports.testMessages))
+                                }),
+                        ports.testMessages))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(2, TimeUnit.MINUTES);

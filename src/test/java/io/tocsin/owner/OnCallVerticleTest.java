@@ -56,7 +56,13 @@ class OnCallVerticleTest {
         List<OnCall> states = List.of(onCall(), onCall());
         for (int i = 0; i < 2; i++) {
             vertx.deployVerticle(new OnCallVerticle(
-                            states.get(i), store, documents, views.get(i), () -> NOW, ports.all.onCall(), Duration.ofMinutes(1)))
+                            states.get(i),
+                            store,
+                            documents,
+                            views.get(i),
+                            () -> NOW,
+                            ports.all.onCall(),
+                            Duration.ofMinutes(1)))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
@@ -82,7 +88,8 @@ class OnCallVerticleTest {
     void storedTakeoverIsInForceAndAnsweredThoughItCannotBeReadAgain(Vertx vertx) {
         MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
         OnCall state = onCall();
-        vertx.deployVerticle(new OnCallVerticle(state, store, documents, Ownership.alone(null), () -> NOW, ports.all.onCall()))
+        vertx.deployVerticle(new OnCallVerticle(
+                        state, store, documents, Ownership.alone(null), () -> NOW, ports.all.onCall()))
                 .await();
         store.unreadable = true;
 
@@ -97,7 +104,8 @@ class OnCallVerticleTest {
         FixedOwnership members = new FixedOwnership();
         MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
         OnCall state = onCall();
-        vertx.deployVerticle(new OnCallVerticle(state, store, documents, members.of("a"), () -> NOW, ports.all.onCall()))
+        vertx.deployVerticle(
+                        new OnCallVerticle(state, store, documents, members.of("a"), () -> NOW, ports.all.onCall()))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .join();
@@ -124,7 +132,8 @@ class OnCallVerticleTest {
         OnCall starting = new OnCall(Set.of("ann", "bob"), running.settings().withRotas(rotas));
 
         StoredRotas.adopt(starting, documents, NOW);
-        vertx.deployVerticle(new OnCallVerticle(starting, store, documents, views.get(1), () -> NOW, ports.all.onCall()))
+        vertx.deployVerticle(
+                        new OnCallVerticle(starting, store, documents, views.get(1), () -> NOW, ports.all.onCall()))
                 .await();
 
         await().untilAsserted(() -> assertThat(running.get().of(null, Set.of("oncall"), NOW.plus(Duration.ofDays(7))))
@@ -135,7 +144,8 @@ class OnCallVerticleTest {
     void onlyEventsThatChangeGetAHigherSequence(Vertx vertx) {
         MemoryRecords<Takeover> store = new MemoryRecords<>(Takeover::id);
         AtomicReference<Instant> now = new AtomicReference<>(NOW);
-        vertx.deployVerticle(new OnCallVerticle(onCall(), store, documents, Ownership.alone(null), now::get, ports.all.onCall()))
+        vertx.deployVerticle(new OnCallVerticle(
+                        onCall(), store, documents, Ownership.alone(null), now::get, ports.all.onCall()))
                 .await();
 
         assertThat(calendar()).contains(event("0302T09", "0302T10", 0), event("0309T09", "0302T10", 0));

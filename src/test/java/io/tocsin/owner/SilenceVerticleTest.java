@@ -52,8 +52,15 @@ class SilenceVerticleTest {
         Silences inForce = new Silences(List.of());
         ClusterDirectory directory = new ClusterDirectory(1, Set.of());
         directory.replaceKnown(List.of("default"));
-        SilenceVerticle verticle =
-                new SilenceVerticle(inForce, store, directory, ownership, () -> NOW, new SimpleMeterRegistry(), served);
+        SilenceVerticle verticle = new SilenceVerticle(
+                inForce,
+                store,
+                directory,
+                ownership,
+                () -> NOW,
+                new SimpleMeterRegistry(),
+                served.silences,
+                served.queries);
         vertx.deployVerticle(
                         verticle.beside(feature -> feature.schema() > otherSchema ? List.of("old:5701") : List.of()))
                 .await();

@@ -108,7 +108,8 @@ class WayChangesTest {
                             takeovers,
                             documents,
                             views.get(i),
-                            () -> now, ports.all.onCall(),
+                            () -> now,
+                            ports.all.onCall(),
                             Duration.ofMinutes(1)))
                     .await();
         }

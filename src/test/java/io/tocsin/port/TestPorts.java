@@ -1,8 +1,8 @@
 package io.tocsin.port;
 
-import io.tocsin.clock.TimerClock;
 import io.tocsin.api.ApiPorts;
 import io.tocsin.clock.ManualClock;
+import io.tocsin.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -34,7 +34,12 @@ public final class TestPorts {
 
     /** Ports whose calls end by the time limits of this clock. */
     public TestPorts(TimerClock clock) {
-        all = new ApiPorts(new MonitorPorts(clock), new OnCallPorts(clock), new NotifyPorts(clock), new Port<>(StatusReport.class, clock), new Port<>(RuleReloads.class, clock));
+        all = new ApiPorts(
+                new MonitorPorts(clock),
+                new OnCallPorts(clock),
+                new NotifyPorts(clock),
+                new Port<>(StatusReport.class, clock),
+                new Port<>(RuleReloads.class, clock));
         commands = all.monitor().commands();
         queries = all.monitor().queries();
         silences = all.monitor().silences();

@@ -125,7 +125,8 @@ class ReloadVerticleTest {
     private ReloadVerticle verticle(RuleSetCheck check, Clock time) throws Exception {
         FileWatcher watcher = FileWatcher.ofRules(rules, time::instant);
         activeRules = new ActiveRuleSet(RuleSet.load(rules));
-        var services = new ReloadVerticle.Services(watcher, check, store(), time, registry, ports.rules, ports.commands.caller(), this::lanes);
+        var services = new ReloadVerticle.Services(
+                watcher, check, store(), time, registry, ports.rules, ports.commands.caller(), this::lanes);
         Settings atStart = ConfigLoader.load(
                         configuration, Map.of(), Map.of(), new Overrides(rules, home.resolve("data")))
                 .settings();

@@ -42,7 +42,11 @@ public final class Answers {
      *
      * @param alerts reads a stored alert by its id
      */
-    public Answers(Commands commands, SilenceRequests silences, AuditWriter auditor, Function<String, Future<Optional<Alert>>> alerts) {
+    public Answers(
+            Commands commands,
+            SilenceRequests silences,
+            AuditWriter auditor,
+            Function<String, Future<Optional<Alert>>> alerts) {
         this.commands = commands;
         this.silences = silences;
         this.auditor = auditor;

@@ -1,8 +1,8 @@
 package io.tocsin.cli.scenario;
 
-import io.tocsin.config.SettingPlace;
 import io.tocsin.config.MaintenanceReader;
 import io.tocsin.config.OnCallReader;
+import io.tocsin.config.SettingPlace;
 import io.tocsin.config.YamlNode;
 import io.tocsin.config.YamlReader;
 import io.tocsin.files.FileErrors;

@@ -79,7 +79,13 @@ public final class PagerDutyAnswerVerticle extends VerticleBase {
      * @param ahead how far the times of alerts are ahead of the clock of this host, after that was set back
      */
     public PagerDutyAnswerVerticle(
-            List<PagerDutySettings> receivers, IncidentKeys keys, Supplier<Duration> ahead, Port<Callback> pagerDuty, Port<Queries> queries, Port<ReceiverAnswers> answers, Port<Commands> commands) {
+            List<PagerDutySettings> receivers,
+            IncidentKeys keys,
+            Supplier<Duration> ahead,
+            Port<Callback> pagerDuty,
+            Port<Queries> queries,
+            Port<ReceiverAnswers> answers,
+            Port<Commands> commands) {
         this(receivers, keys, ahead, pagerDuty, queries, answers, commands, LONGEST);
     }
 
@@ -88,7 +94,10 @@ public final class PagerDutyAnswerVerticle extends VerticleBase {
             List<PagerDutySettings> receivers,
             IncidentKeys keys,
             Supplier<Duration> ahead,
-            Port<Callback> pagerDuty, Port<Queries> queries, Port<ReceiverAnswers> answers, Port<Commands> commands,
+            Port<Callback> pagerDuty,
+            Port<Queries> queries,
+            Port<ReceiverAnswers> answers,
+            Port<Commands> commands,
             Duration longest) {
         this.keys = keys;
         this.receivers = List.copyOf(receivers);

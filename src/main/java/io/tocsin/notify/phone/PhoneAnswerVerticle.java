@@ -1,6 +1,5 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.port.ReceiverAnswers;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Limit;
@@ -11,6 +10,7 @@ import io.tocsin.notify.phone.PhoneProvider.Event;
 import io.tocsin.port.Answer;
 import io.tocsin.port.PhoneCallbacks;
 import io.tocsin.port.Port;
+import io.tocsin.port.ReceiverAnswers;
 import io.tocsin.port.Refusals;
 import io.tocsin.port.Ways;
 import io.tocsin.store.PhoneStore.Present;
@@ -52,7 +52,11 @@ public final class PhoneAnswerVerticle extends VerticleBase implements PhoneCall
      *
      * @param receivers at least one
      */
-    public PhoneAnswerVerticle(List<PhoneSettings.Way> receivers, ReceiverServices services, Port<ReceiverAnswers> answerPort, Port<PhoneCallbacks> phone) {
+    public PhoneAnswerVerticle(
+            List<PhoneSettings.Way> receivers,
+            ReceiverServices services,
+            Port<ReceiverAnswers> answerPort,
+            Port<PhoneCallbacks> phone) {
         this.receivers = receivers.stream().collect(Collectors.toMap(PhoneSettings.Way::name, Function.identity()));
         provider = PhoneProviders.of(receivers.get(0).phone(), services);
         logs = services.phone();

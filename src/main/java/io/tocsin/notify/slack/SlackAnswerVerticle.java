@@ -81,7 +81,8 @@ public final class SlackAnswerVerticle extends VerticleBase {
             Connector connector,
             Clock clock,
             Predicate<String> servedHere,
-            Port<Callback> slack, Port<ReceiverAnswers> answers) {
+            Port<Callback> slack,
+            Port<ReceiverAnswers> answers) {
         this.callbacks = slack;
         this.answers = answers.caller(ANSWER_LIMIT);
         this.receivers = List.copyOf(receivers);

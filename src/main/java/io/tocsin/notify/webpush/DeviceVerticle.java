@@ -1,6 +1,5 @@
 package io.tocsin.notify.webpush;
 
-import io.tocsin.port.Ways;
 import io.tocsin.bus.Failure;
 import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Limit;
@@ -12,6 +11,7 @@ import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.port.Port;
 import io.tocsin.port.PushDevices;
 import io.tocsin.port.Refusals;
+import io.tocsin.port.Ways;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;
@@ -43,7 +43,11 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
      * @param receivers those in force, among which are the ways of people
      */
     public DeviceVerticle(
-            Supplier<List<ReceiverSettings>> receivers, DeviceStore store, TimerClock clock, Ways ways, Port<PushDevices> pushDevices) {
+            Supplier<List<ReceiverSettings>> receivers,
+            DeviceStore store,
+            TimerClock clock,
+            Ways ways,
+            Port<PushDevices> pushDevices) {
         this.receivers = receivers;
         this.store = store;
         this.registry = new DeviceRegistry(store, ways);

@@ -51,7 +51,9 @@ class AnswersTest {
         this.vertx = vertx;
         AuditWriter auditor = new AuditWriter(vertx, log, new ManualClock(NOW), new SimpleMeterRegistry(), "m1");
         auditor.start();
-        answers = new Answers( ports.commands.caller(), ports.silences.caller(),
+        answers = new Answers(
+                ports.commands.caller(),
+                ports.silences.caller(),
                 auditor,
                 id -> Future.succeededFuture(id.equals(ALERT.id()) ? Optional.of(ALERT) : Optional.empty()));
     }

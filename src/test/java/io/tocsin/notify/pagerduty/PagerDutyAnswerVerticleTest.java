@@ -87,7 +87,11 @@ class PagerDutyAnswerVerticleTest {
                                 receiver("pagerduty", Secret.of(SignedRequest.SECRET), apiKey),
                                 receiver("more", OTHER, null)),
                         new IncidentKeys(vertx, store, new Connector(vertx), clock),
-                        () -> Duration.ZERO, ports.pagerDuty, ports.queries, ports.answers, ports.commands,
+                        () -> Duration.ZERO,
+                        ports.pagerDuty,
+                        ports.queries,
+                        ports.answers,
+                        ports.commands,
                         Duration.ofMinutes(1)))
                 .await();
     }

@@ -1,6 +1,5 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.port.TestPorts;
 import static io.tocsin.notify.Eventually.await;
 import static io.tocsin.notify.SampleNotifications.T0;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,6 +39,7 @@ import io.tocsin.port.Queries;
 import io.tocsin.port.Query;
 import io.tocsin.port.ReceiverAnswer;
 import io.tocsin.port.Refusals;
+import io.tocsin.port.TestPorts;
 import io.tocsin.port.Ways;
 import io.tocsin.store.Store;
 import io.tocsin.store.Transaction;
@@ -135,7 +135,8 @@ final class PhoneFixture implements AutoCloseable {
     PhoneFixture start(PhoneSettings phone) {
         settings = new PhoneSettings.Way(phone, "ann", way, ZoneOffset.UTC);
         var other = new PhoneSettings.Way(settings.phone(), "abe", way, ZoneOffset.UTC);
-        answering = vertx.deployVerticle(new PhoneAnswerVerticle(List.of(settings, other), member(), ports.answers, ports.phone))
+        answering = vertx.deployVerticle(
+                        new PhoneAnswerVerticle(List.of(settings, other), member(), ports.answers, ports.phone))
                 .await();
         dispatch();
         return this;

@@ -61,7 +61,12 @@ class SlackAnswerVerticleTest {
                 alertId -> CompletableFuture.completedStage(
                         List.of(Map.of("channel", "C0123", "ts", "1503435956.000001"))));
         verticle = new SlackAnswerVerticle(
-                List.of(settings), connector, new ManualClock(SampleNotifications.T0), any -> servedHere, ports.slack, ports.answers);
+                List.of(settings),
+                connector,
+                new ManualClock(SampleNotifications.T0),
+                any -> servedHere,
+                ports.slack,
+                ports.answers);
         verticle.recheck(); // members may change before the start
         vertx.deployVerticle(verticle).toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         deliver(1, ChangeKind.FIRED);

@@ -66,8 +66,8 @@ class ClockJumpTest {
                 () -> SilenceIndex.NONE);
         // a series too many would be refused: those of the monitor before the jump must not count any more
         get(TestLanes.deploy(vertx, 0, TestLanes.settings(rules, telemetry, 1), services));
-        get(vertx.deployVerticle(
-                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
+        get(vertx.deployVerticle(new ClusterRouter(
+                directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
     }
 
     @AfterEach

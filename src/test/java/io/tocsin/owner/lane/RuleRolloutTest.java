@@ -80,8 +80,8 @@ class RuleRolloutTest {
         for (int lane = 0; lane < LANES; lane++) {
             get(TestLanes.deploy(vertx, lane, settings, services));
         }
-        get(vertx.deployVerticle(
-                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
+        get(vertx.deployVerticle(new ClusterRouter(
+                directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
         for (int i = 0; i < CLUSTERS; i++) {
             send("c" + i, i % 2 == 0 ? 89 : 95);
         }

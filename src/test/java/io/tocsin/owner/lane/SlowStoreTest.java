@@ -140,8 +140,8 @@ class SlowStoreTest {
                 null,
                 () -> silences);
         lane = get(TestLanes.deploy(vertx, 0, settings, services));
-        get(vertx.deployVerticle(
-                new ClusterRouter(directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
+        get(vertx.deployVerticle(new ClusterRouter(
+                directory, store, telemetry, Ownership.alone(null), registry, ports.commands, ports.queries)));
     }
 
     private Object callStore(Method method, Object[] args) throws Throwable {

@@ -242,7 +242,9 @@ class TwoMembersTest {
         }
         TestPorts ports = TestPorts.create();
         deployments.add(
-                0, get(vertx.deployVerticle(new ClusterRouter(directory, store, telemetry, view, registry, ports.commands, ports.queries))));
+                0,
+                get(vertx.deployVerticle(new ClusterRouter(
+                        directory, store, telemetry, view, registry, ports.commands, ports.queries))));
         Member member = new Member(vertx, name, registry, deployments, ports);
         members.add(member);
         return member;

@@ -1,0 +1,31 @@
+package io.tocsin.collect;
+
+import io.tocsin.bus.Limits;
+import io.tocsin.collect.bus.BusIntakeSettings;
+import io.tocsin.collect.host.HostSettings;
+import io.tocsin.collect.http.HttpIntakeSettings;
+import io.tocsin.collect.probe.ProbeSettings;
+import io.tocsin.connect.ProxySettings;
+import java.util.List;
+
+/**
+ * The part of the configuration that the collectors read.
+ *
+ * @param host the sampling of this host, and the names of its cluster and node
+ * @param httpIntake telemetry that arrives over HTTP
+ * @param busIntake telemetry that arrives on the event bus
+ * @param probes the checks that Tocsin runs itself
+ * @param sources scrape jobs, check-ins and the protocols of other systems
+ * @param proxies through which probes and scrapes connect
+ * @param limits what a message may contain, and its default time to live
+ * @param maxSeries the most series that all sources together may have
+ */
+public record CollectSettings(
+        HostSettings host,
+        HttpIntakeSettings httpIntake,
+        BusIntakeSettings busIntake,
+        List<ProbeSettings> probes,
+        SourceSettings sources,
+        ProxySettings proxies,
+        Limits limits,
+        int maxSeries) {}
