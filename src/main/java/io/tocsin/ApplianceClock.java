@@ -15,13 +15,13 @@ import java.util.function.LongSupplier;
  * {@link AgreedClock}. The timers are those of Vert.x, unless the wall clock has its own; they can be set once the member has
  * {@linkplain #joined joined}. Thread-safe.
  */
-final class ApplianceClock extends TimerClock {
+public final class ApplianceClock extends TimerClock {
     private final Clock wall;
     private final LongSupplier nanos;
     private volatile AgreedClock agreed;
     private volatile TimerClock timers;
 
-    ApplianceClock(Clock wall) {
+    public ApplianceClock(Clock wall) {
         this.wall = wall;
         this.nanos = wall instanceof TimerClock timed ? timed::nanos : System::nanoTime;
         this.agreed = new AgreedClock(wall, nanos);
@@ -32,23 +32,23 @@ final class ApplianceClock extends TimerClock {
      *
      * @param ofMembers null without a Hazelcast cluster
      */
-    void joined(Vertx vertx, AgreedClock ofMembers) {
+    public void joined(Vertx vertx, AgreedClock ofMembers) {
         agreed = Objects.requireNonNullElse(ofMembers, agreed);
         timers = TimerClock.of(vertx, wall);
     }
 
     /** What knows of jumps of the time. */
-    AgreedClock agreed() {
+    public AgreedClock agreed() {
         return agreed;
     }
 
     /** The time of this host, with all its jumps. */
-    Instant wallInstant() {
+    public Instant wallInstant() {
         return wall.instant();
     }
 
     /** See {@link AgreedClock#followedInstant}. */
-    Instant followedInstant() {
+    public Instant followedInstant() {
         return agreed.followedInstant();
     }
 

@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Deploys the verticles that collect telemetry, and gives them reloaded settings. */
-final class CollectorStartup {
+public final class CollectorStartup {
     private final CollectSettings settings;
     private final Vertx vertx;
     private final Deployments parts;
@@ -58,7 +58,7 @@ final class CollectorStartup {
     private ProxySettings proxies;
     private Connector connector;
 
-    CollectorStartup(
+    public CollectorStartup(
             CollectSettings settings,
             Vertx vertx,
             Deployments parts,
@@ -88,7 +88,7 @@ final class CollectorStartup {
     }
 
     /** Adds the routes that take telemetry; call it before the API opens. */
-    void startIntake(Routes routes, DocumentStore checkIns) throws StartFailure {
+    public void startIntake(Routes routes, DocumentStore checkIns) throws StartFailure {
         checkInWatch = new CheckInVerticle(
                 settings.sources().checkIns(),
                 new CheckInVerticle.Documents(checkIns::update, checkIns::all),
@@ -126,7 +126,7 @@ final class CollectorStartup {
     }
 
     /** Starts what reads the event bus, probes, scrapes and samples this host. */
-    void startSources(DocumentStore scrapeJobs, BiConsumer<String, String> problems) throws StartFailure {
+    public void startSources(DocumentStore scrapeJobs, BiConsumer<String, String> problems) throws StartFailure {
         if (settings.busIntake().enabled()) {
             parts.deploy(new BusIntakeVerticle(limits, context));
         }
@@ -150,7 +150,7 @@ final class CollectorStartup {
     }
 
     /** Puts the probes, scrape jobs, check-ins and mappings of exporters of a reloaded configuration in force. Blocks. */
-    void apply(CollectSettings next) throws StartFailure {
+    public void apply(CollectSettings next) throws StartFailure {
         metrics.replaceExporters(next.sources().exporters());
         checkInWatch.replace(next.sources().checkIns());
         connect(next.proxies());

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deploys verticles one after the other and undeploys them in the reverse order. */
-final class Deployments implements AutoCloseable {
+public final class Deployments implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Deployments.class);
     private static final long START_SECONDS = 60;
     private static final long END_SECONDS = 3;
@@ -30,11 +30,11 @@ final class Deployments implements AutoCloseable {
     /** A deployed verticle, and what it was made of. */
     private record Kept(Object settings, String id) {}
 
-    void on(Vertx vertx) {
+    public void on(Vertx vertx) {
         this.vertx = vertx;
     }
 
-    void deploy(Deployable verticle) throws StartFailure {
+    public void deploy(Deployable verticle) throws StartFailure {
         deployed.push(await(vertx.deployVerticle(verticle), name(verticle)));
     }
 
@@ -44,7 +44,7 @@ final class Deployments implements AutoCloseable {
      *
      * @param settings all that the verticle is made of; null for no verticle
      */
-    void keep(String key, Object settings, Supplier<? extends Deployable> verticle) throws StartFailure {
+    public void keep(String key, Object settings, Supplier<? extends Deployable> verticle) throws StartFailure {
         Kept former = kept.get(key);
         if (Objects.equals(settings, former == null ? null : former.settings())) {
             return;
@@ -57,7 +57,7 @@ final class Deployments implements AutoCloseable {
     }
 
     /** Undeploys the verticle of a key, if there is one. */
-    void remove(String key) {
+    public void remove(String key) {
         Kept former = kept.remove(key);
         if (former != null) {
             undeploy(List.of(former.id()));
@@ -68,7 +68,7 @@ final class Deployments implements AutoCloseable {
         return "part " + verticle.getClass().getSimpleName().replace("Verticle", "");
     }
 
-    static <T> T await(Future<T> future) throws StartFailure {
+    public static <T> T await(Future<T> future) throws StartFailure {
         return await(future, "answer");
     }
 
@@ -77,7 +77,7 @@ final class Deployments implements AutoCloseable {
      *
      * @param what what is waited for, named if a minute is not enough
      */
-    static <T> T await(Future<T> future, String what) throws StartFailure {
+    public static <T> T await(Future<T> future, String what) throws StartFailure {
         try {
             return future.toCompletionStage().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException fault) {
@@ -90,7 +90,7 @@ final class Deployments implements AutoCloseable {
         }
     }
 
-    static String reason(Throwable fault) {
+    public static String reason(Throwable fault) {
         return fault.getMessage() == null ? fault.getClass().getSimpleName() : fault.getMessage();
     }
 

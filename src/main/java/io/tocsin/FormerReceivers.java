@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Remembers across restarts and members which receivers have kept incidents, each with a hash of its key. By that, a receiver with
  * the same key is found to end the incidents of a former one. If no member has the key, an alert lists them. Not thread-safe.
  */
-final class FormerReceivers {
+public final class FormerReceivers {
     private static final Logger LOG = LoggerFactory.getLogger(FormerReceivers.class);
 
     /** The name of the stored document, which has an entry for each pair of a receiver's name and key. */
@@ -55,7 +55,7 @@ final class FormerReceivers {
     private final MemberProblems problems;
     private Set<String> reported = Set.of();
 
-    FormerReceivers(Store store, Ownership ownership, MemberProblems problems) {
+    public FormerReceivers(Store store, Ownership ownership, MemberProblems problems) {
         this.store = store;
         this.ownership = ownership;
         this.problems = problems;

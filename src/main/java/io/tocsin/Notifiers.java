@@ -60,7 +60,7 @@ import java.util.stream.Stream;
  * Deploys a dispatcher for each receiver, and the verticles that take what people answer at the services. {@link #apply} runs at
  * the start and at each reload, and touches only what has changed. Its methods block, and are called one at a time.
  */
-final class Notifiers implements AutoCloseable {
+public final class Notifiers implements AutoCloseable {
     private final Vertx vertx;
     private final Store store;
     private final Membership members;
@@ -96,9 +96,9 @@ final class Notifiers implements AutoCloseable {
     private record Dispatcher(DispatchVerticle verticle, ReceiverSettings settings, ProxySettings proxies) {}
 
     /** The ports that the notifiers serve or call. */
-    record Calls(NotifyPorts own, MonitorPorts monitor, OnCallPorts people) {}
+    public record Calls(NotifyPorts own, MonitorPorts monitor, OnCallPorts people) {}
 
-    Notifiers(
+    public Notifiers(
             Vertx vertx,
             Store store,
             Membership members,
@@ -125,7 +125,7 @@ final class Notifiers implements AutoCloseable {
     }
 
     /** Deploys what every configuration has, then what this one has. */
-    void start(NotifySettings settings) throws StartFailure {
+    public void start(NotifySettings settings) throws StartFailure {
         health = ReceiverHealthReporter.start(
                 vertx, settings.healthCluster(), settings.healthNode(), clock, registry, ownership::deliversTo);
         health.follow(this::contactMethods, people.ways().caller());
@@ -145,7 +145,7 @@ final class Notifiers implements AutoCloseable {
     }
 
     /** Puts the receivers of a configuration in force. The dispatcher of one that it lacks goes on until {@link #stop}. */
-    void apply(NotifySettings settings) throws StartFailure {
+    public void apply(NotifySettings settings) throws StartFailure {
         connect(settings.proxies());
         List<String> former = names;
         configured = settings.receivers();
@@ -187,7 +187,7 @@ final class Notifiers implements AutoCloseable {
     }
 
     /** Stops the dispatcher of a receiver that was removed, if it has one. */
-    void stop(String receiver) {
+    public void stop(String receiver) {
         delivering.remove(receiver);
         Dispatcher stopped = dispatchers.remove(receiver);
         if (stopped != null) {
@@ -204,12 +204,12 @@ final class Notifiers implements AutoCloseable {
     }
 
     /** Reaches the services of receivers, through the proxies in force. */
-    Connector connector() {
+    public Connector connector() {
         return connector;
     }
 
     /** Delivers what is addressed to a name with these settings, which are those of its successor if it was renamed. */
-    void dispatch(String name, ReceiverSettings settings, boolean shared) throws StartFailure {
+    public void dispatch(String name, ReceiverSettings settings, boolean shared) throws StartFailure {
         Dispatcher former = dispatchers.get(name);
         if (former != null
                 && former.settings().equals(settings)

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * Gives reloaded settings to the parts of the appliance, downstream ones first: monitors learn of a receiver once its dispatcher
  * runs, and the dispatcher of a removed one goes on for a while, so that alerts can leave it.
  */
-final class Reconfiguration implements ConfigTarget, AutoCloseable {
+public final class Reconfiguration implements ConfigTarget, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Reconfiguration.class);
 
     private static final Duration REMOVED_GOES_ON = Duration.ofHours(1);
@@ -65,14 +65,14 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
 
     /** A part of the appliance that takes reloaded settings. */
     @FunctionalInterface
-    interface Part {
+    public interface Part {
         /** Changes what differs from the last call or the start, and nothing else. May block. */
         void apply(Settings next) throws StartFailure;
     }
 
     /** See {@link Notifiers#dispatch}. */
     @FunctionalInterface
-    interface Dispatch {
+    public interface Dispatch {
         void start(String name, ReceiverSettings settings, boolean shared) throws StartFailure;
     }
 
@@ -105,7 +105,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
     private volatile boolean closed;
 
     /** @param stopDispatcher stops the dispatcher of a receiver, if it has one */
-    Reconfiguration(
+    public Reconfiguration(
             Settings atStart,
             OnCall onCall,
             Store store,
@@ -122,7 +122,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
     }
 
     /** Adds a part, which gets settings after those that were added before. Only during the start. */
-    void add(Part part) {
+    public void add(Part part) {
         parts.add(part);
     }
 
@@ -131,7 +131,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
      *
      * @param since this process has sent nothing before
      */
-    void follow(FormerReceivers stored, Dispatch dispatchers, Instant since) {
+    public void follow(FormerReceivers stored, Dispatch dispatchers, Instant since) {
         inForceSince = since;
         memory = stored;
         dispatch = dispatchers;
@@ -140,7 +140,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
     }
 
     /** Looks again which former receivers this member has to deliver for. Returns at once; one review runs at a time. */
-    void reviewSoon() {
+    public void reviewSoon() {
         if (reviewsWanted.getAndIncrement() == 0) {
             OWN_THREAD.execute(this::reviewWhileWanted);
         }
@@ -216,27 +216,27 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
     }
 
     /** Sets what is called once changed rotas are stored and in force. Only during the start. */
-    void onRotasChanged(Runnable listener) {
+    public void onRotasChanged(Runnable listener) {
         rotasChanged = listener;
     }
 
     /** All parts run; a reload waits until then. */
-    void started() {
+    public void started() {
         started.complete(true);
     }
 
     /** The settings in force. Any thread. */
-    Settings inForce() {
+    public Settings inForce() {
         return inForce;
     }
 
     /** What monitors know of them. Any thread. */
-    OutputSettings outputs() {
+    public OutputSettings outputs() {
         return outputs;
     }
 
     /** Tells lanes which receivers go with their rules during a reload. */
-    ReceiverHold hold() {
+    public ReceiverHold hold() {
         return hold;
     }
 
@@ -425,7 +425,7 @@ final class Reconfiguration implements ConfigTarget, AutoCloseable {
     }
 
     /** The names of some receivers. */
-    static Set<String> names(Collection<ReceiverSettings> receivers, Predicate<ReceiverSettings> which) {
+    public static Set<String> names(Collection<ReceiverSettings> receivers, Predicate<ReceiverSettings> which) {
         return receivers.stream().filter(which).map(ReceiverSettings::name).collect(Collectors.toSet());
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /** Keeps the latest readings of each monitored cluster in the members' memory, for the cluster's next owner. */
-final class ReplicatedReadings implements ReadingHandover {
+public final class ReplicatedReadings implements ReadingHandover {
     /** An owner that lived for less than a second has written nothing, so a few before it are read too. */
     private static final long OWNERS_BACK = 4;
 
@@ -21,7 +21,7 @@ final class ReplicatedReadings implements ReadingHandover {
     }
 
     /** Without other members nothing is kept. */
-    static ReadingHandover of(Membership members) {
+    public static ReadingHandover of(Membership members) {
         ReplicatedBlocks blocks = members.blocks();
         return blocks == null ? ReadingHandover.NONE : new ReplicatedReadings(blocks, members.ownership());
     }

@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.Map;
 
 /** Compares the rotas of a configuration with those in its store, for {@code check}. */
-final class RotaComparison {
+public final class RotaComparison {
     private RotaComparison() {}
 
     /** See {@link ProductServices.Rotas#changes}. */
-    static Map<String, String> of(Settings settings, Recipients recipients, Instant now) throws IOException {
+    public static Map<String, String> of(Settings settings, Recipients recipients, Instant now) throws IOException {
         try {
             return new StoredRotas(RotaLookup.read(settings.store()))
                     .differences(settings.onCall().rotas().values(), recipients, now);

@@ -36,7 +36,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Loads the rules at the start and wires what replaces them while the appliance runs. */
-final class RuleReload implements AutoCloseable {
+public final class RuleReload implements AutoCloseable {
     /** Scenarios of changed rules run for this long at most. */
     private static final Duration SCENARIO_LIMIT = Duration.ofSeconds(20);
 
@@ -56,7 +56,7 @@ final class RuleReload implements AutoCloseable {
     private boolean shipped;
 
     /** Reads the state of the folder, so that every later change is noticed. Blocks. */
-    RuleReload(Settings settings, Clock clock) {
+    public RuleReload(Settings settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
         this.threads = new CaseThreads(settings.rules().stuckAfter());
@@ -65,7 +65,7 @@ final class RuleReload implements AutoCloseable {
     }
 
     /** Reads and compiles the rules for the start. Blocks. */
-    RuleSet load() throws RuleProblems {
+    public RuleSet load() throws RuleProblems {
         RuleSet first = RuleSet.loadWithoutDrafts(settings.rules().path());
         activeRules = new ActiveRuleSet(first);
         return first;
@@ -77,7 +77,7 @@ final class RuleReload implements AutoCloseable {
      *
      * @throws RuleProblems the errors of the folder, if there are no last rules that this version can use
      */
-    RuleSet fallBack(Store store, RuleProblems errors) throws RuleProblems {
+    public RuleSet fallBack(Store store, RuleProblems errors) throws RuleProblems {
         Map<String, String> last = store.lastRules();
         boolean noFolder = settings.rules().path().equals(DEFAULT) && Files.notExists(DEFAULT);
         shipped = last.containsKey(SHIPPED) || noFolder && (last.isEmpty() || last.equals(shippedFiles()));
@@ -112,12 +112,12 @@ final class RuleReload implements AutoCloseable {
     }
 
     /** What {@link Store#saveRules} keeps of the rules of this start. */
-    Map<String, String> stored(RuleSet rules) {
+    public Map<String, String> stored(RuleSet rules) {
         return shipped ? Map.of(SHIPPED, "") : rules.texts();
     }
 
     /** Where the rules in force were read, for people. */
-    String source() {
+    public String source() {
         if (!refused.isEmpty()) {
             return (shipped ? "this version, as " : "the store, as ")
                     + settings.rules().path() + " has errors";
@@ -127,7 +127,7 @@ final class RuleReload implements AutoCloseable {
                 : settings.rules().path().toString();
     }
 
-    ReloadVerticle verticle(
+    public ReloadVerticle verticle(
             Store store,
             MeterRegistry registry,
             Port<RuleReloads> port,
@@ -152,7 +152,7 @@ final class RuleReload implements AutoCloseable {
     }
 
     /** Calls back with the hash of each later rule set when it comes into force. */
-    void onChange(Consumer<String> listener) {
+    public void onChange(Consumer<String> listener) {
         activeRules.onChange(listener);
     }
 

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deletes what is past its retention, and converts the alerts that an earlier version stored, while the store is in use. */
-final class StoreUpkeep {
+public final class StoreUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(StoreUpkeep.class);
     private static final Duration PURGE_EVERY = Duration.ofHours(1);
     private static final Duration TRIM_EVERY = Duration.ofMinutes(1);
@@ -21,13 +21,13 @@ final class StoreUpkeep {
     private final Store store;
     private final Clock clock;
 
-    StoreUpkeep(Vertx vertx, Store store, Clock clock) {
+    public StoreUpkeep(Vertx vertx, Store store, Clock clock) {
         this.vertx = vertx;
         this.store = store;
         this.clock = clock;
     }
 
-    void start() {
+    public void start() {
         long soon = TRIM_EVERY.toMillis();
         vertx.setPeriodic(soon, soon, any -> repeated(store::trimDiagnostics));
         vertx.setPeriodic(soon, soon, any -> repeated(store::packOldAlerts));

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Checks host names and URLs by their spelling alone, without a look-up. */
-final class Addresses {
+public final class Addresses {
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[[0-9a-fA-F:.%]+]|[^\\s:/\\[\\]]+):(\\d{1,5})");
 
     private Addresses() {}
 
     /** A host and a port. */
-    record HostPort(String host, int port) {}
+    public record HostPort(String host, int port) {}
 
     /** Parses {@code host:port} or {@code [::1]:port}, port 1 to 65535. */
-    static Optional<HostPort> hostPort(String text) {
+    public static Optional<HostPort> hostPort(String text) {
         var parts = HOST_AND_PORT.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
@@ -28,7 +28,7 @@ final class Addresses {
     }
 
     /** Parses an http or https URL whose host has no underscore; empty for anything else. */
-    static Optional<URI> web(String text) {
+    public static Optional<URI> web(String text) {
         try {
             URI url = new URI(text.strip());
             boolean web = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
@@ -65,7 +65,7 @@ final class Addresses {
      *
      * @param section has the key; the receiver or a section of it
      */
-    static void checkEncrypted(ConfigSection receiver, ConfigSection section, String key) {
+    public static void checkEncrypted(ConfigSection receiver, ConfigSection section, String key) {
         Object url = section.value(key);
         boolean plain =
                 url != null && isPlainToAnotherHost(url instanceof Secret secret ? secret.reveal() : (String) url);

@@ -3,10 +3,10 @@ package io.tocsin.config;
 import io.tocsin.connect.ClientTlsSettings;
 
 /** Reads the key {@code tls} of a scrape job or a probe. */
-final class ClientTlsReader {
+public final class ClientTlsReader {
     private ClientTlsReader() {}
 
-    static ClientTlsSettings read(ConfigSection entry) {
+    public static ClientTlsSettings read(ConfigSection entry) {
         ConfigSection tls = entry.section("tls");
         if (tls.has("cert") != tls.has("key")) {
             tls.problem(tls.has("key") ? "cert" : "key", "is missing; a certificate needs both cert and key");

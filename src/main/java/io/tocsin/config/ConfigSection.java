@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * One level of the configuration with the declaration of its keys. Each key is read once, when it is first asked for; {@link
  * #close} reports those that are set and were never asked for.
  */
-final class ConfigSection implements AutoCloseable {
+public final class ConfigSection implements AutoCloseable {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}");
     private static final Pattern ANY_LETTERS = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}_.-]{0,63}");
 
@@ -42,7 +42,7 @@ final class ConfigSection implements AutoCloseable {
     private final Key declaration;
 
     /** The top level. */
-    ConfigSection(YamlNode.Mapping written, ProblemCollector report) {
+    public ConfigSection(YamlNode.Mapping written, ProblemCollector report) {
         this("", "", Key.ROOT, written, report);
     }
 
@@ -57,22 +57,22 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** The last word of its key, such as the name of a receiver. */
-    String name() {
+    public String name() {
         return name;
     }
 
     /** The declared keys. */
-    Collection<Key> keys() {
+    public Collection<Key> keys() {
         return keys.values();
     }
 
     /** Adds the keys of a kind of entry, such as those of the receivers of a type. */
-    void ofKind(String kind) {
+    public void ofKind(String kind) {
         keys.putAll(declaration.kinds().get(kind).keys());
     }
 
     /** Changes the declaration of a key that is not read yet, for what follows from other keys; nothing for null. */
-    ConfigSection declare(String key, Key.Attribute attribute, Object value) {
+    public ConfigSection declare(String key, Key.Attribute attribute, Object value) {
         if (value != null) {
             keys.put(
                     key,
@@ -88,7 +88,7 @@ final class ConfigSection implements AutoCloseable {
      * @param parser is called for each item of a list. It refuses a text with an {@link IllegalArgumentException} that says what
      *     is wrong and what is allowed, and that does not repeat a secret
      */
-    ConfigSection parsedBy(String key, Function<String, ?> parser) {
+    public ConfigSection parsedBy(String key, Function<String, ?> parser) {
         parsers.put(declared(key).name(), parser);
         return this;
     }
@@ -98,23 +98,23 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** Sets the default of a key that is not read yet; nothing for null. */
-    ConfigSection byDefault(String key, Object value) {
+    public ConfigSection byDefault(String key, Object value) {
         return declare(key, DEFAULT, value);
     }
 
     /** The record whose components are the keys of this section, see {@link RecordBuilder}. */
-    <R> R build(Class<R> type) {
+    public <R> R build(Class<R> type) {
         return new RecordBuilder(this).build(type);
     }
 
     /** Begins to build a record with a component that is not simply the value of a key. */
-    RecordBuilder with(String component, Object value) {
+    public RecordBuilder with(String component, Object value) {
         return new RecordBuilder(this).with(component, value);
     }
 
     /** The value of a key in the class of its {@link ValueType}: the default if it is not set or invalid, else null. */
     @SuppressWarnings("unchecked")
-    <T> T value(String key) {
+    public <T> T value(String key) {
         return (T) value(declared(key));
     }
 
@@ -127,36 +127,36 @@ final class ConfigSection implements AutoCloseable {
         return values.get(key.name());
     }
 
-    String text(String key) {
+    public String text(String key) {
         return value(key);
     }
 
     /** The same as {@link #text}, but the key is not listed among those in force unless it is set. */
-    String optional(String key) {
+    public String optional(String key) {
         return has(key) ? text(key) : null;
     }
 
-    List<String> list(String key) {
+    public List<String> list(String key) {
         return value(key);
     }
 
-    Secret secret(String key) {
+    public Secret secret(String key) {
         return value(key);
     }
 
     /** The level below a key; empty if nothing is set there. */
-    ConfigSection section(String key) {
+    public ConfigSection section(String key) {
         return sections.computeIfAbsent(
                 key, any -> new ConfigSection(full(key), key, declared(key), mapping(key), report));
     }
 
     /** The same for a level whose values and problems another collector receives. */
-    ConfigSection section(String key, ProblemCollector other) {
+    public ConfigSection section(String key, ProblemCollector other) {
         return new ConfigSection(full(key), key, declared(key), mapping(key), other);
     }
 
     /** What a function makes of each named entry below a key, in the order of the file; nulls are left out. */
-    <T> List<T> entries(String key, Function<ConfigSection, T> read) {
+    public <T> List<T> entries(String key, Function<ConfigSection, T> read) {
         return section(key).entries().values().stream()
                 .map(read)
                 .filter(Objects::nonNull)
@@ -164,7 +164,7 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** The named entries of this level, in the order of the file. */
-    Map<String, ConfigSection> entries() {
+    public Map<String, ConfigSection> entries() {
         List<String> names = List.copyOf(written.entries().keySet());
         for (int i = 0; i < names.size(); i++) {
             String next = names.get(i);
@@ -208,7 +208,7 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** The entries of a list of keys, numbered from 1 in problems. */
-    List<ConfigSection> items(String key) {
+    public List<ConfigSection> items(String key) {
         used.add(key);
         List<ConfigSection> items = new ArrayList<>();
         if (node(key) instanceof YamlNode.Sequence list) {
@@ -228,7 +228,7 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** What a parser makes of the text of a key; null for null, and after reporting its {@link IllegalArgumentException}. */
-    <T> T parsed(String key, String text, Function<String, T> parser) {
+    public <T> T parsed(String key, String text, Function<String, T> parser) {
         try {
             return text == null ? null : parser.apply(text);
         } catch (IllegalArgumentException invalid) {
@@ -238,7 +238,7 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** Reports values that a list contains more than once. */
-    void checkDistinct(String key, List<String> all) {
+    public void checkDistinct(String key, List<String> all) {
         List<String> repeated = new ArrayList<>(all);
         new HashSet<>(all).forEach(repeated::remove);
         if (!repeated.isEmpty()) {
@@ -247,12 +247,12 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** Whether a key is set under one of its names. */
-    boolean has(String key) {
+    public boolean has(String key) {
         return isSet(written(key));
     }
 
     /** Whether the value of a key is allowed, so that checks across keys can rely on it. */
-    boolean isValid(String key) {
+    public boolean isValid(String key) {
         value(key);
         return !report.hasProblem(full(written(key)));
     }
@@ -272,17 +272,17 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** What is written under a name; null for nothing. */
-    YamlNode node(String key) {
+    public YamlNode node(String key) {
         return written.get(key);
     }
 
     /** Where a name was written; the place of its section if it is not set. */
-    SettingPlace place(String key) {
+    public SettingPlace place(String key) {
         return written.place(key);
     }
 
     /** The place of a line, from 1, of the template of a key. */
-    SettingPlace line(String key, int number) {
+    public SettingPlace line(String key, int number) {
         if (isSet(key + Key.FILE) && node(key + Key.FILE) instanceof YamlNode.Scalar file) {
             return SettingPlace.file(file.text().strip(), number, 1);
         }
@@ -305,18 +305,18 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** Reports a problem with a key, under the name that is written. */
-    void problem(String key, String what) {
+    public void problem(String key, String what) {
         problem(place(written(key)), key, what);
     }
 
     /** The same for a place within its value. */
-    void problem(SettingPlace place, String key, String what) {
+    public void problem(SettingPlace place, String key, String what) {
         used.add(written(key));
         report.problem(place, full(written(key)), what);
     }
 
     /** Reports a problem with this level as a whole. */
-    void problem(String what) {
+    public void problem(String what) {
         report.problem(written.place(), path, what);
     }
 
@@ -326,22 +326,22 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** Reports a value that is allowed but probably not intended. */
-    void warning(String key, String what) {
+    public void warning(String key, String what) {
         report.warning(place(written(key)), full(written(key)), what);
     }
 
     /** The same for this level as a whole. */
-    void warning(String what) {
+    public void warning(String what) {
         report.warning(written.place(), path, what);
     }
 
     /** Records the value in force as it may be shown. */
-    void show(String key, Object value) {
+    public void show(String key, Object value) {
         report.value(full(key), Objects.toString(value, ""), isSet(key) ? place(key) : SettingPlace.NOWHERE);
     }
 
     /** Accepts whatever keys are not read, as a problem keeps them from being checked. */
-    void skipRest() {
+    public void skipRest() {
         used.addAll(written.entries().keySet());
     }
 
@@ -362,7 +362,7 @@ final class ConfigSection implements AutoCloseable {
     }
 
     /** The declaration of a key. */
-    Key declared(String key) {
+    public Key declared(String key) {
         return Objects.requireNonNull(keys.get(key), () -> "keys.yaml does not declare " + full(key));
     }
 

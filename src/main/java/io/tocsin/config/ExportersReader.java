@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * configuration file or {@code config/exporters}, or the shipped ones if there is no such folder.
  */
 public final class ExportersReader {
-    static final String SECTION = "exporters";
+    public static final String SECTION = "exporters";
     private static final Path DEFAULT_FOLDER = Path.of("config", SECTION);
     private static final String YAML = ".yaml";
     static final List<String> SHIPPED =
@@ -56,7 +56,7 @@ public final class ExportersReader {
     }
 
     /** Adds the files to the keys of the configuration, each with its name below {@code exporters}. */
-    static void addFiles(YamlNode.Mapping root, Path config, ProblemCollector report) {
+    public static void addFiles(YamlNode.Mapping root, Path config, ProblemCollector report) {
         if (root.get(SECTION) != null) {
             report.problem(
                     root.place(SECTION), SECTION, "is not a key; write a file exporters/NAME.yaml beside this one");
@@ -111,7 +111,7 @@ public final class ExportersReader {
     }
 
     /** Reads what {@link #addFiles} has added. */
-    static ExporterSettings read(ConfigSection root, ProblemCollector report) {
+    public static ExporterSettings read(ConfigSection root, ProblemCollector report) {
         ProblemCollector own = new ProblemCollector();
         ExporterSettings all = ExporterSettings.NONE;
         // its many values are not listed as settings in force

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads {@code hazelcast}: how this process joins other members. */
-final class HazelcastReader {
+public final class HazelcastReader {
     /** The monitored cluster whose nodes are the members. */
     private static final String MEMBERS_CLUSTER = "tocsin";
 
     private HazelcastReader() {}
 
-    static HazelcastSettings read(ConfigSection section) {
+    public static HazelcastSettings read(ConfigSection section) {
         String serviceDns = section.section("kubernetes").text("service_dns");
         List<String> members = section.list("members");
         if (serviceDns != null && !members.equals(section.declared("members").list(Key.Attribute.DEFAULT))) {
@@ -40,7 +40,7 @@ final class HazelcastReader {
     }
 
     /** The clusters with that of the members added, unless it is configured. */
-    static List<Topology> withMembers(List<Topology> clusters, HazelcastSettings hazelcast) {
+    public static List<Topology> withMembers(List<Topology> clusters, HazelcastSettings hazelcast) {
         List<String> members = hazelcast.members();
         boolean configured = clusters.stream().anyMatch(one -> one.cluster().equals(MEMBERS_CLUSTER));
         if (!hazelcast.enabled() || members.size() < 2 || configured) {

@@ -9,12 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Reads {@code http} and {@code accounts}: the address of the API and who can use it. */
-final class HttpReader {
+public final class HttpReader {
 
     private HttpReader() {}
 
     /** @param data the folder for all files that Tocsin writes */
-    static HttpSettings read(ConfigSection root, Path data) {
+    public static HttpSettings read(ConfigSection root, Path data) {
         ConfigSection section = root.section("http").parsedBy("trusted_proxies", HttpSettings::checkedProxy);
         String host = section.text("host");
         boolean open = !Loopback.is(host);
@@ -49,7 +49,7 @@ final class HttpReader {
      *
      * @param links whether messages have links to answer them
      */
-    static void checkSharedKey(ConfigSection root, HttpSettings http, StoreSettings store, boolean links) {
+    public static void checkSharedKey(ConfigSection root, HttpSettings http, StoreSettings store, boolean links) {
         boolean sessions = http.accounts().hasSessions();
         if (store.shared() && (sessions || links) && http.accounts().sessionKey() == null) {
             String signed = sessions && links

@@ -19,17 +19,17 @@ import java.util.stream.Stream;
  * @param keys the keys of a section or of each of its entries, in the order of the reference; empty for a value
  * @param kinds further keys of an entry, by its type
  */
-record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, Key> keys, Map<String, Key> kinds) {
+public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, Key> keys, Map<String, Key> kinds) {
     /** Follows the name of a key whose value is in a file. */
-    static final String FILE = "_file";
+    public static final String FILE = "_file";
 
     private static final YamlNode.Mapping DECLARATIONS = declarations();
 
     /** The top level of the configuration. */
-    static final Key ROOT = new Key("", Map.of(), keys(DECLARATIONS.get("configuration")), Map.of());
+    public static final Key ROOT = new Key("", Map.of(), keys(DECLARATIONS.get("configuration")), Map.of());
 
     /** What is declared of a key; the head of {@code keys.yaml} explains each. */
-    enum Attribute {
+    public enum Attribute {
         ABOUT,
         TYPE,
         LIST,
@@ -114,7 +114,7 @@ record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, Key> ke
     }
 
     /** The texts of an attribute; empty if it is not declared as a list. */
-    List<String> list(Attribute attribute) {
+    public List<String> list(Attribute attribute) {
         return attributes.get(attribute) instanceof YamlNode.Sequence list
                 ? list.items().stream()
                         .map(item -> ((YamlNode.Scalar) item).text())
@@ -140,7 +140,7 @@ record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, Key> ke
     }
 
     /** The allowed values; empty if they are not enumerated. */
-    List<String> choices() {
+    public List<String> choices() {
         return list(Attribute.ONE_OF);
     }
 
@@ -186,7 +186,7 @@ record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, Key> ke
     }
 
     /** The dotted keys below this one that have an attribute; keys within named entries are not among them. */
-    Stream<String> paths(Attribute attribute) {
+    public Stream<String> paths(Attribute attribute) {
         return keys.values().stream()
                 .flatMap(key -> Stream.concat(
                         key.has(attribute) ? Stream.of(key.name) : Stream.empty(),

@@ -22,7 +22,7 @@ public final class MaintenanceReader {
     }
 
     /** The windows; {@code defaultZone} applies to those without a zone. */
-    static List<MaintenanceSettings> read(ConfigSection root, ZoneId defaultZone) {
+    public static List<MaintenanceSettings> read(ConfigSection root, ZoneId defaultZone) {
         return root.entries("maintenance", entry -> window(entry.byDefault("zone", defaultZone)));
     }
 

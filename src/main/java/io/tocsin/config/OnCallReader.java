@@ -49,7 +49,7 @@ public final class OnCallReader {
      * @param receivers the names of the configured receivers
      * @param ways the ways whose service is configured
      */
-    OnCallReader(Map<String, String> routedLike, Set<String> receivers, Set<WayKind> ways) {
+    public OnCallReader(Map<String, String> routedLike, Set<String> receivers, Set<WayKind> ways) {
         this.ways = ways;
         this.routedLike = routedLike;
         this.receivers = receivers;
@@ -65,7 +65,7 @@ public final class OnCallReader {
     }
 
     /** @param readerZone the time zone of people, unless the section or their entry names one */
-    OnCallSettings read(ConfigSection root, ZoneId defaultZone, ZoneId readerZone) {
+    public OnCallSettings read(ConfigSection root, ZoneId defaultZone, ZoneId readerZone) {
         try (ConfigSection section = root.section("oncall")) {
             ZoneId zone = section.byDefault("zone", defaultZone).value("zone");
             Defaults defaults = defaults(section);
@@ -107,12 +107,12 @@ public final class OnCallReader {
     }
 
     /** Whether an item of {@code country_codes} is written as it should; YAML takes the + of a number for its sign. */
-    static boolean isCountryCode(String text) {
+    public static boolean isCountryCode(String text) {
         return text != null && text.matches("\\+?[1-9][0-9]{0,5}");
     }
 
     /** By receiver, the time zone of its person, else that of a rota that notifies it; only zones that {@link #read} has found. */
-    Map<String, ZoneId> receiverZones() {
+    public Map<String, ZoneId> receiverZones() {
         return receiverZones;
     }
 

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Reads one entry of {@code oncall.people}. */
-final class PersonReader {
+public final class PersonReader {
     /** The ways of a person whose entry names none. */
     private static final List<Contact> USUAL = List.of(
             new Contact("push", Duration.ZERO),
@@ -126,7 +126,7 @@ final class PersonReader {
     }
 
     /** Whether an item in the list {@code ways} or {@code receivers} of a person is written as it should. */
-    static boolean isContact(YamlNode item, boolean way) {
+    public static boolean isContact(YamlNode item, boolean way) {
         String text = item instanceof YamlNode.Scalar one && one.text() != null ? one.text() : "";
         try {
             String name = Contact.parse(text, "").receiver();

@@ -9,7 +9,7 @@ import java.net.URI;
 import java.util.Optional;
 
 /** Reads the section {@code phone}. */
-final class PhoneReader {
+public final class PhoneReader {
     private static final String NONE = "none";
 
     private PhoneReader() {}
@@ -19,7 +19,7 @@ final class PhoneReader {
      *
      * @param apiUrl the URL of the API; null if it is not known yet
      */
-    static Optional<PhoneSettings> read(ConfigSection root, String apiUrl) {
+    public static Optional<PhoneSettings> read(ConfigSection root, String apiUrl) {
         if (!root.has("phone")) {
             return Optional.empty();
         }

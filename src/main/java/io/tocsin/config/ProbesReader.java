@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads an entry of {@code collect.probes}. */
-final class ProbesReader {
+public final class ProbesReader {
     private static final List<String> TARGETS = List.of("http", "tcp", "dns", "command", "nagios");
 
     /** As long as plugins themselves wait by default. */
@@ -23,7 +23,7 @@ final class ProbesReader {
 
     private ProbesReader() {}
 
-    static ProbeSettings read(ConfigSection entry) {
+    public static ProbeSettings read(ConfigSection entry) {
         boolean plugin = entry.has("nagios");
         return entry.byDefault("component", plugin ? entry.name() : null)
                 .with("target", target(entry))
@@ -32,7 +32,7 @@ final class ProbesReader {
     }
 
     /** The key {@code timeout} of something periodic: at most its {@code every}, and by default the usual time. */
-    static Duration timeout(ConfigSection entry, Duration usual) {
+    public static Duration timeout(ConfigSection entry, Duration usual) {
         Duration every = entry.value("every");
         Duration timeout = entry.byDefault("timeout", every.compareTo(usual) < 0 ? every : usual)
                 .value("timeout");

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Collects the problems, warnings and values that are found while the configuration is read. */
-final class ProblemCollector {
+public final class ProblemCollector {
     private static final Pattern DERIVED = Pattern.compile("receivers\\.[^:]+:\\w+=");
 
     private final List<SettingProblem> problems = new ArrayList<>();
@@ -18,7 +18,7 @@ final class ProblemCollector {
     private final Map<String, SettingValue> values = new LinkedHashMap<>();
     private final Set<String> unreadable = new HashSet<>();
 
-    void problem(SettingPlace place, String key, String what) {
+    public void problem(SettingPlace place, String key, String what) {
         if (unreadable.stream().noneMatch(above -> (key + ".").startsWith(above + "."))) {
             problems.add(new SettingProblem(place, key, what));
         }
@@ -30,11 +30,11 @@ final class ProblemCollector {
         unreadable.add(key);
     }
 
-    void warning(SettingPlace place, String key, String what) {
+    public void warning(SettingPlace place, String key, String what) {
         warnings.add(new SettingProblem(place, key, what));
     }
 
-    void value(String key, String shown, SettingPlace from) {
+    public void value(String key, String shown, SettingPlace from) {
         values.put(key, new SettingValue(key, shown, from.text()));
     }
 
@@ -42,15 +42,15 @@ final class ProblemCollector {
         return problems.stream().anyMatch(problem -> problem.key().equals(key));
     }
 
-    boolean failed() {
+    public boolean failed() {
         return !problems.isEmpty();
     }
 
-    List<SettingProblem> problems() {
+    public List<SettingProblem> problems() {
         return once(problems);
     }
 
-    List<SettingProblem> warnings() {
+    public List<SettingProblem> warnings() {
         return once(warnings);
     }
 
@@ -67,7 +67,7 @@ final class ProblemCollector {
                 .toList();
     }
 
-    List<SettingValue> values() {
+    public List<SettingValue> values() {
         return List.copyOf(values.values());
     }
 

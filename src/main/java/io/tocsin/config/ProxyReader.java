@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * Reads {@code proxy}: the proxies for receivers, the watchdog and HTTP probes. What is not set there comes from the
  * variables that other programs read too.
  */
-final class ProxyReader {
+public final class ProxyReader {
     private static final String SECTION = "proxy";
 
     /** Keys with their variables; the first one that is set counts. */
@@ -22,7 +22,7 @@ final class ProxyReader {
     private ProxyReader() {}
 
     /** Adds the variables as values of the keys that are not set. */
-    static void addVariables(YamlNode.Mapping root, Map<String, String> environment) {
+    public static void addVariables(YamlNode.Mapping root, Map<String, String> environment) {
         YamlNode written = root.get(SECTION);
         boolean empty = written == null || written instanceof YamlNode.Scalar leaf && leaf.text() == null;
         if (!empty && !(written instanceof YamlNode.Mapping)) {
@@ -43,7 +43,7 @@ final class ProxyReader {
         }
     }
 
-    static ProxySettings read(ConfigSection section) {
+    public static ProxySettings read(ConfigSection section) {
         section.parsedBy("https", ProxyReader::proxy).parsedBy("http", ProxyReader::proxy);
         // the variable is written for other programs, which skip what they cannot read; the other hosts must count
         boolean shared = section.place("no_proxy").source() == SettingPlace.Source.ENVIRONMENT;

@@ -8,14 +8,14 @@ import java.util.Map;
  * Gives receivers with the key {@code like} the keys that they lack and the named receiver has. The key stays only where there
  * is no such receiver, or receivers name one another.
  */
-final class ReceiverTemplates {
+public final class ReceiverTemplates {
     private static final String LIKE = "like";
     private static final String TYPE = "type";
     private static final String FILE = "_file";
 
     private ReceiverTemplates() {}
 
-    static void apply(YamlNode.Mapping tree) {
+    public static void apply(YamlNode.Mapping tree) {
         if (!(tree.get("receivers") instanceof YamlNode.Mapping receivers)) {
             return;
         }

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Reads {@code receivers}. The log is always one of them. */
-final class ReceiversReader {
+public final class ReceiversReader {
     private static final String PAGERDUTY_API_EU = "https://api.eu.pagerduty.com";
     private static final int LEAST_PER_DAY = 10;
 
@@ -46,7 +46,7 @@ final class ReceiversReader {
      * @param apiUrl the URL of the API, to which notifications link; null if it is not known yet
      * @param answerLinks how long links to answer notifications work; zero for none
      */
-    ReceiversReader(ConfigSection root, String apiUrl, Duration answerLinks) {
+    public ReceiversReader(ConfigSection root, String apiUrl, Duration answerLinks) {
         this.root = root;
         this.entries = root.section("receivers").entries();
         this.apiUrl = apiUrl;
@@ -55,7 +55,7 @@ final class ReceiversReader {
     }
 
     /** The names of the receivers, also of those with mistakes. */
-    Set<String> names() {
+    public Set<String> names() {
         Set<String> names = new HashSet<>(entries.keySet());
         names.add("log");
         return names;
@@ -67,7 +67,7 @@ final class ReceiversReader {
      * @param zone the time zone of readers
      * @param zones by receiver, the zone of its person or rota, which comes first
      */
-    List<ReceiverSettings> read(ZoneId zone, Map<String, ZoneId> zones) {
+    public List<ReceiverSettings> read(ZoneId zone, Map<String, ZoneId> zones) {
         List<ReceiverSettings> receivers = new ArrayList<>();
         if (!entries.containsKey("log")) {
             receivers.add(new LogSettings("log"));
@@ -95,7 +95,7 @@ final class ReceiversReader {
     }
 
     /** By receiver, the name whose notifications it gets too. */
-    Map<String, String> routedLike() {
+    public Map<String, String> routedLike() {
         return routedLike;
     }
 
@@ -219,7 +219,7 @@ final class ReceiversReader {
     }
 
     /** Whether messages of a receiver have links to answer them. */
-    boolean answerable() {
+    public boolean answerable() {
         return answerable;
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
  * Builds a settings record from a section. A component takes the first of these: the value that a reader has given it, the
  * key of its name, the name of the entry if it is called {@code name}, or a record of its type from the same section.
  */
-final class RecordBuilder {
+public final class RecordBuilder {
     private final ConfigSection section;
     private final Map<String, Object> given = new HashMap<>();
 
@@ -26,19 +26,19 @@ final class RecordBuilder {
     }
 
     /** Gives a value, which can be null, to a component of the record or of one of its parts. */
-    RecordBuilder with(String component, Object value) {
+    public RecordBuilder with(String component, Object value) {
         given.put(component, value);
         return this;
     }
 
     /** Makes components null, whatever their keys say. */
-    RecordBuilder without(String... components) {
+    public RecordBuilder without(String... components) {
         Arrays.stream(components).forEach(component -> given.put(component, null));
         return this;
     }
 
     /** @throws IllegalArgumentException if the record refuses its values */
-    <R> R build(Class<R> type) {
+    public <R> R build(Class<R> type) {
         RecordComponent[] components = type.getRecordComponents();
         Object[] values = Arrays.stream(components).map(this::value).toArray();
         try {

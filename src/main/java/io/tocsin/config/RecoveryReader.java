@@ -5,10 +5,10 @@ import io.tocsin.recover.RecoverySettings.Command;
 import io.tocsin.recover.RecoverySettings.Webhook;
 
 /** Reads an entry of {@code recovery}: an action that rules can have tried when an alert fires. */
-final class RecoveryReader {
+public final class RecoveryReader {
     private RecoveryReader() {}
 
-    static RecoverySettings read(ConfigSection entry) {
+    public static RecoverySettings read(ConfigSection entry) {
         Command command = new Command(entry.list("command"));
         Webhook webhook = entry.build(Webhook.class);
         if (entry.has("command") == entry.has("url")) {

@@ -15,13 +15,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Reads an entry of {@code collect.scrape}. */
-final class ScrapeReader {
+public final class ScrapeReader {
     private static final String SERVICE = "_[^\\s:/]+\\.[^\\s:/]+";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private ScrapeReader() {}
 
-    static ScrapeSettings read(ConfigSection entry) {
+    public static ScrapeSettings read(ConfigSection entry) {
         entry.parsedBy("targets", ScrapeReader::target);
         entry.parsedBy(
                 "fallback_scrape_protocol", name -> ScrapeProtocol.named(name).orElseThrow());

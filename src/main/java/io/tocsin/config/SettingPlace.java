@@ -22,7 +22,7 @@ public record SettingPlace(Source source, String text, int line, int column) {
     }
 
     /** The place of a default. */
-    static final SettingPlace NOWHERE = new SettingPlace(Source.DEFAULT, "default", 0, 0);
+    public static final SettingPlace NOWHERE = new SettingPlace(Source.DEFAULT, "default", 0, 0);
 
     /** A place in a file; line and column from 1. */
     public static SettingPlace file(String file, int line, int column) {
@@ -30,15 +30,15 @@ public record SettingPlace(Source source, String text, int line, int column) {
     }
 
     /** A file as a whole, such as one that is missing. */
-    static SettingPlace file(String file) {
+    public static SettingPlace file(String file) {
         return new SettingPlace(Source.FILE, file, 0, 0);
     }
 
-    static SettingPlace set(String key) {
+    public static SettingPlace set(String key) {
         return new SettingPlace(Source.COMMAND_LINE, "--set " + key, 0, 0);
     }
 
-    static SettingPlace variable(String name) {
+    public static SettingPlace variable(String name) {
         return new SettingPlace(Source.ENVIRONMENT, name, 0, 0);
     }
 

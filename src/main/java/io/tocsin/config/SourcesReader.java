@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Reads those keys of {@code collect} that concern the protocols of other monitoring systems, and check-ins. */
-final class SourcesReader {
+public final class SourcesReader {
     private static final String LABELS = "labels";
 
     private SourcesReader() {}
 
-    static SourceSettings read(ConfigSection collect, ExporterSettings exporters) {
+    public static SourceSettings read(ConfigSection collect, ExporterSettings exporters) {
         Map<String, CheckInSettings> checkIns = new HashMap<>();
         collect.section("checkins").entries().forEach((name, entry) -> checkIns.put(name, checkIn(entry)));
         return collect.with("exporters", exporters)

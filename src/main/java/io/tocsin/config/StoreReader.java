@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads {@code store}: an SQLite file or a PostgreSQL database. */
-final class StoreReader {
+public final class StoreReader {
     private static final String WRITE_URL =
             "write sqlite:FILE, such as sqlite:data/tocsin.db, or postgresql://user@host:5432/database";
     private static final List<String> POSTGRES_KEYS =
@@ -31,7 +31,7 @@ final class StoreReader {
      * @param data the folder for all files that Tocsin writes
      * @param session how long a log-in lasts
      */
-    static StoreSettings read(ConfigSection section, Path data, Duration session) {
+    public static StoreSettings read(ConfigSection section, Path data, Duration session) {
         String url =
                 section.byDefault("url", "sqlite:" + data.resolve("tocsin.db")).text("url");
         section.show("url", StoreUrl.shown(url));

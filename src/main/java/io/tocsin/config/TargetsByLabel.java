@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * allowed}, with a {@link TargetName}, and one under its own name with the target in {@code default}. So each channel has its own
  * messages, groups and rate limit, and no text of an alert becomes part of an address.
  */
-final class TargetsByLabel {
+public final class TargetsByLabel {
     @Limit("values in `allowed` of a receiver")
     private static final int MAX_VALUES = 100;
 
@@ -48,7 +48,7 @@ final class TargetsByLabel {
     }
 
     /** Replaces all such receivers, except those with a {@link #mistake}. */
-    static void apply(YamlNode.Mapping tree) {
+    public static void apply(YamlNode.Mapping tree) {
         if (!(tree.get("receivers") instanceof YamlNode.Mapping receivers)) {
             return;
         }

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Reads {@code telemetry}: what readings count as, how many there may be, and whether they are recorded. */
-final class TelemetryReader {
+public final class TelemetryReader {
     private TelemetryReader() {}
 
     /** @param data the folder for all files that Tocsin writes */
-    static TelemetrySettings read(ConfigSection section, Path data) {
+    public static TelemetrySettings read(ConfigSection section, Path data) {
         TelemetrySettings read = section.byDefault("record_dir", data.resolve("recordings"))
                 .with("transientNodes", section.entries("transient_nodes", TelemetryReader::transientNodes))
                 .build(TelemetrySettings.class);

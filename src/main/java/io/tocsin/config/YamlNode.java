@@ -24,7 +24,7 @@ public sealed interface YamlNode {
     /** Keys with their values, in the order of the file. */
     record Mapping(SettingPlace place, Map<String, Entry> entries) implements YamlNode {
         /** An empty mapping. */
-        Mapping(SettingPlace place) {
+        public Mapping(SettingPlace place) {
             this(place, new LinkedHashMap<>());
         }
 

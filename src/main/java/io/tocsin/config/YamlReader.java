@@ -82,7 +82,7 @@ public final class YamlReader {
     }
 
     /** The content of a configuration file, or of one that it names. */
-    static byte[] bytes(Path path) throws IOException {
+    public static byte[] bytes(Path path) throws IOException {
         long size = Files.size(path);
         if (size > MAX_BYTES) {
             throw new TooLargeException(size);
@@ -91,7 +91,7 @@ public final class YamlReader {
     }
 
     /** The same for the content of a file that is read already. */
-    static YamlNode read(String file, byte[] content, Problems problems) {
+    public static YamlNode read(String file, byte[] content, Problems problems) {
         SettingPlace top = SettingPlace.file(file, 1, 1);
         String text = "";
         try {

@@ -41,7 +41,7 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
     public static final List<ChangeKind> OUTLAST_A_FALL = List.of(ChangeKind.ACKNOWLEDGED, ChangeKind.ACK_EXPIRED);
 
     /** The state detail of an acknowledgement or end that was planned while its receiver was not configured. Stored. */
-    static final String RECEIVER_ABSENT = "its receiver is not configured";
+    public static final String RECEIVER_ABSENT = "its receiver is not configured";
 
     static final DeliveryPlan UP_TO_DATE = new DeliveryPlan(null, 0, List.of());
 
@@ -145,7 +145,7 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
     }
 
     /** Whether people have to act on a change: it is neither an acknowledgement nor the end of the alert. */
-    static boolean callsForAction(ChangeKind change) {
+    public static boolean callsForAction(ChangeKind change) {
         return change != ChangeKind.ACKNOWLEDGED && change != ChangeKind.RESOLVED;
     }
 

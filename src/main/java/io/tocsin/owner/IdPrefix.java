@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Finds what a user names by the beginning of its id. */
-final class IdPrefix {
+public final class IdPrefix {
     private IdPrefix() {}
 
     /** The only one that fits; else a refusal that names the kind, such as {@code silence}. */
-    static <T> Future<T> find(Collection<T> all, Function<T, String> id, String prefix, String kind) {
+    public static <T> Future<T> find(Collection<T> all, Function<T, String> id, String prefix, String kind) {
         List<T> found =
                 all.stream().filter(one -> id.apply(one).startsWith(prefix)).toList();
         String problem = found.isEmpty() ? "there is no " + kind + " " : found.size() + " " + kind + "s begin with ";

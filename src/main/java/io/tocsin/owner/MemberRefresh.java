@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 /**
  * Has members read again what one of them has stored. Each member also reads it now and then, in case it was not reached.
  */
-final class MemberRefresh {
+public final class MemberRefresh {
     private static final long REPEAT_MS = 10_000;
 
     /** In place of a key: all records. Older members send nothing else, and read all whatever they get. */
     private static final String ALL = "";
 
     /** How long a change waits for members that do not answer. */
-    static final Duration PATIENCE = Duration.ofMillis(1500);
+    public static final Duration PATIENCE = Duration.ofMillis(1500);
 
     private final Vertx vertx;
     private final Ownership ownership;
@@ -37,7 +37,7 @@ final class MemberRefresh {
      * @param read reads the data, which puts it in force on this member; blocks
      * @param patience how long {@link #others} waits for a member
      */
-    MemberRefresh(Vertx vertx, Ownership ownership, String address, Runnable read, Duration patience) {
+    public MemberRefresh(Vertx vertx, Ownership ownership, String address, Runnable read, Duration patience) {
         this(vertx, ownership, address, read, key -> read.run(), patience);
     }
 
@@ -46,7 +46,7 @@ final class MemberRefresh {
      *
      * @param readOne reads the record with a key, which puts it in force on this member; blocks
      */
-    MemberRefresh(
+    public MemberRefresh(
             Vertx vertx,
             Ownership ownership,
             String address,
@@ -65,7 +65,7 @@ final class MemberRefresh {
      * Answers other members from now on, and repeats the refresh while there are any. Also refreshes when ownership changes,
      * since {@link #others} does not reach members that do not take part.
      */
-    void start() {
+    public void start() {
         Context context = vertx.getOrCreateContext();
         ownership.onChange(() -> context.runOnContext(changed -> here()));
         if (ownership.self() != null) {
@@ -84,12 +84,12 @@ final class MemberRefresh {
     }
 
     /** Refreshes this member. */
-    Future<Void> here() {
+    public Future<Void> here() {
         return here(ALL);
     }
 
     /** Refreshes the record with a key on this member. */
-    Future<Void> here(String key) {
+    public Future<Void> here(String key) {
         return blocking(key.equals(ALL) ? read : () -> readOne.accept(key));
     }
 
@@ -98,13 +98,13 @@ final class MemberRefresh {
      *
      * @param putInForce does so on this member if the store cannot be read again; blocks
      */
-    Future<Void> everywhere(CompletionStage<Void> stored, Runnable putInForce) {
+    public Future<Void> everywhere(CompletionStage<Void> stored, Runnable putInForce) {
         return Future.fromCompletionStage(stored, vertx.getOrCreateContext())
                 .compose(done -> everywhere(ALL, putInForce));
     }
 
     /** The same for the record with a key, which is stored already. */
-    Future<Void> everywhere(String key, Runnable putInForce) {
+    public Future<Void> everywhere(String key, Runnable putInForce) {
         return here(key).recover(unreadable -> blocking(putInForce)).compose(inForce -> others(key));
     }
 
@@ -113,7 +113,7 @@ final class MemberRefresh {
     }
 
     /** Refreshes all other members that answer; never fails. */
-    Future<Void> others() {
+    public Future<Void> others() {
         return others(ALL);
     }
 

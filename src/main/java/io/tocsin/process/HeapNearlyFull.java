@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * Whether the heap is too full for new series: a process that ran out of memory would restart with the same senders and run
  * out of memory again. The rest is what garbage collection needs to keep its pauses short. Thread-safe.
  */
-final class HeapNearlyFull implements BooleanSupplier {
+public final class HeapNearlyFull implements BooleanSupplier {
     private static final double NEARLY = 0.75;
 
     /** What fills the heap may be garbage, which a collection tells; at most one in this time. */
@@ -22,7 +22,7 @@ final class HeapNearlyFull implements BooleanSupplier {
     private final AtomicLong nextCollection = new AtomicLong(System.nanoTime());
 
     /** Of this process. */
-    HeapNearlyFull() {
+    public HeapNearlyFull() {
         this.old = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
                 .findFirst()

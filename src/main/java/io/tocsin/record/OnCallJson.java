@@ -33,7 +33,7 @@ public final class OnCallJson {
     private OnCallJson() {}
 
     /** What decides who is notified when; no phone numbers. */
-    static JsonObject write(OnCallSettings settings) {
+    public static JsonObject write(OnCallSettings settings) {
         JsonObject routedLike = new JsonObject();
         new TreeMap<>(settings.routedLike()).forEach(routedLike::put);
         JsonObject people = new JsonObject();
@@ -127,7 +127,7 @@ public final class OnCallJson {
     }
 
     /** The settings; none if the recording is older than they are. */
-    static OnCallSettings read(JsonObject json) {
+    public static OnCallSettings read(JsonObject json) {
         if (json == null) {
             return OnCallSettings.NONE;
         }

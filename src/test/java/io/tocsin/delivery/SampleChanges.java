@@ -12,17 +12,17 @@ import java.time.Instant;
 import java.util.List;
 
 /** Builds the notifications of one receiver. */
-final class SampleChanges {
+public final class SampleChanges {
     private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
 
     private SampleChanges() {}
 
-    static Instant at(long seconds) {
+    public static Instant at(long seconds) {
         return START.plusSeconds(seconds);
     }
 
     /** A change of the alert about a subject that waits, and is due when it is planned. */
-    static Notification change(
+    public static Notification change(
             String subject, long revision, ChangeKind kind, Severity severity, boolean first, Instant at) {
         AlertKey key = new AlertKey("main", "memory_usage", subject);
         var alert = AlertBuilder.of(key, START)

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** Keeps the documents about rotas in memory. */
-final class MemoryDocuments implements DocumentStore {
+public final class MemoryDocuments implements DocumentStore {
     private final Map<String, String> documents = new ConcurrentHashMap<>();
 
     @Override

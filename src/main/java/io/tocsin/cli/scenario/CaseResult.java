@@ -16,7 +16,7 @@ import java.util.Map;
  * @param simulated its length on the simulated clock
  * @param took how long it ran
  */
-record CaseResult(
+public record CaseResult(
         String file,
         int line,
         String name,
@@ -25,23 +25,23 @@ record CaseResult(
         Map<String, Long> fired,
         Duration simulated,
         Duration took) {
-    CaseResult {
+    public CaseResult {
         mismatches = List.copyOf(mismatches);
         events = List.copyOf(events);
         fired = Map.copyOf(fired);
     }
 
-    boolean passed() {
+    public boolean passed() {
         return mismatches.isEmpty();
     }
 
     /** The mismatches as text, a line each. */
-    List<String> failures() {
+    public List<String> failures() {
         return mismatches.stream().map(ExpectationMismatch::toString).toList();
     }
 
     /** The events as text, a line each. */
-    List<String> timeline() {
+    public List<String> timeline() {
         return events.stream().map(TimelineEvent::toString).toList();
     }
 }

@@ -17,12 +17,12 @@ import java.util.Map;
  * @param got the closest actual item; null if there is none
  * @param why explains it, a line each
  */
-record ExpectationMismatch(
+public record ExpectationMismatch(
         Duration at, int line, String list, Map<String, Object> expected, JsonObject got, List<String> why) {
     private static final List<String> SHOWN_IF_UNEXPECTED =
             List.of("receiver", "change", "action", "level", "to", "alert_type", "subject", "state", "severity");
 
-    ExpectationMismatch {
+    public ExpectationMismatch {
         why = List.copyOf(why);
     }
 
@@ -32,10 +32,10 @@ record ExpectationMismatch(
     }
 
     /** One field of both items. */
-    record Row(String field, String expected, String got, boolean same) {}
+    public record Row(String field, String expected, String got, boolean same) {}
 
     /** The fields that the expected item names; of an unexpected one those that identify it. */
-    List<Row> rows() {
+    public List<Row> rows() {
         List<Row> rows = new ArrayList<>();
         if (expected != null) {
             expected.forEach((field, value) -> rows.add(new Row(

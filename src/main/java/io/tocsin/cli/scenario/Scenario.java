@@ -23,7 +23,7 @@ public record Scenario(String file, String description, List<Case> cases) {
     }
 
     /** The same with other cases. */
-    Scenario with(List<Case> some) {
+    public Scenario with(List<Case> some) {
         return new Scenario(file, description, some);
     }
 

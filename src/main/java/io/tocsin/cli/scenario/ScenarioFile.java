@@ -10,7 +10,7 @@ import java.util.List;
 /** Names scenario files: {@code x.scenario.yaml} tests {@code x.drl} or {@code x.csv} in the same folder. */
 public final class ScenarioFile {
     /** The ending of every scenario file. */
-    static final String ENDING = ".scenario.yaml";
+    public static final String ENDING = ".scenario.yaml";
 
     private ScenarioFile() {}
 

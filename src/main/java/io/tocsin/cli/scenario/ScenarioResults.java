@@ -13,7 +13,7 @@ import java.util.List;
  * @param coverage which rules fired; null if cases were selected by name
  * @param took how long all cases ran, without compiling the rules
  */
-record ScenarioResults(
+public record ScenarioResults(
         List<CaseResult> cases, List<RuleProblem> problems, int files, RuleCoverage coverage, Duration took) {
     long passed() {
         return cases.stream().filter(CaseResult::passed).count();
@@ -34,7 +34,7 @@ record ScenarioResults(
         return Math.max(1, took.toMillis()) / 1000.0;
     }
 
-    double simulatedHoursPerSecond() {
+    public double simulatedHoursPerSecond() {
         return simulatedHours() / seconds();
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Runs cases under one rule set, with the shipped receivers and those that the rules route to. Thread-safe. */
-final class ScenarioRunner {
+public final class ScenarioRunner {
     private static final Set<String> SHIPPED_RECEIVERS = Set.of("log", "slack", "pagerduty");
     private static final Duration MAX_ACTION_TIME = Duration.ofSeconds(10);
     private static final int MAX_ALERTS_NAMED = 5;
@@ -36,7 +36,7 @@ final class ScenarioRunner {
     /** The shipped scenarios expect the shipped routing, which rows replace, so they run without tables of routes. */
     private final List<String> withoutRouteTables;
 
-    ScenarioRunner(RuleSet rules) {
+    public ScenarioRunner(RuleSet rules) {
         this(rules, new CaseThreads(MAX_ACTION_TIME));
     }
 
@@ -49,7 +49,7 @@ final class ScenarioRunner {
     }
 
     /** Opens an empty session, which takes long the first time, so that the times of cases leave it out. */
-    void warmUp() {
+    public void warmUp() {
         Map<String, Topology> any = Map.of("-", new Topology("-", List.of("-"), 1));
         new ScenarioSimulator(
                         rules, new Recipients(receivers), Set.of(), any, List.of(), Set.of(), (monitor, step) -> {})
@@ -61,7 +61,7 @@ final class ScenarioRunner {
         return scenario.cases().stream().map(one -> run(scenario.file(), one)).toList();
     }
 
-    CaseResult run(String file, Scenario.Case one) {
+    public CaseResult run(String file, Scenario.Case one) {
         long began = System.nanoTime();
         AtomicReference<Scenario.TimedAction> current = new AtomicReference<>();
         try {

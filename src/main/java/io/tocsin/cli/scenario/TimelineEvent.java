@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param text one line without control characters
  * @param line the line of the scenario file with this action; 0 for an effect
  */
-record TimelineEvent(Duration at, String what, String text, int line) {
+public record TimelineEvent(Duration at, String what, String text, int line) {
     @Override
     public String toString() {
         return String.format("%9s  %-12s %s", Text.duration(at), what, text).stripTrailing();

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A folder with two rules and a scenario for each, quick to compile. */
-final class TwoRuleFolder {
-    static final String HEAD = """
+public final class TwoRuleFolder {
+    public static final String HEAD = """
             package rules;
             import io.tocsin.model.*;
             import java.util.List;
@@ -16,7 +16,7 @@ final class TwoRuleFolder {
 
     private final Path folder;
 
-    TwoRuleFolder(Path folder) {
+    public TwoRuleFolder(Path folder) {
         this.folder = folder;
         write("a.drl", HEAD + rule("cpu is high", "cpu_high", "CPU", 90));
         write("b.drl", HEAD + rule("memory is high", "memory_high", "MEMORY", 90));
@@ -24,7 +24,7 @@ final class TwoRuleFolder {
         write("b.scenario.yaml", scenario("memory", 95, "[{alert_type: memory_high, state: firing}]"));
     }
 
-    static String rule(String name, String type, String resource, int limit) {
+    public static String rule(String name, String type, String resource, int limit) {
         return """
             rule "%s"
             when
@@ -35,7 +35,7 @@ final class TwoRuleFolder {
             """.formatted(name, resource, limit, type);
     }
 
-    static String scenario(String resource, int percent, String alerts) {
+    public static String scenario(String resource, int percent, String alerts) {
         return """
             description: %1$s above 90
             cases:
@@ -54,15 +54,15 @@ final class TwoRuleFolder {
             """.formatted(resource, percent, alerts);
     }
 
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 
-    Path path(String name) {
+    public Path path(String name) {
         return folder.resolve(name);
     }
 
-    Path write(String name, String text) {
+    public Path write(String name, String text) {
         try {
             return Files.writeString(folder.resolve(name), text);
         } catch (IOException fault) {
