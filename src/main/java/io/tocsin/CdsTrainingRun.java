@@ -4,6 +4,7 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
+import io.tocsin.platform.call.Deployments;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;

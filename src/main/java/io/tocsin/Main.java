@@ -2,12 +2,13 @@ package io.tocsin;
 
 import io.tocsin.cli.Cli;
 import io.tocsin.cli.ProductServices;
+import io.tocsin.cli.RotaComparison;
 import io.tocsin.cli.Terminal;
 import io.tocsin.cli.replay.Replay;
 import io.tocsin.cli.rules.RuleCheck;
-import io.tocsin.cli.scenario.TestRun;
+import io.tocsin.cli.test.TestRun;
 import io.tocsin.notify.MessagePreview;
-import io.tocsin.notify.log.LogOutput;
+import io.tocsin.platform.log.LogOutput;
 
 /** The entry point: runs a command line with the services of the product. */
 public final class Main {

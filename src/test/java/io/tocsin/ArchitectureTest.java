@@ -2,7 +2,6 @@ package io.tocsin;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -18,11 +17,12 @@ import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath;
 import com.tngtech.archunit.lang.ArchRule;
-import io.tocsin.port.Command;
+import io.tocsin.platform.call.Port;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -33,10 +33,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The package table of the design: the dependencies that each package may have. */
@@ -50,58 +53,116 @@ class ArchitectureTest {
         return classesBeside(Appliance.class, any -> true);
     });
 
-    /** Package | packages of Tocsin that it may use | libraries that it may use beside the JDK and slf4j | reason. */
+    /** From the top. Only {@code bench} stands above them, beside the root. */
+    private static final List<String> ORDER = List.of(
+            "cli",
+            "config",
+            "api",
+            "notify",
+            "collect",
+            "recover",
+            "monitor",
+            "record",
+            "evaluate",
+            "oncall",
+            "store",
+            "silence",
+            "membership",
+            "connect",
+            "serve",
+            "platform",
+            "bus",
+            "model");
+
+    static List<String> packages() {
+        return ORDER;
+    }
+
     @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-            model      |                                                 | javax.crypto.. com.google.re2j..                                     | the model is a library for other applications: no I/O, no clock, no logging
-            bus        | model                                           | io.vertx.core.. com.fasterxml.jackson..                             | addresses and JSON are a library for other applications: no Drools, no SQL, no HTTP
-            clock      |                                                 | io.vertx.core..                                                     | clock and timers are one argument, whatever they are for
-            port       | model bus clock                                 | io.vertx.core..                                                     | callers and servers of a port know it, and it knows neither
-            files      |                                                 |                                                                     | whole files are written alike everywhere, whatever they are for
-            connect    | model                                           | io.vertx.core.. javax.security.auth.x500 io.netty.buffer io.netty.channel io.netty.channel.embedded io.netty.handler.codec io.netty.handler.codec.http io.netty.handler.codec.http.websocketx | reaches hosts for receivers and probes and knows neither
-            membership | model bus                                       | io.vertx.core.. io.vertx.spi.cluster.. io.vertx.micrometer.. com.hazelcast.. io.micrometer.. | the only package that uses Hazelcast, so that the others run without it
-            execute    |                                                 |                                                                     | commands have the same limits whatever they are for
-            recover    | model bus port connect execute                  | io.vertx.. io.micrometer..                                          | runs what a monitor has decided and decides nothing
-            serve      | model bus clock store                           | io.vertx.core.. io.vertx.ext.web..                                  | routes, bodies and errors are alike for the API and for telemetry; who may call is decided elsewhere
-            collect    | model bus port clock connect execute serve      | io.vertx.. io.micrometer.. com.fasterxml.jackson.. oshi.. javax.naming.. com.google.protobuf.. io.netty.buffer io.netty.handler.codec io.netty.handler.codec.compression | a source knows neither rules nor receivers
-            evaluate   | model routing                                   | org.kie.. org.drools..                                              | rules decide by facts alone: no bus, no store, no clock
-            oncall     | model silence                                   |                                                                     | who is notified at a time is a pure function
-            alert      | model                                           |                                                                     | the lifecycle is a pure function
-            delivery   | model oncall                                    |                                                                     | what a receiver is told is decided without SQL, threads and clock
-            silence    | model                                           |                                                                     | what suppresses an alert is a pure function
-            routing    | model oncall silence                            |                                                                     | which rows fit an alert at a time is a pure function
-            store      | model bus delivery                              | java.sql javax.sql org.jdbi.. org.flywaydb.. com.zaxxer.. org.sqlite.. org.postgresql.. io.micrometer.. | the only package that uses SQL
-            record     | model bus oncall store                          | io.vertx.core.. io.micrometer..                                     | the format of recordings knows neither monitors nor rules
-            monitor    | model bus port evaluate routing oncall alert delivery silence store record | io.vertx.core.. org.HdrHistogram..                                  | one cluster as a pure state machine: the only place where evaluate and alert meet
-            simulate   | model bus evaluate routing oncall silence monitor store | io.vertx.core.json                                           | runs monitors off line: no clock, no bus, no disk
-            owner.query | model bus port evaluate oncall silence monitor simulate store | io.vertx.core.. io.micrometer..                                     | answers from monitors and changes nothing
-            owner.lane | model bus port evaluate oncall alert silence store membership record monitor simulate owner.query | io.vertx.core.. io.micrometer..                      | threads that run monitors, commit their steps and then publish them
-            owner      | model bus port evaluate oncall alert silence store membership record monitor simulate | io.vertx.core.. io.micrometer..                       | finds the owner of a cluster, here or in another member
-            reload     | model bus port clock files config evaluate routing oncall simulate store | io.vertx.core.. io.micrometer..             | loads changed rules and settings and judges them together; scenarios and the parts that get them are passed in
-            notify     | model bus port clock connect store delivery     | io.vertx.. io.micrometer.. com.fasterxml.jackson.. ch.qos.logback.. com.samskivert.mustache javax.crypto.. | delivery uses the outbox, and neither alerts nor rules of the store
-            api        | model bus port clock connect files serve silence store | io.vertx.. io.micrometer.. com.fasterxml.jackson.. io.netty.handler.codec.. io.netty.handler.ipfilter io.netty.util at.favre.lib.. org.commonmark.. | the HTTP API reads the store, asks who logs in, and calls ports for everything else
-            health     | model bus port clock collect.host membership notify oncall owner.query store | io.vertx.core.. io.micrometer..             | reports on Tocsin's own parts; rules judge the reports
-            process    | model bus collect evaluate notify               | io.vertx.core.. io.micrometer.. com.sun.jna com.sun.management      | knows the host of the process, and starts no part
-            backup     | model files config evaluate store               | com.fasterxml.jackson..                                             | copies files where the configuration says; the database is the store's
-            cli        | model bus port files execute config evaluate routing oncall alert silence monitor simulate owner.lane record store backup api | io.vertx.. io.micrometer.. picocli.. com.fasterxml.jackson.. ch.qos.logback.. com.github.difflib.. org.yaml.snakeyaml.. | a command reads config and runs rules in memory; the function that starts the appliance is passed in
-            bench      | model bus config collect evaluate alert silence monitor simulate owner.lane record store cli | io.vertx.. io.micrometer.. com.fasterxml.jackson.. com.sun.management.. org.HdrHistogram.. picocli.. java.sql org.sqlite com.google.protobuf.. io.netty.buffer io.netty.handler.codec.compression | measures the product from outside, and its parts
-            """)
-    void usesOnlyWhatTheTableAllows(String area, String ours, String others, String reason) {
-        List<String> allowed = new ArrayList<>(List.of("java..", "io.tocsin." + area + ".."));
-        if (!area.equals("model")) {
-            allowed.add("org.slf4j..");
-            allowed.add("javax.net..");
-        }
-        for (String name : words(ours)) {
-            allowed.add("io.tocsin." + name + "..");
-        }
-        allowed.addAll(words(others));
-        holds(classes()
+    @MethodSource("packages")
+    void usesOnlyPackagesBelowIt(String area) {
+        List<String> above = new ArrayList<>(List.of("io.tocsin"));
+        ORDER.subList(0, ORDER.indexOf(area)).forEach(name -> above.add("io.tocsin." + name + ".."));
+        holds(noClasses()
                 .that()
                 .resideInAPackage("io.tocsin." + area + "..")
-                .should(onlyDependOnClassesThat(resideInAnyPackage(allowed.toArray(String[]::new))
-                        .or(primitives())
-                        .or(area.equals("cli") ? settings() : primitives())))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(above.toArray(String[]::new))
+                .because("the packages stand in one order, so that each can be understood from those below it: "
+                        + ORDER));
+    }
+
+    @Test
+    void everyPackageHasItsPlaceInTheOrder() {
+        List<String> found = MAIN.getPackage("io.tocsin").getSubpackages().stream()
+                .map(JavaPackage::getRelativeName)
+                .filter(name -> !name.equals("bench"))
+                .toList();
+        assertThat(found).containsExactlyInAnyOrderElementsOf(ORDER);
+    }
+
+    /** Package with those inside it | libraries that it may use beside the JDK and slf4j. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            bench      | io.vertx.. io.micrometer.. com.fasterxml.jackson.. com.sun.management.. org.HdrHistogram.. picocli.. org.sqlite com.google.protobuf.. io.netty.buffer io.netty.handler.codec.compression
+            cli        | io.vertx.. io.micrometer.. picocli.. com.fasterxml.jackson.. ch.qos.logback.. com.github.difflib.. org.yaml.snakeyaml..
+            config     | io.vertx.core.. io.micrometer.. com.fasterxml.jackson.. javax.crypto..
+            api        | io.vertx.. io.micrometer.. com.fasterxml.jackson.. io.netty.handler.codec.. io.netty.handler.ipfilter io.netty.util at.favre.lib.. org.commonmark..
+            notify     | io.vertx.. io.micrometer.. com.fasterxml.jackson.. ch.qos.logback.. com.samskivert.mustache javax.crypto..
+            collect    | io.vertx.. io.micrometer.. com.fasterxml.jackson.. oshi.. javax.naming.. com.google.protobuf.. io.netty.buffer io.netty.handler.codec io.netty.handler.codec.compression
+            recover    | io.vertx.. io.micrometer..
+            monitor    | io.vertx.core.. io.micrometer.. org.HdrHistogram..
+            record     | io.vertx.core.. io.micrometer..
+            evaluate   | org.kie.. org.drools..
+            oncall     | io.vertx.core..
+            store      | javax.sql org.jdbi.. org.flywaydb.. com.zaxxer.. org.sqlite.. org.postgresql.. io.micrometer.. io.vertx.core..
+            silence    |
+            membership | io.vertx.core.. io.vertx.spi.cluster.. io.vertx.micrometer.. com.hazelcast.. io.micrometer..
+            connect    | io.vertx.core.. javax.security.auth.x500 io.netty.buffer io.netty.channel io.netty.channel.embedded io.netty.handler.codec io.netty.handler.codec.http io.netty.handler.codec.http.websocketx
+            serve      | io.vertx.core.. io.vertx.ext.web..
+            platform   | io.vertx.core.. io.micrometer.. com.fasterxml.jackson.. org.yaml.snakeyaml.. ch.qos.logback.. com.sun.jna com.sun.management
+            """)
+    void usesOnlyItsLibraries(String area, String libraries) {
+        usesOnly(area + "..", List.of(".."), words(libraries), "each library is known to few packages");
+    }
+
+    /** Package, with two dots if those inside it count | packages of Tocsin that it may use | libraries | reason. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            model            |                                        | javax.crypto.. com.google.re2j..        | the model is a library for other applications: no I/O, no clock, no logging
+            bus              | model                                  | io.vertx.core.. com.fasterxml.jackson.. | addresses and JSON are a library for other applications: no Drools, no SQL, no HTTP
+            platform.clock   |                                        | io.vertx.core..                         | clock and timers are one argument, whatever they are for
+            platform.files   |                                        |                                         | whole files are written alike everywhere, whatever they are for
+            platform.execute |                                        |                                         | commands have the same limits whatever they are for
+            silence          | model platform.settings                |                                         | what suppresses an alert is a pure function
+            store.outbox     | model                                  |                                         | what a receiver is told is decided without SQL, threads and clock
+            oncall           | model silence platform.settings        |                                         | who is notified at a time is a pure function
+            evaluate..       | model oncall silence                   | org.kie.. org.drools..                  | rules decide by facts alone: no bus, no store, no clock
+            evaluate.routes  | model oncall silence                   |                                         | which rows fit an alert at a time is a pure function
+            monitor.alert    | model                                  |                                         | the lifecycle is a pure function
+            monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
+            monitor          | model bus platform.call platform.settings evaluate.. oncall silence store store.outbox record monitor.alert monitor.plan monitor.port | io.vertx.core.. org.HdrHistogram.. | one cluster as a pure state machine: the only place where rules and lifecycle meet
+            monitor.simulate | model bus evaluate.. oncall silence monitor store | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
+            collect..        | model bus platform.. serve connect membership store | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. | a source knows neither rules nor receivers
+            """)
+    void decidesWithoutTheRest(String area, String ours, String libraries, String reason) {
+        List<String> names = words(ours).stream().map(name -> "." + name).toList();
+        usesOnly(area, names, words(libraries), reason);
+    }
+
+    private static void usesOnly(String area, List<String> ours, List<String> libraries, String reason) {
+        List<String> allowed = new ArrayList<>(List.of("java..", "io.tocsin." + area));
+        if (!area.equals("model")) {
+            allowed.addAll(List.of("org.slf4j..", "javax.net.."));
+        }
+        ours.forEach(name -> allowed.add("io.tocsin" + name));
+        allowed.addAll(libraries);
+        holds(classes()
+                .that()
+                .resideInAPackage("io.tocsin." + area)
+                .should(onlyDependOnClassesThat(
+                        resideInAnyPackage(allowed.toArray(String[]::new)).or(primitives())))
                 .because(reason));
     }
 
@@ -111,10 +172,10 @@ class ArchitectureTest {
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            evaluate.rules  | routing                                    | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
+            evaluate.rules  | evaluate.routes                            | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
             evaluate.engine | evaluate.rules                             | org.kie.. org.drools..               | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
             evaluate.why    | evaluate.rules evaluate.engine             | org.kie.api.. org.drools.model..     | explains a rule by its model
-            evaluate        | routing evaluate.rules evaluate.engine evaluate.why | org.kie.api.. org.drools.model..    | runs sessions by the public API
+            evaluate        | evaluate.routes evaluate.rules evaluate.engine evaluate.why | org.kie.api.. org.drools.model..    | runs sessions by the public API
             """)
     void evaluateIsLayered(String area, String ours, String drools, String reason) {
         List<String> allowed =
@@ -145,11 +206,6 @@ class ArchitectureTest {
                 type -> type.getBaseComponentType().isPrimitive());
     }
 
-    private static DescribedPredicate<JavaClass> settings() {
-        return DescribedPredicate.describe(
-                "settings records", type -> outermost(type).getSimpleName().endsWith("Settings"));
-    }
-
     private static void holds(ArchRule rule) {
         rule.allowEmptyShould(false).check(MAIN);
     }
@@ -157,20 +213,16 @@ class ArchitectureTest {
     /** Packages of which only some types may be used. */
     @ParameterizedTest(name = "{0} sees of {1} only {2}")
     @CsvSource(delimiter = '|', textBlock = """
-            notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore DocumentStore | it delivers what was decided and records how it went
-            notify | delivery | DeliveryPlan OutageMessage | it asks what is left to send, and plans no notification
-            store  | delivery | DeliveryQueue DeliveryPlan DeliveryPriority OutboxRow Outcome | it keeps rows, and plans no notification
-            reload | store | Store StoreException                        | it keeps rule sets and nothing else
-            api    | store | History Diagnostics AlertStatistics StoreException AuditLog RecordStore UsedLink | it reads, and writes down what was done and nothing else
-            serve  | store | StoreException                              | it answers a failure of the store with 503
+            notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore DocumentStore DeliveryPlan OutageMessage History Store StoreException | it delivers what was decided and records how it went
+            notify | monitor.plan |                                      | it plans no notification
+            api    | store | History Diagnostics AlertStatistics StoreException AuditLog RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
             api    | silence | MatcherSet                                   | it filters alerts as silences do
-            owner.lane | membership | Ownership                              | it asks who owns a cluster and knows nothing of how members find each other
-            backup | store | StoreFiles StoreSettings StoreException     | it moves the files of a database and never reads them
-            cli    | store | Transaction ClusterSnapshot                 | a scenario and a replay keep nothing on disk
-            simulate | store | Transaction ClusterSnapshot               | a simulated cluster keeps nothing on disk
-            cli    | files | FileErrors                                   | it words errors of files as a backup does
+            cli.backup | store | StoreFiles StoreSettings StoreException | it moves the files of a database and never reads them
+            monitor.scenario | store | Transaction ClusterSnapshot       | a scenario keeps nothing on disk
+            cli.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk
+            monitor.simulate | store | Transaction ClusterSnapshot       | a simulated cluster keeps nothing on disk
             cli    | api   | AccountChanges AccountsSettings HttpSettings | user, token and check read and change the files of accounts
-            cli    | alert | Signal                                      | a scenario acknowledges; what that does is the lifecycle's
+            monitor.scenario | monitor.alert | Signal                    | a scenario acknowledges; what that does is the lifecycle's
             """)
     void seesOnlyAPartOf(String area, String other, String names, String reason) {
         List<String> allowed = words(names);
@@ -188,31 +240,6 @@ class ArchitectureTest {
 
     private static JavaClass outermost(JavaClass type) {
         return type.getEnclosingClass().map(ArchitectureTest::outermost).orElse(type);
-    }
-
-    @Test
-    void configUsesNothingButSettingsRecords() {
-        DescribedPredicate<JavaClass> nouns = settings()
-                .or(resideInAPackage("io.tocsin.model"))
-                .or(DescribedPredicate.describe("enums", JavaClass::isEnum));
-        holds(noClasses()
-                .that()
-                .resideInAPackage("io.tocsin.config..")
-                .should()
-                .dependOnClassesThat(resideInAPackage("io.tocsin..")
-                        .and(not(resideInAPackage("io.tocsin.config..")))
-                        .and(not(nouns)))
-                .because("config only turns text into each capability's settings record"));
-    }
-
-    @Test
-    void nothingImportsTheRoot() {
-        holds(noClasses()
-                .that()
-                .resideOutsideOfPackage("io.tocsin")
-                .should()
-                .dependOnClassesThat(resideInAPackage("io.tocsin"))
-                .because("the root package wires the others, so none of them may depend on it"));
     }
 
     @ParameterizedTest(name = "only {0} uses {1}")
@@ -266,28 +293,22 @@ class ArchitectureTest {
             strings = {
                 "model",
                 "bus",
-                "port",
-                "execute",
-                "recover",
+                "platform.call",
+                "platform.execute",
+                "platform.settings",
                 "serve",
-                "collect",
-                "evaluate",
-                "reload",
-                "alert",
-                "delivery",
                 "silence",
-                "routing",
-                "oncall",
                 "store",
+                "oncall",
+                "evaluate",
                 "record",
                 "monitor",
-                "simulate",
-                "owner",
-                "health",
+                "recover",
+                "collect",
                 "notify",
                 "api",
-                "backup",
-                "config"
+                "config",
+                "cli.backup"
             })
     void takesTimeAsAnArgument(String area) {
         holds(noClasses()
@@ -308,11 +329,13 @@ class ArchitectureTest {
 
     /** Time limits of outgoing requests are not meant: they measure what takes real time. */
     @ParameterizedTest
-    @ValueSource(strings = {"collect", "notify", "api", "serve", "reload"})
+    @ValueSource(strings = {"collect", "notify", "api", "serve", "config"})
     void takesTimersAsAnArgument(String area) {
         holds(noClasses()
                 .that()
                 .resideInAPackage("io.tocsin." + area + "..")
+                .and()
+                .resideOutsideOfPackage("io.tocsin.notify.health")
                 .should()
                 .callMethodWhere(target(owner(assignableTo(Vertx.class)))
                         .and(target(nameMatching("setTimer|setPeriodic|timer"))))
@@ -351,11 +374,15 @@ class ArchitectureTest {
 
     @Test
     void portsReturnFutures() {
+        Set<JavaClass> served = MAIN.stream()
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> field.getRawType().isEquivalentTo(Port.class))
+                .flatMap(field -> field.getType().getAllInvolvedRawTypes().stream())
+                .filter(JavaClass::isInterface)
+                .collect(Collectors.toSet());
         holds(methods()
                 .that()
-                .areDeclaredInClassesThat(resideInAPackage("io.tocsin.port").and(INTERFACES))
-                .and()
-                .areNotDeclaredIn(Command.class)
+                .areDeclaredInClassesThat(DescribedPredicate.describe("are served by a Port", served::contains))
                 .should()
                 .haveRawReturnType(Future.class)
                 .because("a call runs on the thread of another verticle"));

@@ -1,6 +1,5 @@
 package io.tocsin.bench;
 
-import io.tocsin.config.ShippedFiles;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -11,7 +10,8 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorSettings;
-import io.tocsin.simulate.ClusterSimulator;
+import io.tocsin.monitor.simulate.ClusterSimulator;
+import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

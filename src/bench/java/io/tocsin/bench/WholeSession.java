@@ -7,7 +7,7 @@ import io.tocsin.model.Metric;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.Step;
-import io.tocsin.simulate.ClusterSimulator;
+import io.tocsin.monitor.simulate.ClusterSimulator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Queries;
-import io.tocsin.port.Query;
+import io.tocsin.monitor.port.Queries;
+import io.tocsin.monitor.port.Query;
 import io.tocsin.store.History;
 import io.vertx.core.json.JsonObject;
 import java.time.Clock;

@@ -1,11 +1,10 @@
 package io.tocsin.api;
 
-import io.tocsin.port.MonitorPorts;
-import io.tocsin.port.NotifyPorts;
-import io.tocsin.port.OnCallPorts;
-import io.tocsin.port.Port;
-import io.tocsin.port.RuleReloads;
-import io.tocsin.port.StatusReport;
+import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.notify.NotifyPorts;
+import io.tocsin.oncall.service.OnCallPorts;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.call.StatusReport;
 
 /**
  * The parts of a member that the API calls. {@link ApiVerticle} gives each group of routes the ports that it needs.

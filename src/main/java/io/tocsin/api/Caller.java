@@ -4,7 +4,7 @@ import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.Credentials;
 import io.tocsin.api.access.Identity;
 import io.tocsin.api.answer.Responder;
-import io.tocsin.port.Answer;
+import io.tocsin.notify.Answer;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.RequestParameters;
 import io.vertx.ext.web.RoutingContext;

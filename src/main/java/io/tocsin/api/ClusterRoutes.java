@@ -1,8 +1,8 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Queries;
-import io.tocsin.port.Query;
-import io.tocsin.port.StatusReport;
+import io.tocsin.monitor.port.Queries;
+import io.tocsin.monitor.port.Query;
+import io.tocsin.platform.call.StatusReport;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;

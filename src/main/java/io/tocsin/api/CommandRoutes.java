@@ -2,9 +2,9 @@ package io.tocsin.api;
 
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Limit;
-import io.tocsin.port.Answer;
-import io.tocsin.port.Command;
-import io.tocsin.port.Commands;
+import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.Commands;
+import io.tocsin.notify.Answer;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;

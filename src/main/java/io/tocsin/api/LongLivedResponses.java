@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.clock.TimerClock;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.tocsin.api;
 
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.WayKind;
-import io.tocsin.port.WayRequests;
+import io.tocsin.oncall.service.WayRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

@@ -1,9 +1,9 @@
 package io.tocsin.api;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.port.Port;
-import io.tocsin.port.Queries;
-import io.tocsin.port.Query;
+import io.tocsin.monitor.port.Queries;
+import io.tocsin.monitor.port.Query;
+import io.tocsin.platform.call.Port;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

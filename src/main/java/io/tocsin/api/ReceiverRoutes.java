@@ -1,8 +1,8 @@
 package io.tocsin.api;
 
-import io.tocsin.port.Port;
-import io.tocsin.port.StatusReport;
-import io.tocsin.port.TestMessages;
+import io.tocsin.oncall.service.TestMessages;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.call.StatusReport;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;

@@ -1,10 +1,9 @@
 package io.tocsin.api;
 
 import io.tocsin.model.RuleInfo;
-import io.tocsin.port.Port;
-import io.tocsin.port.Queries;
-import io.tocsin.port.Query;
-import io.tocsin.port.RuleReloads;
+import io.tocsin.monitor.port.Queries;
+import io.tocsin.monitor.port.Query;
+import io.tocsin.platform.call.Port;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

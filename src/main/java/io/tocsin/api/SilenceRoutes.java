@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
 import io.tocsin.bus.CommandKeys;
-import io.tocsin.port.SilenceRequests;
+import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;

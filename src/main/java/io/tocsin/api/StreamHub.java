@@ -2,9 +2,9 @@ package io.tocsin.api;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Limit;
-import io.tocsin.port.Queries;
+import io.tocsin.monitor.port.Queries;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.HttpFault;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,11 +1,11 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tocsin.files.FileErrors;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

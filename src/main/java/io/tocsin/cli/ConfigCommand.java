@@ -1,7 +1,7 @@
 package io.tocsin.cli;
 
-import io.tocsin.config.ConfigReference;
-import io.tocsin.config.ConfigSchema;
+import io.tocsin.platform.settings.ConfigReference;
+import io.tocsin.platform.settings.ConfigSchema;
 import picocli.CommandLine.Command;
 
 /** The command {@code config}. It prints what this version declares and reads no file. */

@@ -1,9 +1,9 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tocsin.config.ShippedFiles;
-import io.tocsin.files.FileErrors;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tocsin.cli;
 
-import io.tocsin.files.FileErrors;
 import io.tocsin.model.FileText;
+import io.tocsin.platform.files.FileErrors;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.tocsin.cli;
 
 import io.tocsin.config.LoadedConfig;
+import io.tocsin.evaluate.routes.FallbackWarning;
 import io.tocsin.evaluate.rules.ExternalReference;
 import io.tocsin.evaluate.rules.ExternalReference.Kind;
 import io.tocsin.evaluate.rules.RuleProblem;
@@ -11,7 +12,6 @@ import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.recover.RecoverySettings;
-import io.tocsin.routing.FallbackWarning;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;

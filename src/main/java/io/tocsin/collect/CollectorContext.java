@@ -1,7 +1,7 @@
 package io.tocsin.collect;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tocsin.clock.TimerClock;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.BodyLimit;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;

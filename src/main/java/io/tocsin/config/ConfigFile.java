@@ -1,6 +1,10 @@
 package io.tocsin.config;
 
 import io.tocsin.model.Sha256;
+import io.tocsin.platform.settings.ProblemCollector;
+import io.tocsin.platform.settings.SettingPlace;
+import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.platform.settings.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

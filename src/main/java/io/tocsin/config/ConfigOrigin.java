@@ -1,5 +1,7 @@
 package io.tocsin.config;
 
+import io.tocsin.collect.metrics.ExportersReader;
+import io.tocsin.platform.settings.YamlNode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

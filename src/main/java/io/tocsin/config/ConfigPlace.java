@@ -1,5 +1,7 @@
 package io.tocsin.config;
 
+import io.tocsin.platform.settings.SettingPlace;
+
 /**
  * The place where a value was written; printed before a problem.
  *

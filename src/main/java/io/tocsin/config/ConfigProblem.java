@@ -1,5 +1,6 @@
 package io.tocsin.config;
 
+import io.tocsin.platform.settings.SettingProblem;
 import java.util.List;
 
 /**

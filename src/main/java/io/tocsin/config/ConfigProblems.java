@@ -1,5 +1,7 @@
 package io.tocsin.config;
 
+import io.tocsin.platform.settings.ProblemCollector;
+import io.tocsin.platform.settings.SettingProblem;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,5 +1,12 @@
 package io.tocsin.config;
 
+import io.tocsin.collect.metrics.ExportersReader;
+import io.tocsin.oncall.OnCallReader;
+import io.tocsin.oncall.PersonReader;
+import io.tocsin.platform.settings.Key;
+import io.tocsin.platform.settings.SettingPlace;
+import io.tocsin.platform.settings.SettingProblem;
+import io.tocsin.platform.settings.YamlNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

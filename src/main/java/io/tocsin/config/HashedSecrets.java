@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
+import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.platform.settings.YamlReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.tocsin.config;
 
+import io.tocsin.platform.settings.ProblemCollector;
+import io.tocsin.platform.settings.SettingValue;
 import java.util.List;
 
 /**

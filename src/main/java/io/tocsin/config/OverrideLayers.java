@@ -1,5 +1,8 @@
 package io.tocsin.config;
 
+import io.tocsin.platform.settings.ProblemCollector;
+import io.tocsin.platform.settings.SettingPlace;
+import io.tocsin.platform.settings.YamlNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

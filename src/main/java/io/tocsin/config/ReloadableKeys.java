@@ -1,5 +1,6 @@
 package io.tocsin.config;
 
+import io.tocsin.platform.settings.Key;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,11 @@
 package io.tocsin.config;
 
+import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
+import io.tocsin.platform.settings.Key;
+import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.platform.settings.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

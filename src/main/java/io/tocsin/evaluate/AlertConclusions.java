@@ -1,5 +1,7 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Consequence;
 import io.tocsin.model.Escalation;
@@ -7,8 +9,6 @@ import io.tocsin.model.FlapDetection;
 import io.tocsin.model.NameSets;
 import io.tocsin.model.Recovery;
 import io.tocsin.model.Route;
-import io.tocsin.routing.RowRouting;
-import io.tocsin.routing.RowTarget;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.LabelSets;
 import io.tocsin.model.Reading;
-import io.tocsin.routing.RouteTable;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

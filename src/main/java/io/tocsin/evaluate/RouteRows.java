@@ -1,12 +1,12 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.routes.RouteRow;
+import io.tocsin.evaluate.routes.RouteTable;
+import io.tocsin.evaluate.routes.RowHours;
+import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.routing.RouteRow;
-import io.tocsin.routing.RouteTable;
-import io.tocsin.routing.RowHours;
-import io.tocsin.routing.RowRouting;
-import io.tocsin.routing.RowTarget;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Signal;
-import io.tocsin.delivery.TeamNotifications;
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
@@ -16,9 +16,9 @@ import io.tocsin.model.Route;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.plan.TeamNotifications;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.routing.RowRouting;
-import io.tocsin.routing.RowTarget;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Lifecycle;
-import io.tocsin.alert.Signal;
 import io.tocsin.evaluate.CountedEvidence;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.evaluate.RuleSession;
@@ -22,6 +20,8 @@ import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Trend;
+import io.tocsin.monitor.alert.Lifecycle;
+import io.tocsin.monitor.alert.Signal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Decision;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
@@ -11,6 +10,7 @@ import io.tocsin.model.Rules;
 import io.tocsin.model.Source;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
+import io.tocsin.monitor.alert.Decision;
 import io.tocsin.silence.SilenceIndex;
 import java.util.ArrayList;
 import java.util.Collection;

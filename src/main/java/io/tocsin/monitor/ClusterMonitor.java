@@ -1,8 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Lifecycle;
-import io.tocsin.alert.Signal;
-import io.tocsin.delivery.Rerouting;
 import io.tocsin.evaluate.PutResult;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
@@ -29,8 +26,11 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
+import io.tocsin.monitor.alert.Lifecycle;
+import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.plan.Rerouting;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Decision;
-import io.tocsin.alert.Signal;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
-import io.tocsin.port.Command;
-import io.tocsin.port.CommandReader;
+import io.tocsin.monitor.alert.Decision;
+import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.CommandReader;
 import java.time.Duration;
 import java.time.Instant;
 

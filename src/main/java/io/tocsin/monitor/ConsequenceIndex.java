@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
@@ -9,7 +10,6 @@ import io.tocsin.model.Schedule;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Suppression;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.routing.RowTarget;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

@@ -1,8 +1,9 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Signal;
 import io.tocsin.evaluate.AlertConclusions;
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.routes.RowSchedules;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Escalation;
@@ -10,9 +11,8 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.alert.Signal;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.routing.RowSchedules;
-import io.tocsin.routing.RowTarget;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

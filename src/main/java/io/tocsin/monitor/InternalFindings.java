@@ -9,7 +9,7 @@ import io.tocsin.model.RuleRef;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Text;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Signal;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Because;
@@ -10,6 +9,7 @@ import io.tocsin.model.FailedNode;
 import io.tocsin.model.Life;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
+import io.tocsin.monitor.alert.Signal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

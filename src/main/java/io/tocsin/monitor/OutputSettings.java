@@ -1,6 +1,6 @@
 package io.tocsin.monitor;
 
-import io.tocsin.delivery.RemovedReceiver;
+import io.tocsin.monitor.plan.RemovedReceiver;
 import java.util.Map;
 import java.util.Set;
 

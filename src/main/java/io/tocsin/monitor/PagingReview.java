@@ -1,8 +1,8 @@
 package io.tocsin.monitor;
 
-import io.tocsin.delivery.StandIns;
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
+import io.tocsin.monitor.plan.StandIns;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Signal;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
@@ -17,6 +16,7 @@ import io.tocsin.model.RecoveryLog.Outcome;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
+import io.tocsin.monitor.alert.Signal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

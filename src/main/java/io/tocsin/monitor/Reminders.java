@@ -1,9 +1,9 @@
 package io.tocsin.monitor;
 
-import io.tocsin.alert.Signal;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
+import io.tocsin.monitor.alert.Signal;
 import io.tocsin.oncall.Recipients;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,8 @@
 package io.tocsin.monitor;
 
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
@@ -9,8 +11,6 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.routing.RowRouting;
-import io.tocsin.routing.RowTarget;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.tocsin.monitor;
 
-import io.tocsin.delivery.NotificationPlanner;
-import io.tocsin.delivery.TeamNotifications;
+import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -14,9 +14,9 @@ import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
+import io.tocsin.monitor.plan.NotificationPlanner;
+import io.tocsin.monitor.plan.TeamNotifications;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.routing.RowRouting;
-import io.tocsin.routing.RowTarget;
 import io.tocsin.store.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;

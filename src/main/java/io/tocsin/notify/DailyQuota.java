@@ -1,7 +1,7 @@
 package io.tocsin.notify;
 
-import io.tocsin.clock.TokenBucket;
 import io.tocsin.notify.ReceiverSettings.DailyLimit;
+import io.tocsin.platform.clock.TokenBucket;
 import java.time.Duration;
 import java.time.Instant;
 

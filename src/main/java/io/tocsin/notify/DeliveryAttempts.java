@@ -1,6 +1,5 @@
 package io.tocsin.notify;
 
-import io.tocsin.delivery.DeliveryPlan;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.HealthCheck;
@@ -9,6 +8,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
+import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;

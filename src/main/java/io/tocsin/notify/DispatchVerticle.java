@@ -2,10 +2,10 @@ package io.tocsin.notify;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Notification;
-import io.tocsin.port.Port;
-import io.tocsin.port.Queries;
+import io.tocsin.monitor.port.Queries;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.FencedException;
 import io.tocsin.store.LeaseHeldException;
 import io.tocsin.store.Outbox;

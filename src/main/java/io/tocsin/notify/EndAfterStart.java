@@ -1,8 +1,8 @@
 package io.tocsin.notify;
 
-import io.tocsin.delivery.DeliveryPlan;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;

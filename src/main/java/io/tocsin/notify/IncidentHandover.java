@@ -1,8 +1,8 @@
 package io.tocsin.notify;
 
-import io.tocsin.delivery.DeliveryPlan;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
+import io.tocsin.store.outbox.DeliveryPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.tocsin.notify;
 
-import io.tocsin.delivery.OutageMessage;
 import io.tocsin.model.Notification;
+import io.tocsin.store.outbox.OutageMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;

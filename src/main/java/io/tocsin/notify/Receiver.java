@@ -3,7 +3,7 @@ package io.tocsin.notify;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
-import io.tocsin.port.PlainText;
+import io.tocsin.oncall.service.PlainText;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.ZoneOffset;

@@ -1,6 +1,5 @@
 package io.tocsin.notify;
 
-import io.tocsin.clock.TimerClock;
 import io.tocsin.connect.Connector;
 import io.tocsin.notify.log.LogReceiver;
 import io.tocsin.notify.log.LogSettings;
@@ -18,6 +17,7 @@ import io.tocsin.notify.webhook.WebhookReceiver;
 import io.tocsin.notify.webhook.WebhookSettings;
 import io.tocsin.notify.webpush.PushWaySettings;
 import io.tocsin.notify.webpush.WebPushReceiver;
+import io.tocsin.platform.clock.TimerClock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;

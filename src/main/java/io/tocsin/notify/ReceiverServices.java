@@ -4,7 +4,7 @@ import io.tocsin.connect.Connector;
 import io.tocsin.model.Notification;
 import io.tocsin.notify.phone.PhoneLogs;
 import io.tocsin.notify.webpush.DeviceStore;
-import io.tocsin.port.Ways;
+import io.tocsin.oncall.service.Ways;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

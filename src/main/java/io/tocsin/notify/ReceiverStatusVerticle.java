@@ -2,8 +2,8 @@ package io.tocsin.notify;
 
 import io.tocsin.bus.Address;
 import io.tocsin.model.WayKind;
-import io.tocsin.port.Port;
-import io.tocsin.port.StatusReport;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.call.StatusReport;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;

@@ -1,6 +1,6 @@
 package io.tocsin.notify;
 
-import io.tocsin.clock.TimerClock;
+import io.tocsin.platform.clock.TimerClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

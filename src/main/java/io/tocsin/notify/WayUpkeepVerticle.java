@@ -1,6 +1,6 @@
 package io.tocsin.notify;
 
-import io.tocsin.clock.TimerClock;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.Outbox;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

@@ -2,6 +2,7 @@ package io.tocsin.record;
 
 import io.tocsin.model.Topology;
 import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.service.OnCallJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.tocsin.serve;
 
-import io.tocsin.clock.TimerClock;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

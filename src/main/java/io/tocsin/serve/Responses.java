@@ -4,7 +4,7 @@ import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
-import io.tocsin.port.UnavailableException;
+import io.tocsin.platform.call.UnavailableException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;

@@ -1,7 +1,7 @@
 package io.tocsin.serve;
 
-import io.tocsin.clock.TimerClock;
 import io.tocsin.model.DidYouMean;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -2,8 +2,6 @@ package io.tocsin.store;
 
 import io.tocsin.bus.LabelsJson;
 import io.tocsin.bus.LifeJson;
-import io.tocsin.delivery.DeliveryPlan;
-import io.tocsin.delivery.DeliveryPriority;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
@@ -14,6 +12,8 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Transition;
+import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.store.outbox.DeliveryPriority;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -66,7 +66,7 @@ public interface Outbox {
     }
 
     /**
-     * Whether the {@linkplain io.tocsin.delivery.DeliveryPlan#leavesReceiver end at a removed receiver} is early: its alert is open, and is to
+     * Whether the {@linkplain io.tocsin.store.outbox.DeliveryPlan#leavesReceiver end at a removed receiver} is early: its alert is open, and is to
      * be told to other receivers, none of which has it yet. True in degraded mode, as it cannot be known then.
      */
     default CompletionStage<Boolean> startWaits(Notification end) {

@@ -2,14 +2,14 @@ package io.tocsin.store;
 
 import io.tocsin.bus.LifeJson;
 import io.tocsin.bus.LogFamily;
-import io.tocsin.delivery.DeliveryPlan;
-import io.tocsin.delivery.OutboxRow;
-import io.tocsin.delivery.OutboxRow.Fate;
-import io.tocsin.delivery.OutboxRow.Key;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Text;
+import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.store.outbox.OutboxRow;
+import io.tocsin.store.outbox.OutboxRow.Fate;
+import io.tocsin.store.outbox.OutboxRow.Key;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.tocsin.store;
 
 import io.tocsin.bus.LifeJson;
-import io.tocsin.delivery.DeliveryPlan;
-import io.tocsin.delivery.OutboxRow;
-import io.tocsin.delivery.Outcome;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.store.outbox.OutboxRow;
+import io.tocsin.store.outbox.Outcome;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

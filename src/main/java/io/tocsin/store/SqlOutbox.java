@@ -1,13 +1,13 @@
 package io.tocsin.store;
 
 import io.tocsin.bus.LifeJson;
-import io.tocsin.delivery.DeliveryQueue;
-import io.tocsin.delivery.OutboxRow;
-import io.tocsin.delivery.OutboxRow.Key;
-import io.tocsin.delivery.Outcome;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Text;
+import io.tocsin.store.outbox.DeliveryQueue;
+import io.tocsin.store.outbox.OutboxRow;
+import io.tocsin.store.outbox.OutboxRow.Key;
+import io.tocsin.store.outbox.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

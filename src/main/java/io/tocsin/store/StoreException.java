@@ -1,6 +1,6 @@
 package io.tocsin.store;
 
-import io.tocsin.port.UnavailableException;
+import io.tocsin.platform.call.UnavailableException;
 
 /** An operation of the store failed; the message says where, what was found and what to do. */
 public class StoreException extends UnavailableException {

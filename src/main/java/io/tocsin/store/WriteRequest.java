@@ -1,6 +1,6 @@
 package io.tocsin.store;
 
-import io.tocsin.delivery.Outcome;
+import io.tocsin.store.outbox.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Severity;
-import io.tocsin.port.TestPorts;
+import io.tocsin.platform.call.TestPorts;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;

@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.bus.Address;
-import io.tocsin.port.RuleReloads;
-import io.tocsin.port.TestPorts;
+import io.tocsin.platform.call.TestPorts;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;

@@ -5,11 +5,11 @@ import static io.tocsin.api.ApiFixture.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.port.Answer;
-import io.tocsin.port.Command;
-import io.tocsin.port.PhoneCallbacks;
-import io.tocsin.port.ReceiverAnswer;
-import io.tocsin.port.Refusals;
+import io.tocsin.monitor.port.Command;
+import io.tocsin.notify.Answer;
+import io.tocsin.notify.ReceiverAnswer;
+import io.tocsin.notify.phone.PhoneCallbacks;
+import io.tocsin.platform.call.Refusals;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -4,8 +4,8 @@ import static io.tocsin.api.ApiFixture.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.port.Refusals;
-import io.tocsin.port.TestPorts;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.call.TestPorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.clock.TimerClock;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.bus.Address;
-import io.tocsin.clock.ManualClock;
-import io.tocsin.port.TestPorts;
+import io.tocsin.platform.call.TestPorts;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;

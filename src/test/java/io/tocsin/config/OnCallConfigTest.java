@@ -10,6 +10,7 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Hours;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.PersonSettings;
+import io.tocsin.platform.settings.ConfigReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;

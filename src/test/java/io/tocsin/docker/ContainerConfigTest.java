@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
-import io.tocsin.config.ConfigReference;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
+import io.tocsin.platform.settings.ConfigReference;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

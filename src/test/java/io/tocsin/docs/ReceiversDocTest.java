@@ -19,7 +19,7 @@ class ReceiversDocTest {
 
     @Test
     void whatTheWiringReplacesIsThere() {
-        String reader = CodeBlocks.read(Path.of("src/main/java/io/tocsin/config/ReceiversReader.java"));
+        String reader = CodeBlocks.read(Path.of("src/main/java/io/tocsin/notify/ReceiversReader.java"));
         assertThat(blocks("diff").stream().flatMap(String::lines).filter(line -> line.startsWith("-")))
                 .isNotEmpty()
                 .allSatisfy(line -> assertThat(reader).contains(line.substring(1)));

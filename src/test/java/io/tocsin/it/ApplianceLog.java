@@ -2,7 +2,7 @@ package io.tocsin.it;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.tocsin.notify.LogCapture;
-import io.tocsin.notify.log.PlainLayout;
+import io.tocsin.platform.log.PlainLayout;
 import java.util.List;
 
 /**

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.ChatContract;
@@ -13,6 +12,7 @@ import io.tocsin.fake.FakePushService;
 import io.tocsin.fake.FakeSmtp;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.fake.Fault;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

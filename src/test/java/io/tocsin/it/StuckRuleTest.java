@@ -3,9 +3,9 @@ package io.tocsin.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
+import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.store.SqliteTemplate;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.config.ConfigLoader;
-import io.tocsin.config.ConfigReference;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakeTwilio;
+import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.settings.ConfigReference;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

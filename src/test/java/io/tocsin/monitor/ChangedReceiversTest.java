@@ -2,11 +2,11 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.delivery.RemovedReceiver;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Notification;
+import io.tocsin.monitor.plan.RemovedReceiver;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;

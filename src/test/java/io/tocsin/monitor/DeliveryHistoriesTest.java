@@ -2,7 +2,6 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.clock.ManualClock;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -15,6 +14,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
+import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.Outbox;

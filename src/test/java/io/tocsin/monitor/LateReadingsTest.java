@@ -14,7 +14,7 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Timing;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

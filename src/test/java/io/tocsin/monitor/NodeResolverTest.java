@@ -13,7 +13,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Silence;
 import io.tocsin.model.SystemState;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Duration;
 import java.util.List;

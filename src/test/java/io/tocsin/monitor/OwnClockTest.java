@@ -11,7 +11,7 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Silence;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Duration;
 import java.util.List;

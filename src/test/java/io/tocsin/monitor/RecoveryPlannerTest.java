@@ -19,7 +19,7 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Transition;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.SilenceIndex;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

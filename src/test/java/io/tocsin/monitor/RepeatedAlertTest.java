@@ -8,7 +8,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.Life;
 import io.tocsin.model.WayKind;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.LifeJson;
 import io.tocsin.model.Life;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.store.Transaction;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

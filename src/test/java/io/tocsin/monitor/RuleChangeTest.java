@@ -11,7 +11,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Transition;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

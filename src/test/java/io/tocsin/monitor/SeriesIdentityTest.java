@@ -28,7 +28,7 @@ import io.tocsin.model.SystemState;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Topology;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;

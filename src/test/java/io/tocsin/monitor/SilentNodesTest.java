@@ -18,7 +18,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Topology;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.SilenceIndex;
 import java.time.DayOfWeek;

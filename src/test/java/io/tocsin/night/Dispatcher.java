@@ -1,9 +1,5 @@
 package io.tocsin.night;
 
-import io.tocsin.delivery.DeliveryPlan;
-import io.tocsin.delivery.DeliveryQueue;
-import io.tocsin.delivery.OutageMessage;
-import io.tocsin.delivery.Outcome;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
@@ -11,6 +7,10 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.notify.AlertRefresher;
 import io.tocsin.notify.Receiver;
+import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.store.outbox.DeliveryQueue;
+import io.tocsin.store.outbox.OutageMessage;
+import io.tocsin.store.outbox.Outcome;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.tocsin.night;
 
-import io.tocsin.delivery.RemovedReceiver;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Head;
@@ -11,6 +10,7 @@ import io.tocsin.model.Topology;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.OutputSettings;
 import io.tocsin.monitor.TelemetrySettings;
+import io.tocsin.monitor.plan.RemovedReceiver;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.PersonSettings;

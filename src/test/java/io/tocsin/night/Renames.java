@@ -1,12 +1,12 @@
 package io.tocsin.night;
 
+import io.tocsin.config.reload.Part;
+import io.tocsin.config.reload.ReloadDecision;
+import io.tocsin.config.reload.ReloadDecision.Routing;
+import io.tocsin.config.reload.ReloadSchedule;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RouteFiles;
-import io.tocsin.reload.Part;
-import io.tocsin.reload.ReloadDecision;
-import io.tocsin.reload.ReloadDecision.Routing;
-import io.tocsin.reload.ReloadSchedule;
-import io.tocsin.simulate.CriticalRouting;
+import io.tocsin.monitor.simulate.CriticalRouting;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,8 @@
 package io.tocsin.notify;
 
 import io.tocsin.fake.SignedRequest;
-import io.tocsin.port.ReceiverAnswer;
-import io.tocsin.port.Refusals;
-import io.tocsin.port.TestPorts;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.call.TestPorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;

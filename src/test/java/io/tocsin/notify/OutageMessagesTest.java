@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.connect.Connector;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.model.Alert;
@@ -15,6 +14,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Suppression;
 import io.tocsin.notify.slack.SlackSettings;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;

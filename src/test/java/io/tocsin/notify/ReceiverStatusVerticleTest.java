@@ -4,11 +4,11 @@ import static io.tocsin.notify.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.NotificationState;
 import io.tocsin.notify.log.LogSettings;
-import io.tocsin.port.TestPorts;
+import io.tocsin.platform.call.TestPorts;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

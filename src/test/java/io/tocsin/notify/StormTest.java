@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.AlertJson;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.connect.Connector;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
@@ -20,6 +19,7 @@ import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Tracking;
 import io.tocsin.notify.slack.SlackSettings;
+import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.SqliteTemplate;

@@ -1,10 +1,10 @@
 package io.tocsin.api.access;
 
-import io.tocsin.files.FileErrors;
-import io.tocsin.files.NewFile;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.FileErrors;
+import io.tocsin.platform.files.NewFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,7 +1,7 @@
 package io.tocsin.api.access;
 
-import io.tocsin.clock.TokenBucket;
 import io.tocsin.model.BoundedMap;
+import io.tocsin.platform.clock.TokenBucket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.tocsin.api.access;
 
 import io.tocsin.bus.Address;
-import io.tocsin.clock.TimerClock;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

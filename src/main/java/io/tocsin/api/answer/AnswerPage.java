@@ -11,7 +11,7 @@ import io.tocsin.model.Suppression;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
-import io.tocsin.port.Answer;
+import io.tocsin.notify.Answer;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InputStream;

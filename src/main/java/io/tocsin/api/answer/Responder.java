@@ -1,6 +1,6 @@
 package io.tocsin.api.answer;
 
-import io.tocsin.port.Answer;
+import io.tocsin.notify.Answer;
 
 /**
  * Who answered a notification, and how.

@@ -3,7 +3,7 @@ package io.tocsin.api.answer;
 import io.tocsin.api.answer.AnswerLinks.Link;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Limit;
-import io.tocsin.port.Answer;
+import io.tocsin.notify.Answer;
 import io.tocsin.store.RecordStore;
 import io.tocsin.store.StoreException;
 import io.tocsin.store.UsedLink;

@@ -1,8 +1,8 @@
 package io.tocsin.cli.importer;
 
-import io.tocsin.config.ConfigReference;
 import io.tocsin.evaluate.rules.RouteFiles;
 import io.tocsin.model.Text;
+import io.tocsin.platform.settings.ConfigReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.tocsin.cli.importer;
 
+import io.tocsin.evaluate.routes.RouteRow;
+import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.model.Head;
 import io.tocsin.model.Text;
-import io.tocsin.routing.RouteRow;
-import io.tocsin.routing.RouteTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.tocsin.cli.rules;
 
-import io.tocsin.cli.scenario.Scenario;
-import io.tocsin.cli.scenario.ScenarioFault;
-import io.tocsin.cli.scenario.ScenarioFile;
-import io.tocsin.cli.scenario.ScenarioReader;
 import io.tocsin.evaluate.rules.RightSide;
 import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.monitor.scenario.Scenario;
+import io.tocsin.monitor.scenario.ScenarioFault;
+import io.tocsin.monitor.scenario.ScenarioFile;
+import io.tocsin.monitor.scenario.ScenarioReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

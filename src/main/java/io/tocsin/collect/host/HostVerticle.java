@@ -2,12 +2,12 @@ package io.tocsin.collect.host;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.LogFamily;
-import io.tocsin.clock.TimerClock;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.PollLoop;
 import io.tocsin.collect.SourceReporter;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;

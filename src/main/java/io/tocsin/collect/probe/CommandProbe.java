@@ -1,7 +1,7 @@
 package io.tocsin.collect.probe;
 
-import io.tocsin.execute.CommandRun;
 import io.tocsin.model.Text;
+import io.tocsin.platform.execute.CommandRun;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;

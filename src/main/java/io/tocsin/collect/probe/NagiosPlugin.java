@@ -1,6 +1,5 @@
 package io.tocsin.collect.probe;
 
-import io.tocsin.execute.CommandRun;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
@@ -9,6 +8,7 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.platform.execute.CommandRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

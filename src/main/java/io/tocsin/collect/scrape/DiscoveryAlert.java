@@ -1,6 +1,6 @@
 package io.tocsin.collect.scrape;
 
-import io.tocsin.clock.TimerClock;
+import io.tocsin.platform.clock.TimerClock;
 import java.time.Duration;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.bus.Address;
-import io.tocsin.port.StatusReport;
+import io.tocsin.platform.call.StatusReport;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;

@@ -1,17 +1,17 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.routes.EscalationStep;
+import io.tocsin.evaluate.routes.FallbackWarning;
+import io.tocsin.evaluate.routes.RouteRow;
+import io.tocsin.evaluate.routes.RouteTable;
+import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.routing.EscalationStep;
-import io.tocsin.routing.FallbackWarning;
-import io.tocsin.routing.RouteRow;
-import io.tocsin.routing.RouteTable;
-import io.tocsin.routing.RowRouting;
-import io.tocsin.routing.RowTarget;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,16 +1,16 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.routes.EscalationStep;
+import io.tocsin.evaluate.routes.RouteRow;
+import io.tocsin.evaluate.routes.RowCondition;
+import io.tocsin.evaluate.routes.RowHours;
+import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.routing.EscalationStep;
-import io.tocsin.routing.RouteRow;
-import io.tocsin.routing.RowCondition;
-import io.tocsin.routing.RowHours;
-import io.tocsin.routing.RowTarget;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;

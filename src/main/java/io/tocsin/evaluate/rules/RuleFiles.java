@@ -1,9 +1,9 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.FactPattern.Comparison;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Trend;
-import io.tocsin.routing.RouteTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

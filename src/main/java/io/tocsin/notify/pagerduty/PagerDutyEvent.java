@@ -1,6 +1,5 @@
 package io.tocsin.notify.pagerduty;
 
-import io.tocsin.delivery.DeliveryPlan;
 import io.tocsin.model.Alert;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Notification;
@@ -9,6 +8,7 @@ import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.template.Wording;
+import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

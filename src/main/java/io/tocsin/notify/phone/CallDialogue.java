@@ -1,11 +1,11 @@
 package io.tocsin.notify.phone;
 
+import io.tocsin.notify.Answer;
 import io.tocsin.notify.phone.PhoneMessage.Named;
 import io.tocsin.notify.phone.PhoneMessage.Role;
 import io.tocsin.notify.phone.PhoneProvider.Event;
 import io.tocsin.notify.phone.PhoneProvider.Report;
 import io.tocsin.notify.phone.PhoneProvider.State;
-import io.tocsin.port.Answer;
 import io.tocsin.store.PhoneStore.Waiting;
 import io.vertx.core.Future;
 import java.time.Duration;

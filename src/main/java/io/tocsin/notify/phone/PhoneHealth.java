@@ -4,7 +4,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.phone.PhoneProvider.State;
-import io.tocsin.port.Ways;
+import io.tocsin.oncall.service.Ways;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.bus.Address;
-import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Alert;
 import io.tocsin.model.WayKind;
+import io.tocsin.monitor.port.Queries;
 import io.tocsin.notify.AlertRefresher;
-import io.tocsin.port.Port;
-import io.tocsin.port.Queries;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.PhoneStore;
 import io.tocsin.store.PhoneStore.Present;
 import io.tocsin.store.PhoneStore.Waiting;

@@ -2,7 +2,6 @@ package io.tocsin.notify.phone;
 
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
-import io.tocsin.port.PhoneCallbacks;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.List;

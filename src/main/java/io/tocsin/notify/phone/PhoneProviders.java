@@ -3,7 +3,6 @@ package io.tocsin.notify.phone;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.phone.twilio.TwilioProvider;
 import io.tocsin.notify.phone.twilio.TwilioSettings;
-import io.tocsin.port.PhoneCallbacks;
 
 /** Creates the provider from its settings. A new provider is added here. */
 final class PhoneProviders {

@@ -16,7 +16,7 @@ import io.tocsin.notify.phone.PhoneMessage.Named;
 import io.tocsin.notify.phone.PhoneMessage.Role;
 import io.tocsin.notify.phone.PhoneProvider.Refusal;
 import io.tocsin.notify.phone.PhoneSender.Wording;
-import io.tocsin.port.PlainText;
+import io.tocsin.oncall.service.PlainText;
 import io.tocsin.store.PhoneStore.Waiting;
 import io.vertx.core.Future;
 import java.time.Duration;

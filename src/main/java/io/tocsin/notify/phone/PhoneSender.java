@@ -1,12 +1,12 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Text;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.phone.PhoneProvider.Refusal;
 import io.tocsin.notify.phone.PhoneProvider.Report;
 import io.tocsin.notify.phone.PhoneProvider.State;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.MessageConsumer;

@@ -1,6 +1,6 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.port.Answer;
+import io.tocsin.notify.Answer;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@ package io.tocsin.notify.slack;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
-import io.tocsin.port.Answer;
+import io.tocsin.notify.Answer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;

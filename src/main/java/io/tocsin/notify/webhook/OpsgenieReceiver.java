@@ -1,6 +1,5 @@
 package io.tocsin.notify.webhook;
 
-import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
@@ -18,6 +17,7 @@ import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webhook.MessageWriter.Message;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;

@@ -2,7 +2,7 @@ package io.tocsin.notify.webpush;
 
 import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
-import io.tocsin.port.PushDevices.Subscription;
+import io.tocsin.notify.webpush.PushDevices.Subscription;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

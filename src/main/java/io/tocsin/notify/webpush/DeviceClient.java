@@ -7,7 +7,7 @@ import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;
-import io.tocsin.port.PushDevices.Subscription;
+import io.tocsin.notify.webpush.PushDevices.Subscription;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;

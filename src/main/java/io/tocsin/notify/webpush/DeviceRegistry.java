@@ -5,7 +5,7 @@ import io.tocsin.model.Text;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.oncall.PersonWays;
-import io.tocsin.port.Ways;
+import io.tocsin.oncall.service.Ways;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.port.Refusals;
+import io.tocsin.platform.call.Refusals;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

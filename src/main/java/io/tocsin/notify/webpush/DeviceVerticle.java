@@ -1,17 +1,16 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.clock.TimerClock;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tokens;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.ReceiverSettings;
-import io.tocsin.port.Port;
-import io.tocsin.port.PushDevices;
-import io.tocsin.port.Refusals;
-import io.tocsin.port.Ways;
+import io.tocsin.oncall.service.Ways;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;

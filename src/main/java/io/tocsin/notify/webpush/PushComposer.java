@@ -12,7 +12,7 @@ import io.tocsin.notify.Digest;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webpush.PushMessage.Show;
-import io.tocsin.port.PlainText;
+import io.tocsin.oncall.service.PlainText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.api.FakeAuditLog;
-import io.tocsin.clock.ManualClock;
+import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

@@ -3,7 +3,7 @@ package io.tocsin.api.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.api.answer.AnswerLinks.Link;
-import io.tocsin.port.Answer;
+import io.tocsin.notify.Answer;
 import io.tocsin.store.MemoryRecords;
 import io.tocsin.store.UsedLink;
 import io.vertx.core.Future;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.ProductServices;
 import io.tocsin.cli.Terminal;
-import io.tocsin.cli.scenario.TestRun;
+import io.tocsin.cli.test.TestRun;
 import io.tocsin.evaluate.RuleSet;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -10,7 +10,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.MonitorFixture;
-import io.tocsin.port.Command;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.record.PackedTelemetry;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.bus.Address;
-import io.tocsin.clock.TimerClock;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.LogCapture;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Routes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

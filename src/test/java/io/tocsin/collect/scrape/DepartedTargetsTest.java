@@ -3,7 +3,6 @@ package io.tocsin.collect.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.clock.ManualClock;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
@@ -12,7 +11,8 @@ import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.SystemState;
-import io.tocsin.port.TestPorts;
+import io.tocsin.platform.call.TestPorts;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.tocsin.FreePorts;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
@@ -19,7 +18,8 @@ import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
-import io.tocsin.port.TestPorts;
+import io.tocsin.platform.call.TestPorts;
+import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.serve.BodyLimit;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

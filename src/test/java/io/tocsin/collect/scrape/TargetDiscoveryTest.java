@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.config.ConfigLoader;
@@ -12,6 +11,7 @@ import io.tocsin.config.Overrides;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;

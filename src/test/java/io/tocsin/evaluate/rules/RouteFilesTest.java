@@ -2,8 +2,8 @@ package io.tocsin.evaluate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.model.Severity;
-import io.tocsin.routing.RouteRow;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;

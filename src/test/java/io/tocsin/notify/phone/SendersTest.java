@@ -12,7 +12,6 @@ import io.tocsin.fake.Fault;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
-import io.tocsin.port.PhoneCallbacks;
 import io.tocsin.store.TestStores;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

@@ -3,13 +3,13 @@ package io.tocsin.notify.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Address;
-import io.tocsin.clock.ManualClock;
 import io.tocsin.connect.Connector;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
 import io.tocsin.model.Secret;
 import io.tocsin.notify.Eventually;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

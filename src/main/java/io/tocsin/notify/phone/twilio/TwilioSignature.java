@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Secret;
-import io.tocsin.port.PhoneCallbacks;
-import io.tocsin.port.Refusals;
+import io.tocsin.notify.phone.PhoneCallbacks;
+import io.tocsin.platform.call.Refusals;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.security.GeneralSecurityException;

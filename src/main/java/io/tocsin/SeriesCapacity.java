@@ -1,0 +1,88 @@
+package io.tocsin;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
+import io.tocsin.bus.LogFamily;
+import io.tocsin.collect.SeriesPlaces;
+import io.tocsin.evaluate.SeriesLimit;
+import io.tocsin.platform.process.HeapNearlyFull;
+import java.time.Duration;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How many series this process takes: as many as the settings allow, and no new ones while its heap is nearly full. Existing
+ * series go on. Finds out whether series are refused, for an alert about it.
+ */
+public final class SeriesCapacity {
+    public static final Duration CHECK_EVERY = Duration.ofSeconds(2);
+
+    /** After this time without a refusal the problem is over. */
+    private static final Duration OVER_AFTER = Duration.ofMinutes(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(SeriesCapacity.class);
+
+    private final int max;
+    private final HeapNearlyFull heap = new HeapNearlyFull();
+    private final SeriesLimit evaluated;
+    private double refused;
+    private Instant lastRefusal;
+    private String problem;
+
+    /** At most so many series in all monitored clusters. */
+    public SeriesCapacity(int max) {
+        this.max = max;
+        this.evaluated = new SeriesLimit(max, heap);
+    }
+
+    /** For the series that are evaluated. */
+    public SeriesLimit forLanes() {
+        return evaluated;
+    }
+
+    /** For the series that collectors remember. */
+    public SeriesPlaces forCollectors() {
+        SeriesLimit limit = new SeriesLimit(Integer.MAX_VALUE, heap);
+        return new SeriesPlaces() {
+            @Override
+            public boolean acquire() {
+                return limit.acquire();
+            }
+
+            @Override
+            public void release(int series) {
+                limit.release(series);
+            }
+        };
+    }
+
+    /** Why series were refused lately; null if none were. Has to be called every {@link #CHECK_EVERY}. */
+    public String problem(MeterRegistry registry, Instant now) {
+        double total = sum(registry.find("tocsin_readings_total").tag("outcome", "full"))
+                + sum(registry.find("tocsin_collect_dropped_total").tag("reason", "max_series"));
+        if (total > refused) {
+            refused = total;
+            lastRefusal = now;
+            if (problem == null) {
+                problem = "new series are refused: " + reason();
+                LOG.warn(LogFamily.FAILURE, "❌ {}; existing series go on", problem);
+            }
+        } else if (problem != null && !now.isBefore(lastRefusal.plus(OVER_AFTER))) {
+            problem = null;
+            LOG.info(LogFamily.SUCCESS, "★ new series are taken again");
+        }
+        return problem;
+    }
+
+    private String reason() {
+        return evaluated.isReached()
+                ? "there are " + max + " already (telemetry.max_series)"
+                : "the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is nearly full (-Xmx)";
+    }
+
+    private static double sum(Search counters) {
+        return counters.counters().stream().mapToDouble(Counter::count).sum();
+    }
+}

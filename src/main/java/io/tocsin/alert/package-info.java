@@ -1,5 +1,0 @@
-/**
- * The life of an alert as pure functions: {@link io.tocsin.alert.Lifecycle} decides its next state. No clock, no I/O;
- * imports {@code model} only.
- */
-package io.tocsin.alert;

@@ -1,0 +1,41 @@
+package io.tocsin.api;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+/** Reloads the rules and the configuration. A reload is refused while one runs and another waits. */
+public interface RuleReloads {
+    /**
+     * How a reload has ended.
+     *
+     * @param status that of {@code POST /-/reload}
+     * @param document its body
+     */
+    record Result(int status, JsonObject document) {}
+
+    /**
+     * Reloads for a client of the API.
+     *
+     * @param force also if scenarios fail, a row would lose its last receiver, or nobody would hear of a critical alert
+     */
+    Future<Result> reload(boolean force);
+
+    /** Reloads after {@code SIGHUP}. */
+    Future<Result> reloadOnSignal();
+
+    /** The document of the last reload of the rules; null if there was none. */
+    Future<JsonObject> last();
+
+    /** The same of the configuration. */
+    default Future<JsonObject> lastOfConfiguration() {
+        return Future.succeededFuture();
+    }
+
+    /**
+     * {@code [{name, line, passed}]} of the cases in a scenario file.
+     *
+     * @param ruleHash of the rules in force; the result is null if these were not tested
+     */
+    Future<JsonArray> scenarios(String ruleHash, String file);
+}

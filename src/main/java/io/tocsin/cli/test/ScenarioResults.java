@@ -1,0 +1,41 @@
+package io.tocsin.cli.test;
+
+import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.monitor.scenario.CaseResult;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The results of one run.
+ *
+ * @param cases every case, in the order of the files
+ * @param problems those of files that are invalid and were not run
+ * @param files how many files were read
+ * @param coverage which rules fired; null if cases were selected by name
+ * @param took how long all cases ran, without compiling the rules
+ */
+public record ScenarioResults(
+        List<CaseResult> cases, List<RuleProblem> problems, int files, RuleCoverage coverage, Duration took) {
+    long passed() {
+        return cases.stream().filter(CaseResult::passed).count();
+    }
+
+    /** Failed cases and invalid files. */
+    long failed() {
+        return cases.size()
+                - passed()
+                + problems.stream().map(RuleProblem::file).distinct().count();
+    }
+
+    double simulatedHours() {
+        return cases.stream().mapToLong(one -> one.simulated().toMillis()).sum() / 3_600_000.0;
+    }
+
+    double seconds() {
+        return Math.max(1, took.toMillis()) / 1000.0;
+    }
+
+    public double simulatedHoursPerSecond() {
+        return simulatedHours() / seconds();
+    }
+}

@@ -1,0 +1,46 @@
+package io.tocsin.collect;
+
+import io.tocsin.collect.checkin.CheckInSettings;
+import io.tocsin.collect.metrics.ExporterSettings;
+import io.tocsin.collect.scrape.ScrapeReader;
+import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.Key;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** Reads those keys of {@code collect} that concern the protocols of other monitoring systems, and check-ins. */
+public final class SourcesReader {
+    private static final String LABELS = "labels";
+
+    private SourcesReader() {}
+
+    public static SourceSettings read(ConfigSection collect, ExporterSettings exporters) {
+        Map<String, CheckInSettings> checkIns = new HashMap<>();
+        collect.section("checkins").entries().forEach((name, entry) -> checkIns.put(name, checkIn(entry)));
+        return collect.with("exporters", exporters)
+                .with("scrape", collect.entries("scrape", ScrapeReader::read))
+                .with("checkIns", checkIns)
+                .build(SourceSettings.class);
+    }
+
+    /** The values are checked as those in the call of a job are. */
+    private static CheckInSettings checkIn(ConfigSection entry) {
+        CheckInSettings plan = CheckInSettings.NONE.labelled(entry.value(LABELS));
+        for (Key key : entry.keys()) {
+            if (key.name().equals(LABELS)) {
+                continue;
+            }
+            CheckInSettings before = plan;
+            plan = Objects.requireNonNullElse(
+                    entry.parsed(key.name(), entry.text(key.name()), text -> before.with(key.name(), text)), before);
+        }
+        if (entry.has("every") == entry.has("cron")) {
+            entry.problem(
+                    entry.has("every")
+                            ? "every and cron are set; set one of them"
+                            : "set every, such as 1d, or cron, such as \"0 3 * * mon-fri\"");
+        }
+        return plan;
+    }
+}

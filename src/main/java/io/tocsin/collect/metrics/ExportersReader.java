@@ -1,0 +1,259 @@
+package io.tocsin.collect.metrics;
+
+import io.tocsin.collect.metrics.ExporterSettings.Computed;
+import io.tocsin.collect.metrics.ExporterSettings.Term;
+import io.tocsin.collect.metrics.ExporterSettings.Type;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ResourceType;
+import io.tocsin.model.Text;
+import io.tocsin.model.Wire;
+import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.ProblemCollector;
+import io.tocsin.platform.settings.SettingPlace;
+import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.platform.settings.YamlReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
+
+/**
+ * Reads how the metrics of known exporters become readings: the YAML files in the folder {@code exporters} beside the
+ * configuration file or {@code config/exporters}, or the shipped ones if there is no such folder.
+ */
+public final class ExportersReader {
+    public static final String SECTION = "exporters";
+    private static final Path DEFAULT_FOLDER = Path.of("config", SECTION);
+    private static final String YAML = ".yaml";
+    static final List<String> SHIPPED =
+            List.of("common", "jvm", "nginx", "node", "node-bsd", "node-macos", "opentelemetry", "postgresql");
+
+    private static final Pattern TERM = Pattern.compile(
+            "\\G\\s*+([+-]?)\\s*+([a-zA-Z_:][\\w:.]*)(?:\\{((?:[^\"{}]|\"(?:[^\"\\\\]|\\\\.)*+\")*+)})?(\\??)\\s*");
+    private static final Pattern MATCHER = Pattern.compile("[^\",]*+(?:\"(?:[^\"\\\\]|\\\\.)*+\")?[^\",]*+");
+    private static final Pattern LARGEST = Pattern.compile("\\s*max\\((.*)\\)\\s*", Pattern.DOTALL);
+    private static final String ALLOWED =
+            "allowed: names of metrics, joined by + and -, such as a_bytes{kind=\"x\"} + b_bytes?, or max(a_bytes, b_bytes)";
+
+    private ExportersReader() {}
+
+    /**
+     * The folder whose files are in force; without such a folder, the shipped files are.
+     *
+     * @param config the configuration file, which may be missing; null for none
+     */
+    public static Path folder(Path config) {
+        Path beside = config == null ? DEFAULT_FOLDER : config.resolveSibling(SECTION);
+        return Files.isDirectory(beside) ? beside : DEFAULT_FOLDER;
+    }
+
+    /** Whether the dotted key of a mistake is in these files. */
+    public static boolean concerns(String key) {
+        return key.startsWith(SECTION + ".");
+    }
+
+    /** Adds the files to the keys of the configuration, each with its name below {@code exporters}. */
+    public static void addFiles(YamlNode.Mapping root, Path config, ProblemCollector report) {
+        if (root.get(SECTION) != null) {
+            report.problem(
+                    root.place(SECTION), SECTION, "is not a key; write a file exporters/NAME.yaml beside this one");
+        }
+        YamlNode.Mapping all = new YamlNode.Mapping(SettingPlace.NOWHERE);
+        Path folder = folder(config);
+        if (!Files.isDirectory(folder)) {
+            SHIPPED.forEach(name -> add(all, name, shipped(name, report)));
+        } else {
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.sorted().toList()) {
+                    String name = file.getFileName().toString();
+                    if (name.endsWith(YAML)) {
+                        name = name.substring(0, name.length() - YAML.length());
+                        add(all, name, YamlReader.read(file, problems(name, report)));
+                    } else if (name.endsWith(".yml")) {
+                        SettingPlace place = SettingPlace.file(file.toString(), 1, 1);
+                        report.warning(place, SECTION, "this file is ignored; rename it to end with .yaml");
+                    }
+                }
+            } catch (IOException fault) {
+                report.problem(
+                        SettingPlace.file(folder.toString(), 1, 1),
+                        SECTION,
+                        "cannot be read: " + Text.clean(fault.getMessage()));
+            }
+        }
+        root.entries().put(SECTION, new YamlNode.Entry(SettingPlace.NOWHERE, all));
+    }
+
+    private static void add(YamlNode.Mapping all, String name, YamlNode file) {
+        if (file != null) {
+            all.entries().put(name, new YamlNode.Entry(file.place(), file));
+        }
+    }
+
+    /** Null in a build without shipped files. */
+    private static YamlNode shipped(String name, ProblemCollector report) {
+        String file = "config/exporters/" + name + YAML;
+        try (InputStream text = ExportersReader.class.getResourceAsStream("/io/tocsin/shipped/" + file)) {
+            return text == null ? null : YamlReader.read(file, text.readAllBytes(), problems(name, report));
+        } catch (IOException fault) {
+            throw new IllegalStateException("cannot read the program's own file " + file, fault);
+        }
+    }
+
+    private static YamlReader.Problems problems(String name, ProblemCollector report) {
+        return (place, path, what, hint) -> report.problem(
+                place,
+                SECTION + "." + name + (path.isEmpty() ? "" : "." + path),
+                hint.isEmpty() ? what : what + "; " + hint);
+    }
+
+    /** Reads what {@link #addFiles} has added. */
+    public static ExporterSettings read(ConfigSection root, ProblemCollector report) {
+        ProblemCollector own = new ProblemCollector();
+        ExporterSettings all = ExporterSettings.NONE;
+        // its many values are not listed as settings in force
+        try (ConfigSection files = root.section(SECTION, own)) {
+            for (ConfigSection file : files.entries().values()) {
+                List<Computed> computed = Stream.of(Type.values())
+                        .flatMap(type ->
+                                file.entries(type.wire(), entry -> computed(type, entry.name(), entry)).stream())
+                        .toList();
+                all = all.and(file.with("computed", computed).build(ExporterSettings.class));
+            }
+        }
+        own.problems().forEach(problem -> report.problem(problem.place(), problem.key(), problem.what()));
+        return all;
+    }
+
+    /** Null, after reporting why, if it is invalid. */
+    private static Computed computed(Type type, String name, ConfigSection entry) {
+        boolean resource = type == Type.RESOURCE_USAGE;
+        boolean shares = resource || type == Type.METRIC;
+        List<List<Term>> value = resource ? List.of() : sums(entry, "value");
+        List<List<Term>> used = shares ? sums(entry, "used") : List.of();
+        boolean network = resource && name.equals(ResourceType.NETWORK.wire());
+        boolean disk = resource && name.equals(ResourceType.DISK.wire());
+        Computed read = new Computed(
+                type,
+                name,
+                entry.value("labels"),
+                value.isEmpty() ? used : value,
+                shares ? sums(entry, "free") : List.of(),
+                shares ? sum(entry, "total") : List.of(),
+                network ? sum(entry, "total_if") : List.of(),
+                sum(entry, "active"),
+                sum(entry, "read_only"),
+                entry.text("one_per"),
+                disk ? matchers(entry, "datasets", Objects.toString(entry.text("datasets"), "")) : List.of(),
+                entry.list("except").stream()
+                        .map(text -> matchers(entry, "except", text))
+                        .toList());
+        String problem = problem(type, name, entry, read.terms().size());
+        if (problem != null) {
+            entry.problem(problem);
+        }
+        return problem == null ? read : null;
+    }
+
+    /** What is wrong with a reading as a whole; null if nothing is. */
+    private static String problem(Type type, String name, ConfigSection entry, int terms) {
+        boolean resource = type == Type.RESOURCE_USAGE;
+        List<String> resources =
+                Stream.of(ResourceType.values()).map(Wire::wire).toList();
+        if (resource && !resources.contains(name)) {
+            return "is not a resource; allowed: " + String.join(", ", resources);
+        }
+        if (terms > Computed.MAX_TERMS) {
+            return "has " + terms + " names of metrics; allowed: " + Computed.MAX_TERMS + " at most";
+        }
+        if (entry.has("datasets") && !(entry.has("one_per") && entry.has("labels"))) {
+            return "has datasets and needs labels and one_per, the label with the name of a dataset";
+        }
+        long parts = Stream.of("used", "free", "total").filter(entry::has).count();
+        // its total may be assumed
+        boolean network = resource && name.equals(ResourceType.NETWORK.wire()) && entry.has("used");
+        if (!resource && entry.has("value") ? parts == 0 : parts == 2 && (resource || type == Type.METRIC) || network) {
+            return null;
+        }
+        return switch (type) {
+            case RESOURCE_USAGE -> "needs two of used, free and total";
+            case METRIC -> "needs either value or two of used, free and total";
+            default -> "needs value";
+        };
+    }
+
+    private static List<Term> sum(ConfigSection entry, String key) {
+        List<List<Term>> sums = sums(entry, key);
+        if (sums.size() > 1) {
+            entry.problem(key, "is a max(…); allowed only in used, free and value");
+        }
+        return sums.isEmpty() ? List.of() : sums.get(0);
+    }
+
+    /** Empty if the key is not set, or after reporting what is wrong. */
+    private static List<List<Term>> sums(ConfigSection entry, String key) {
+        String text = entry.text(key);
+        if (text == null) {
+            return List.of();
+        }
+        Matcher largest = LARGEST.matcher(text);
+        boolean several = largest.matches();
+        String rest = several ? largest.group(1) : text;
+        List<List<Term>> sums = new ArrayList<>(List.of(new ArrayList<>()));
+        Matcher term = TERM.matcher(rest);
+        int end = 0;
+        // a max(…) needs a sum after each comma
+        while (end < rest.length() || sums.get(sums.size() - 1).isEmpty()) {
+            List<Term> sum = sums.get(sums.size() - 1);
+            if (!term.find(end) || term.start() != end || term.group(1).isEmpty() != sum.isEmpty()) {
+                entry.problem(key, "found " + Text.quoted(rest.substring(end).strip(), 40) + "; " + ALLOWED);
+                return List.of();
+            }
+            String matchers = term.group(3) == null ? "" : term.group(3);
+            sum.add(new Term(
+                    term.group(2),
+                    matchers(entry, key, matchers),
+                    term.group(1).equals("-"),
+                    !term.group(4).isEmpty()));
+            end = term.end();
+            if (several && end < rest.length() && rest.charAt(end) == ',') {
+                sums.add(new ArrayList<>());
+                end++;
+            }
+        }
+        return sums;
+    }
+
+    /** Matchers as in PromQL, separated by commas. */
+    private static List<LabelMatcher> matchers(ConfigSection entry, String key, String text) {
+        List<LabelMatcher> matchers = new ArrayList<>();
+        Matcher next = MATCHER.matcher(text);
+        while (next.find()) {
+            if (next.group().isBlank()) {
+                continue;
+            }
+            try {
+                LabelMatcher matcher = LabelMatcher.parse(next.group());
+                if (matcher.isRegex()) {
+                    Pattern.compile(matcher.value());
+                }
+                matchers.add(matcher);
+            } catch (PatternSyntaxException fault) {
+                entry.problem(
+                        key,
+                        "\"" + Text.clean(next.group().strip()) + "\" is not a regular expression: "
+                                + Text.clean(fault.getDescription()));
+            } catch (IllegalArgumentException fault) {
+                entry.problem(key, fault.getMessage());
+            }
+        }
+        return matchers;
+    }
+}

@@ -1,0 +1,103 @@
+package io.tocsin.collect.scrape;
+
+import io.tocsin.collect.probe.ProbesReader;
+import io.tocsin.connect.ClientTlsReader;
+import io.tocsin.connect.ClientTlsSettings;
+import io.tocsin.model.Secret;
+import io.tocsin.model.Text;
+import io.tocsin.model.Tokens;
+import io.tocsin.platform.settings.Addresses;
+import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.RecordBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Reads an entry of {@code collect.scrape}. */
+public final class ScrapeReader {
+    private static final String SERVICE = "_[^\\s:/]+\\.[^\\s:/]+";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private ScrapeReader() {}
+
+    public static ScrapeSettings read(ConfigSection entry) {
+        entry.parsedBy("targets", ScrapeReader::target);
+        entry.parsedBy(
+                "fallback_scrape_protocol", name -> ScrapeProtocol.named(name).orElseThrow());
+        if (!entry.has("http_sd")
+                && Stream.of("targets", "files", "dns")
+                        .allMatch(key -> entry.list(key).isEmpty() && entry.isValid(key))) {
+            entry.problem("targets", "is missing; list host:port of each target, or set files, dns or http_sd");
+        }
+        entry.list("dns").stream()
+                .filter(name -> Addresses.hostPort(name).isEmpty() && !name.matches(SERVICE))
+                .forEach(name -> entry.problem(
+                        "dns",
+                        Text.quoted(name, 80)
+                                + " has no port; write name:port, or the name of SRV records, _service._tcp.name"));
+        String path = entry.text("path");
+        if (!path.startsWith("/") || ScrapeSettings.problem("http://h" + path).isPresent()) {
+            entry.problem("path", "is not a path; write /metrics, or /probe?module=http");
+        }
+        ScrapeSettings job = request(entry)
+                .with("job", entry.name())
+                .with("httpSd", entry.has("http_sd") ? httpSd(entry.section("http_sd")) : HttpDiscoverySettings.NONE)
+                .with("timeout", ProbesReader.timeout(entry, TIMEOUT))
+                .with("limits", limits(entry))
+                .build(ScrapeSettings.class);
+        // the files may be written after the start
+        job.problemsOfFiles().forEach(problem -> entry.warning("files", Text.clean(problem)));
+        return job;
+    }
+
+    private static String target(String text) {
+        ScrapeSettings.problem(text).ifPresent(problem -> {
+            throw new IllegalArgumentException(problem);
+        });
+        return text;
+    }
+
+    private static ScrapeSettings.Limits limits(ConfigSection entry) {
+        return entry.with("samples", entry.value("sample_limit"))
+                .with("labels", entry.value("label_limit"))
+                .build(ScrapeSettings.Limits.class);
+    }
+
+    private static HttpDiscoverySettings httpSd(ConfigSection section) {
+        List<String> shown = new ArrayList<>();
+        for (String url : section.list("url")) {
+            HttpDiscoverySettings.problem(url)
+                    .ifPresentOrElse(
+                            why -> section.problem("url", why), () -> shown.add(HttpDiscoverySettings.shown(url)));
+        }
+        section.show("url", shown);
+        return request(section).build(HttpDiscoverySettings.class);
+    }
+
+    /** Checks the keys of a log-in, and makes it one of the headers. */
+    private static RecordBuilder request(ConfigSection entry) {
+        ClientTlsSettings tls = ClientTlsReader.read(entry);
+        Map<String, Secret> headers = entry.value("headers");
+        String user = entry.text("username");
+        Secret password = entry.secret("password");
+        Secret token = entry.secret("token");
+        if (password != null && user == null) {
+            entry.problem("username", "is missing, and password is set");
+        }
+        long ways = Stream.of(user, token, headers.get("Authorization"))
+                .filter(Objects::nonNull)
+                .count();
+        if (ways > 1) {
+            entry.problem("set one of username, token and headers.Authorization, found " + ways);
+        } else if (user != null) {
+            String login = user + ":" + (password == null ? "" : password.reveal());
+            headers.put("Authorization", Secret.of("Basic " + Tokens.basic(login)));
+        } else if (token != null) {
+            headers.put("Authorization", Secret.of("Bearer " + token.reveal()));
+        }
+        return entry.with("headers", headers).with("tls", tls);
+    }
+}

@@ -1,0 +1,52 @@
+package io.tocsin.config.reload;
+
+import io.tocsin.evaluate.RuleSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The rule set in force, and earlier ones that a lane may still use. Closes each when no lane uses it any more. */
+public final class ActiveRuleSet implements AutoCloseable {
+    private final List<RuleSet> previous = new ArrayList<>();
+    private RuleSet current;
+    private Consumer<String> listener = hash -> {};
+
+    public ActiveRuleSet(RuleSet first) {
+        this.current = first;
+    }
+
+    /** Calls the listener with the hash of each following rule set. */
+    public synchronized void onChange(Consumer<String> newListener) {
+        listener = newListener;
+    }
+
+    synchronized RuleSet current() {
+        return current;
+    }
+
+    /**
+     * Puts another rule set in force.
+     *
+     * @param onAllLanes whether all lanes use it already, so that earlier ones can be closed
+     */
+    synchronized void replace(RuleSet next, boolean onAllLanes) {
+        previous.add(current);
+        current = next;
+        listener.accept(next.hash());
+        if (onAllLanes) {
+            closePrevious();
+        }
+    }
+
+    private void closePrevious() {
+        previous.forEach(RuleSet::close);
+        previous.clear();
+    }
+
+    /** Call this after all lanes have ended. */
+    @Override
+    public synchronized void close() {
+        closePrevious();
+        current.close();
+    }
+}

@@ -1,0 +1,170 @@
+package io.tocsin.config.reload;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.tocsin.api.RuleReloads;
+import io.tocsin.config.Settings;
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleFolder;
+import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.monitor.port.Commands;
+import io.tocsin.monitor.port.RuleChange;
+import io.tocsin.monitor.scenario.CaseThreads;
+import io.tocsin.monitor.scenario.ReloadScenarios;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.settings.ShippedFiles;
+import io.tocsin.store.Store;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Loads the rules at the start and wires what replaces them while the appliance runs. */
+public final class RuleReload implements AutoCloseable {
+    /** Scenarios of changed rules run for this long at most. */
+    private static final Duration SCENARIO_LIMIT = Duration.ofSeconds(20);
+
+    /** The folder of rules if none is configured. */
+    private static final Path DEFAULT = Path.of("rules");
+
+    /** Stored instead of files while the shipped rules are in force, so that an upgrade replaces them. */
+    static final String SHIPPED = "(shipped)";
+
+    private final Settings settings;
+    private final Clock clock;
+    private final FileWatcher folder;
+    private final CaseThreads threads;
+    private final ReloadScenarios scenarios;
+    private ActiveRuleSet activeRules;
+    private List<RuleProblem> refused = List.of();
+    private boolean shipped;
+
+    /** Reads the state of the folder, so that every later change is noticed. Blocks. */
+    public RuleReload(Settings settings, Clock clock) {
+        this.settings = settings;
+        this.clock = clock;
+        this.threads = new CaseThreads(settings.rules().stuckAfter());
+        this.scenarios = new ReloadScenarios(SCENARIO_LIMIT, threads);
+        this.folder = FileWatcher.ofRules(settings.rules().path(), clock::instant);
+    }
+
+    /** Reads and compiles the rules for the start. Blocks. */
+    public RuleSet load() throws RuleProblems {
+        RuleSet first = RuleSet.loadWithoutDrafts(settings.rules().path());
+        activeRules = new ActiveRuleSet(first);
+        return first;
+    }
+
+    /**
+     * Takes the rules that were last in force, as the folder has errors; or the shipped ones, if there never was a folder.
+     * The folder's are put in force once they are right. Blocks.
+     *
+     * @throws RuleProblems the errors of the folder, if there are no last rules that this version can use
+     */
+    public RuleSet fallBack(Store store, RuleProblems errors) throws RuleProblems {
+        Map<String, String> last = store.lastRules();
+        boolean noFolder = settings.rules().path().equals(DEFAULT) && Files.notExists(DEFAULT);
+        shipped = last.containsKey(SHIPPED) || noFolder && (last.isEmpty() || last.equals(shippedFiles()));
+        Map<String, String> texts = shipped ? shippedFiles() : last;
+        if (texts.isEmpty()) {
+            throw errors;
+        }
+        try {
+            RuleSet rules = RuleSet.of(texts);
+            activeRules = new ActiveRuleSet(rules);
+            refused = shipped && noFolder ? List.of() : errors.problems();
+            return rules;
+        } catch (RuleProblems outdated) {
+            errors.addSuppressed(outdated);
+            throw errors;
+        }
+    }
+
+    /** The shipped rules by file name; none if this build contains none. */
+    static Map<String, String> shippedFiles() {
+        Map<String, String> texts = new TreeMap<>();
+        try {
+            ShippedFiles.read("rules").forEach((name, bytes) -> {
+                if (RuleFolder.isRules(name)) {
+                    texts.put(name.substring("rules/".length()), new String(bytes, StandardCharsets.UTF_8));
+                }
+            });
+        } catch (IOException notPackaged) {
+            return Map.of();
+        }
+        return texts;
+    }
+
+    /** What {@link Store#saveRules} keeps of the rules of this start. */
+    public Map<String, String> stored(RuleSet rules) {
+        return shipped ? Map.of(SHIPPED, "") : rules.texts();
+    }
+
+    /** Where the rules in force were read, for people. */
+    public String source() {
+        if (!refused.isEmpty()) {
+            return (shipped ? "this version, as " : "the store, as ")
+                    + settings.rules().path() + " has errors";
+        }
+        return shipped
+                ? "this version; \"tocsin init\" writes them as files to edit"
+                : settings.rules().path().toString();
+    }
+
+    public ReloadVerticle verticle(
+            Store store,
+            MeterRegistry registry,
+            Port<RuleReloads> port,
+            Commands commands,
+            ConfigTarget target,
+            Function<RuleSet, Future<RuleChange>> lanes) {
+        Gauge.builder("tocsin_rules_trial_threads_lost", threads, CaseThreads::stuck)
+                .description("Threads of rule trials that do not return")
+                .register(registry);
+        return new ReloadVerticle(
+                        new ReloadSettings(
+                                settings.rules().path(),
+                                settings.rules().watch(),
+                                settings.host().cluster(),
+                                shipped),
+                        activeRules,
+                        settings,
+                        target,
+                        new ReloadVerticle.Services(
+                                folder, this::runScenarios, store, clock, registry, port, commands, lanes))
+                .withErrorsAtStart(refused);
+    }
+
+    /** Calls back with the hash of each later rule set when it comes into force. */
+    public void onChange(Consumer<String> listener) {
+        activeRules.onChange(listener);
+    }
+
+    private RuleSetCheck.Result runScenarios(RuleSet rules, Path folder, UnaryOperator<List<String>> files) {
+        ReloadScenarios.Result result = scenarios.run(rules, folder, files);
+        return new RuleSetCheck.Result(
+                result.problems(),
+                result.cases().stream()
+                        .map(one -> new RuleSetCheck.Case(one.file(), one.name(), one.line(), one.passed()))
+                        .toList(),
+                result.skippedFiles());
+    }
+
+    /** Frees all rule sets; call it when no lane runs any more. */
+    @Override
+    public void close() {
+        if (activeRules != null) {
+            activeRules.close();
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.tocsin.config.reload;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.tocsin.api.RuleReloads;
+import io.tocsin.bus.Address;
+import io.tocsin.config.reload.ReloadAttempt.Outcome;
+import io.tocsin.config.reload.ReloadAttempt.Trigger;
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.model.Text;
+import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.Commands;
+import io.tocsin.monitor.port.ProblemReports;
+import io.tocsin.monitor.port.RuleChange;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reloads the rules. They are prepared on a separate thread; only those without errors go to the lanes, and then to every lane.
+ *
+ * <p>Counter: {@code tocsin_rules_reloads_total{result}}.
+ */
+final class RuleReloader extends Reloader {
+    private static final String SUBJECT = "rules";
+    private static final int MAX_TEXT = 160;
+
+    private final ReloadSettings settings;
+    private final ActiveRuleSet activeRules;
+    private final FileWatcher watcher;
+    private final RuleSetPreparation preparation;
+    private final Supplier<Instant> clock;
+    private final MeterRegistry registry;
+    private final Commands commands;
+    private final Function<RuleSet, Future<RuleChange>> lanes;
+    private final ReloadLog log;
+    private Vertx vertx;
+    private ProblemReports problems;
+    private ReloadAttempt last;
+    private List<RuleSetCheck.Case> cases;
+    private List<RuleProblem> refusedAtStart = List.of();
+
+    RuleReloader(ReloadSettings settings, ActiveRuleSet activeRules, ReloadVerticle.Services services) {
+        this.settings = settings;
+        this.activeRules = activeRules;
+        this.watcher = services.watcher();
+        this.preparation =
+                new RuleSetPreparation(settings.folder(), settings.optional(), services.check(), services.store());
+        this.clock = services.clock()::instant;
+        this.registry = services.registry();
+        this.commands = services.commands();
+        this.lanes = services.lanes();
+        this.log = new ReloadLog(settings.folder());
+    }
+
+    /** See {@link ReloadVerticle#withErrorsAtStart}. */
+    void refusedAtStart(List<RuleProblem> errors) {
+        refusedAtStart = List.copyOf(errors);
+    }
+
+    /** Reports the state of the start. */
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+        problems = ProblemReports.start(vertx, commands);
+        log.ignoredFiles(activeRules.current());
+        if (refusedAtStart.isEmpty()) {
+            problems.report(SUBJECT, noProblem());
+        } else {
+            report(withoutLanes(Trigger.CHANGE, PreparedRuleSet.refused(refusedAtStart)), false);
+        }
+    }
+
+    @Override
+    FileWatcher watcher() {
+        return watcher;
+    }
+
+    @Override
+    void logChange() {
+        log.changed(watcher.changedFiles());
+    }
+
+    RuleSet inForce() {
+        return activeRules.current();
+    }
+
+    /** See {@link RuleReloads#last}. */
+    JsonObject last() {
+        return last == null ? null : last.json(settings.folder());
+    }
+
+    /** See {@link RuleReloads#scenarios}. */
+    JsonArray scenarios(String ruleHash, String file) {
+        if (cases == null || !last.inForce().hash().equals(ruleHash)) {
+            return null;
+        }
+        return new JsonArray(cases.stream()
+                .filter(one -> one.file().equals(file))
+                .map(one -> JsonObject.of("name", one.name(), "line", one.line(), "passed", one.passed()))
+                .toList());
+    }
+
+    /** Reads, compiles and checks the files. Blocks. */
+    PreparedRuleSet read(boolean force) {
+        return preparation.prepare(activeRules.current(), force);
+    }
+
+    /** See {@link RuleSetPreparation#save}. Blocks. */
+    PreparedRuleSet store(PreparedRuleSet prepared) {
+        return preparation.save(prepared);
+    }
+
+    /** Gives rules to the lanes, unless they have errors or are held back. */
+    Future<ReloadAttempt> putInForce(Trigger trigger, PreparedRuleSet prepared, WorkerExecutor worker) {
+        RuleSet current = activeRules.current();
+        RuleSet next = prepared.rules();
+        if (next == null) {
+            return Future.succeededFuture(withoutLanes(trigger, prepared));
+        }
+        if (trigger == Trigger.CHANGE && next.hash().equals(current.hash())) {
+            return worker.executeBlocking(() -> {
+                next.close();
+                return withoutLanes(trigger, prepared);
+            });
+        }
+        return lanes.apply(next)
+                .transform(reply -> worker.executeBlocking(() -> {
+                    // a lane that did not answer in time uses the old rules until it processes the new ones
+                    activeRules.replace(next, reply.succeeded());
+                    RuleChange change = reply.succeeded() ? reply.result() : RuleChange.NONE;
+                    return new ReloadAttempt(clock.get(), trigger, current, prepared, change, reply.succeeded());
+                }));
+    }
+
+    /** An attempt whose rules no lane gets. */
+    private ReloadAttempt withoutLanes(Trigger trigger, PreparedRuleSet prepared) {
+        return new ReloadAttempt(clock.get(), trigger, activeRules.current(), prepared, RuleChange.NONE, true);
+    }
+
+    /** Publishes the result of an attempt, and returns its document. Repeated failures of automatic retries are logged only once. */
+    JsonObject report(ReloadAttempt attempt, boolean isRetry) {
+        boolean afterFailure = last != null && !last.succeeded();
+        boolean isNews = !isRetry || attempt.trigger() != Trigger.CHANGE || !attempt.failedLike(last);
+        last = attempt;
+        cases = attempt.cases(cases);
+        registry.counter(
+                        "tocsin_rules_reloads_total",
+                        "result",
+                        attempt.outcome().wire())
+                .increment();
+        if (isNews) {
+            log.result(attempt, afterFailure);
+        }
+        if (isNews && attempt.trigger() != Trigger.HTTP && attempt.outcome() != Outcome.UNCHANGED) {
+            vertx.eventBus().publish(Address.AUDIT, attempt.auditEntry(), Address.LOCAL);
+        }
+        // also if it is no news here: the alert may be that of a member that has left
+        ended(attempt.prepared().objection(), attempt.isWorthRetrying(isRetry));
+        return attempt.json(settings.folder());
+    }
+
+    @Override
+    void updateAlert() {
+        problems.report(SUBJECT, last.succeeded() ? noProblem() : notInForce(last));
+    }
+
+    private Command.RulesVerdict noProblem() {
+        return new Command.RulesVerdict(settings.cluster(), null, null, null);
+    }
+
+    private Command.RulesVerdict notInForce(ReloadAttempt attempt) {
+        List<RuleProblem> errors = attempt.errors(settings.folder());
+        String more = errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "";
+        String first = errors.isEmpty()
+                ? attempt.error()
+                : errors.get(0).place() + ": " + Text.cut(errors.get(0).what(), MAX_TEXT) + more;
+        return new Command.RulesVerdict(
+                settings.cluster(),
+                errors.isEmpty() ? "." : attempt.prepared().errors().get(0).file(),
+                errors.isEmpty() ? 1 : errors.get(0).line(),
+                "changed rules are not in force: " + first);
+    }
+}

@@ -1,0 +1,137 @@
+package io.tocsin.config.reload;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleAttributes;
+import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.rules.RuleShape;
+import io.tocsin.model.RuleInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether a failed scenario prevents a rule change. A changed threshold must take effect even if a scenario still
+ * expects the old one. So a failure is only a warning if the rules beside the scenario differ in nothing but numbers, and
+ *
+ * <ul>
+ *   <li>all other rules do so too,
+ *   <li>or a number beside the scenario has changed,
+ *   <li>or the scenario also fails under the rules in force.
+ * </ul>
+ *
+ * <p>Disabling a rule counts like a changed number. Enabling one does not, as it may have been edited meanwhile.
+ *
+ * <p>A scenario is beside the rules whose file has the same name up to the extension, its stem.
+ */
+final class ThresholdOnlyChange {
+    private static final String SCENARIO = ".scenario.yaml";
+
+    /** By stem, the rules without their numbers. */
+    private final Map<String, List<String>> shapesBefore;
+
+    private final Map<String, List<String>> shapes;
+
+    /** The stems whose rules differ only in numbers. */
+    private final Set<String> changedNumbers;
+
+    /** The stems with a rule that is disabled. */
+    private final Set<String> disabled;
+
+    ThresholdOnlyChange(RuleSet before, RuleSet after) {
+        disabled = after.rules().stream()
+                .filter(RuleAttributes::isDisabled)
+                .map(rule -> stem(rule.ref().file()))
+                .collect(Collectors.toSet());
+        shapesBefore = byStem(before, RuleShape::of);
+        shapes = byStem(after, rule -> RuleShape.of(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
+        Map<String, List<String>> numbersBefore = byStem(before, ThresholdOnlyChange::withNumbers);
+        changedNumbers = byStem(after, ThresholdOnlyChange::withNumbers).entrySet().stream()
+                .filter(file -> !file.getValue().equals(numbersBefore.get(file.getKey())))
+                .map(Map.Entry::getKey)
+                .filter(this::sameShape)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isEnabledAgain(RuleInfo rule, RuleSet before) {
+        RuleInfo old = before.written(rule.ref().name());
+        return old != null && RuleAttributes.isDisabled(old) && !RuleAttributes.isDisabled(rule);
+    }
+
+    private static String withNumbers(RuleInfo rule) {
+        return RuleShape.withNumbers(rule) + (RuleAttributes.isDisabled(rule) ? " disabled" : "");
+    }
+
+    private static Map<String, List<String>> byStem(RuleSet rules, Function<RuleInfo, String> text) {
+        return rules.rules().stream()
+                .collect(Collectors.groupingBy(
+                        rule -> stem(rule.ref().file()), Collectors.mapping(text, Collectors.toList())));
+    }
+
+    /** The name that a rule file and its scenario share. */
+    static String stem(String file) {
+        return file.replaceFirst("\\.[^/]*$", "");
+    }
+
+    private boolean sameShape(String stem) {
+        return Objects.equals(shapesBefore.get(stem), shapes.get(stem));
+    }
+
+    /**
+     * The problems of the new rules' scenarios, as errors or warnings.
+     *
+     * @param result the scenario results of the new rules
+     * @param checkInForce runs some scenario files under the rules in force; called only if the answer depends on it
+     */
+    List<RuleProblem> classify(RuleSetCheck.Result result, Function<Set<String>, RuleSetCheck.Result> checkInForce) {
+        Set<String> besideSameShape = result.problems().stream()
+                .filter(one -> !one.warning() && one.file().endsWith(SCENARIO))
+                .map(RuleProblem::file)
+                .filter(file -> sameShape(stem(file)))
+                .collect(Collectors.toSet());
+        Set<String> unexplained = besideSameShape.stream()
+                .filter(file -> !explainedByNumbers(file))
+                .collect(Collectors.toSet());
+        Set<String> failingInForce = unexplained.isEmpty()
+                ? Set.of()
+                : checkInForce.apply(unexplained).problems().stream()
+                        .map(RuleProblem::place)
+                        .collect(Collectors.toSet());
+        return result.problems().stream()
+                .map(one -> besideSameShape.contains(one.file())
+                                && (explainedByNumbers(one.file()) || failingInForce.contains(one.place()))
+                        ? asWarning(one, result.isFailedCase(one))
+                        : one)
+                .toList();
+    }
+
+    private boolean explainedByNumbers(String scenario) {
+        return changedNumbers.contains(stem(scenario)) || shapes.equals(shapesBefore);
+    }
+
+    private RuleProblem asWarning(RuleProblem problem, boolean failedCase) {
+        if (!failedCase) {
+            return problem.asWarning();
+        }
+        if (disabled.contains(stem(problem.file()))) {
+            return new RuleProblem(
+                    problem.file(),
+                    problem.line(),
+                    problem.column(),
+                    "fails while a rule of its file is disabled: " + problem.what(),
+                    "change it too if the rule stays disabled",
+                    true);
+        }
+        boolean expectsOldNumber = !changedNumbers.isEmpty() && explainedByNumbers(problem.file());
+        return new RuleProblem(
+                problem.file(),
+                problem.line(),
+                problem.column(),
+                (expectsOldNumber ? "expects the old number: " : "also fails under the rules in force: ")
+                        + problem.what(),
+                expectsOldNumber ? "change it too" : "./tocsin test shows why",
+                true);
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Decides what receivers are told. {@link io.tocsin.delivery.NotificationPlanner} addresses each change of an alert to
- * receivers; {@link io.tocsin.delivery.DeliveryPlan} compares these changes with what a receiver was
- * {@link io.tocsin.delivery.Told} and says what it must know now. No SQL, no threads, no clock; imports {@code model} and
- * {@code oncall} only.
- */
-package io.tocsin.delivery;

@@ -1,0 +1,202 @@
+package io.tocsin.evaluate.routes;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.Head;
+import io.tocsin.model.SentLabels;
+import io.tocsin.model.Severity;
+import io.tocsin.silence.MatcherIndex;
+import io.tocsin.silence.MatcherSet;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The rows of all tables of routes, in the order of their files and lines. An alert is compared only with the rows that require
+ * one of its label values, and with those that require none. Immutable.
+ */
+public final class RouteTable {
+    /** Fits no alert. */
+    public static final RouteTable EMPTY = new RouteTable(List.of());
+
+    private final List<RouteRow> rows;
+    private final MatcherIndex<Numbered> index;
+    private final Map<RouteRow, Integer> numbers = new IdentityHashMap<>();
+
+    /** The matchers of the rows that notify no one and end the search. */
+    private final List<MatcherSet> muting;
+
+    private record Numbered(int number, RouteRow row) {
+        static final Comparator<Numbered> ORDER = (one, other) -> one.number - other.number;
+    }
+
+    /** Takes rows in the order in which they count. */
+    public RouteTable(List<RouteRow> rows) {
+        this.rows = List.copyOf(rows);
+        List<Numbered> numbered = new ArrayList<>();
+        rows.forEach(row -> numbered.add(new Numbered(numbered.size(), row)));
+        numbered.forEach(one -> numbers.put(one.row, one.number));
+        this.index = new MatcherIndex<>(numbered, one -> one.row.condition().matchers());
+        this.muting = rows.stream()
+                .filter(row ->
+                        !row.continues() && row.target().receivers().stream().allMatch(RowRouting.LOG::equals))
+                .map(row -> row.condition().matchers())
+                .toList();
+    }
+
+    /** Whether a label can take an alert to a row that notifies no one, as {@code env=test} often does. */
+    public boolean canMute(String label, String value) {
+        return muting.stream().anyMatch(matchers -> matchers.asksFor(label, value));
+    }
+
+    /** All rows, in the order in which they count. */
+    public List<RouteRow> rows() {
+        return rows;
+    }
+
+    /**
+     * The rows that apply to an alert: those that fit it, up to the first that does not continue. If the sources of its node
+     * disagree, these are the rows of each of its label sets.
+     *
+     * @param inHours whether hours include the present; asked only for those on which the result depends
+     */
+    public List<RouteRow> applyingTo(Alert alert, Predicate<RowHours> inHours) {
+        return ofEachLabelSet(alert, labels -> applyingTo(labels, alert.severity(), inHours));
+    }
+
+    private List<RouteRow> ofEachLabelSet(Alert alert, Function<UnaryOperator<String>, List<RouteRow>> search) {
+        List<Alert> sets = alert.perLabelSet();
+        if (sets.size() == 1) {
+            return search.apply(RowCondition.labels(sets.get(0)));
+        }
+        Set<RouteRow> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        sets.forEach(one -> found.addAll(search.apply(RowCondition.labels(one))));
+        return rows.stream().filter(found::contains).toList();
+    }
+
+    /** All rows whose matchers and severities fit an alert, whatever their hours and the rows above them. */
+    public List<RouteRow> matching(Alert alert) {
+        return ofEachLabelSet(
+                alert,
+                labels -> candidates(labels).stream()
+                        .map(Numbered::row)
+                        .filter(row -> matches(row, labels, alert.severity()))
+                        .toList());
+    }
+
+    /**
+     * The rows that apply to an alert that is given by its labels.
+     *
+     * @param labels as another system sends them; {@code alertname}, {@code cluster} and {@code node} are also its type, cluster and node
+     * @param zone that of hours without one of their own
+     */
+    public List<RouteRow> applyingTo(Map<String, String> labels, Severity severity, Instant at, ZoneId zone) {
+        return applyingTo(
+                name -> switch (name) {
+                    case "cluster", "__cluster__" -> labels.getOrDefault("cluster", Head.DEFAULT_CLUSTER);
+                    case "__node__" -> labels.getOrDefault("node", "");
+                    case "__type__" -> labels.getOrDefault("alertname", "");
+                    case "severity" -> labels.getOrDefault(name, severity.wire());
+                    default -> labels.getOrDefault(name, labels.getOrDefault(SentLabels.plain(name), ""));
+                },
+                severity,
+                hours -> hours.include(at, zone));
+    }
+
+    /** The names that the rows of {@link #applyingTo(Map, Severity, Instant, ZoneId)} route to, in their order. */
+    public Set<String> receivers(Map<String, String> labels, Severity severity, Instant at, ZoneId zone) {
+        Set<String> names = new LinkedHashSet<>();
+        applyingTo(labels, severity, at, zone)
+                .forEach(row -> names.addAll(row.target().receivers()));
+        return names;
+    }
+
+    private List<RouteRow> applyingTo(UnaryOperator<String> labels, Severity severity, Predicate<RowHours> inHours) {
+        List<RouteRow> found = new ArrayList<>(2);
+        for (Numbered one : candidates(labels)) {
+            RowHours hours = one.row.condition().hours();
+            if (matches(one.row, labels, severity) && (hours.isAlways() || inHours.test(hours))) {
+                found.add(one.row);
+                if (!one.row.continues()) {
+                    break;
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean matches(RouteRow row, UnaryOperator<String> labels, Severity severity) {
+        return row.condition().severities().contains(severity)
+                && row.condition().accepts(labels);
+    }
+
+    private List<Numbered> candidates(UnaryOperator<String> labels) {
+        List<Numbered> candidates = index.candidates(labels);
+        candidates.sort(Numbered.ORDER);
+        return candidates;
+    }
+
+    /** The rows above one whose matchers accept all that its own do, as far as that is evident. */
+    public List<RouteRow> moreGeneralAbove(RouteRow row) {
+        int number = numbers.get(row);
+        return moreGeneral(row, other -> other < number);
+    }
+
+    /** The same for the rows below it. */
+    List<RouteRow> moreGeneralBelow(RouteRow row) {
+        int number = numbers.get(row);
+        return moreGeneral(row, other -> other > number);
+    }
+
+    private List<RouteRow> moreGeneral(RouteRow row, IntPredicate among) {
+        MatcherSet matchers = row.condition().matchers();
+        return index.candidatesImpliedBy(matchers).stream()
+                .filter(other -> among.test(other.number)
+                        && other.row.condition().exceptions().isEmpty()
+                        && matchers.implies(other.row.condition().matchers()))
+                .sorted(Numbered.ORDER)
+                .map(Numbered::row)
+                .toList();
+    }
+
+    /** The rows above one that together end the search for all its alerts at all its hours; empty if they leave it some. */
+    public List<RouteRow> hiding(RouteRow row) {
+        List<RouteRow> above = moreGeneralAbove(row);
+        Set<RouteRow> hiding = new LinkedHashSet<>();
+        for (Severity severity : Severity.values()) {
+            if (row.condition().severities().contains(severity) && !hide(above, row, severity, hiding)) {
+                return List.of();
+            }
+        }
+        return above.stream().filter(hiding::contains).toList();
+    }
+
+    /** Whether rows take all hours of another at a severity; adds those that take some to {@code hiding}. */
+    private static boolean hide(List<RouteRow> above, RouteRow row, Severity severity, Set<RouteRow> hiding) {
+        RowHours inZone = row.condition().hours();
+        BitSet left = inZone.minutes();
+        for (RouteRow other : above) {
+            RowHours hours = other.condition().hours();
+            if (!other.continues()
+                    && other.condition().severities().contains(severity)
+                    && hours.areComparableWith(inZone)
+                    && left.intersects(hours.minutes())) {
+                left.andNot(hours.minutes());
+                inZone = hours.isAlways() ? inZone : hours;
+                hiding.add(other);
+            }
+        }
+        return left.isEmpty();
+    }
+}

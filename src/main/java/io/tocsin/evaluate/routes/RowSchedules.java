@@ -1,0 +1,210 @@
+package io.tocsin.evaluate.routes;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.Schedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Keeps a {@link Schedule} in line with the rows that apply to an alert, and tells the next step of each row. */
+public final class RowSchedules {
+    /** Hours repeat each week, so a row that has applied for longer has always applied. */
+    private static final Duration LOOK_BACK = Duration.ofDays(8);
+
+    private final RouteTable table;
+    private final ZoneId zone;
+
+    /** @param zone that of hours without one of their own */
+    public RowSchedules(RouteTable table, ZoneId zone) {
+        this.table = table;
+        this.zone = zone;
+    }
+
+    /**
+     * The next step of a row. Steps that are overdue make one.
+     *
+     * @param row the row's progress before it
+     * @param rule the row's name as a rule
+     * @param afterMillis its time, counted from the row's start
+     * @param due when it is due
+     * @param to the names to notify
+     */
+    public record Step(Schedule.Row row, String rule, long afterMillis, Instant due, List<String> to) {}
+
+    /**
+     * The schedule for the rows that apply now; the same object if they are those that it has and no delay ends.
+     *
+     * @param before has an origin
+     * @param alert what the rows were applied to
+     * @param normal whether its problem is gone at present, so that no delay ends
+     */
+    public Schedule follow(Schedule before, Alert alert, List<RowTarget> targets, boolean normal, Instant now) {
+        Schedule after = withRows(before, alert, targets, normal, now);
+        return normal ? after : after.afterDelays(now);
+    }
+
+    private Schedule withRows(Schedule before, Alert alert, List<RowTarget> targets, boolean normal, Instant now) {
+        Map<String, RowTarget> byKey = new LinkedHashMap<>();
+        targets.forEach(target -> byKey.putIfAbsent(target.key(), target));
+        if (before.rows().size() == byKey.size()
+                && before.rows().stream().allMatch(row -> byKey.containsKey(row.key()))) {
+            return before;
+        }
+        List<Schedule.Row> rows = new ArrayList<>();
+        byKey.forEach((key, target) -> rows.add(
+                Objects.requireNonNullElseGet(before.row(key), () -> begin(before, alert, target, normal, now))));
+        Set<String> gone = new HashSet<>();
+        before.rows().stream().filter(row -> !byKey.containsKey(row.key())).forEach(row -> gone.addAll(row.names()));
+        if (rows.stream().noneMatch(before.rows()::contains) && RowRouting.escalate(targets)) {
+            // the shipped rules may have escalated so far, for the rows that are gone or without any
+            gone.addAll(before.escalated().keySet());
+        }
+        Map<String, Instant> left = new HashMap<>(before.left());
+        gone.forEach(name -> left.putIfAbsent(name, now));
+        rows.forEach(row -> left.keySet().removeAll(row.names()));
+        return new Schedule(before.origin(), rows, before.escalated(), left, before.ladder());
+    }
+
+    private Schedule.Row begin(Schedule schedule, Alert alert, RowTarget target, boolean normal, Instant now) {
+        String key = target.key();
+        Instant applies = holdsSince(
+                alert, rows -> rows.stream().anyMatch(one -> one.key().equals(key)), schedule.origin(), now);
+        boolean delayed = !target.delay().isZero();
+        Instant since = delayed
+                ? Collections.max(List.of(applies, delayStart(schedule, alert).plus(target.delay())))
+                : applies;
+        if (delayed && (normal || since.isAfter(now))) {
+            return new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, Set.of(), true);
+        }
+        long overdue = Duration.between(since, now).toMillis() - 1;
+        Set<String> names = new HashSet<>();
+        target.steps().stream()
+                .filter(step -> step.after().toMillis() <= overdue)
+                .forEach(step -> names.addAll(step.to()));
+        Set<String> spared = new HashSet<>(names);
+        spared.removeIf(
+                name -> schedule.escalated().getOrDefault(name, Instant.MIN).isBefore(since));
+        return !names.isEmpty() && spared.equals(names)
+                ? new Schedule.Row(key, target.names(), since, overdue, Set.of())
+                : new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, spared);
+    }
+
+    /**
+     * From when the delay of a new row counts: from the firing, or from a rise of the severity. It does not count from a fall, or an
+     * alert that alternates between two delayed rows would never be announced.
+     */
+    private static Instant delayStart(Schedule schedule, Alert alert) {
+        return schedule.origin().equals(alert.levelSince()) ? schedule.origin() : alert.firedAt();
+    }
+
+    /**
+     * Since when the hours have given an alert rows that meet a condition, without a break.
+     *
+     * @return {@code from} at the earliest; {@code now} if the rows do not meet it at present
+     */
+    private Instant holdsSince(Alert alert, Predicate<List<RowTarget>> condition, Instant from, Instant now) {
+        Instant since = from;
+        Instant at = from.isBefore(now.minus(LOOK_BACK)) ? now.minus(LOOK_BACK) : from;
+        while (!at.isAfter(now) && from.isBefore(now) && !table.rows().isEmpty()) {
+            Instant asked = at;
+            List<Instant> changes = new ArrayList<>(List.of(Instant.MAX));
+            List<RouteRow> rows = table.applyingTo(alert, hours -> {
+                changes.add(hours.nextChange(asked, zone));
+                return hours.include(asked, zone);
+            });
+            at = changes.stream().min(Instant::compareTo).orElseThrow();
+            if (!condition.test(rows.stream().map(RouteRow::target).toList())) {
+                since = at.isAfter(now) ? now : at;
+            }
+        }
+        return since;
+    }
+
+    /** Since when the hours have left an alert to the shipped escalation, by any of its label sets; {@code from} at the earliest. */
+    public Instant shippedSince(Alert alert, Instant from, Instant now) {
+        if (table.rows().isEmpty()) {
+            return from;
+        }
+        return alert.perLabelSet().stream()
+                .filter(one -> !RowRouting.escalate(targets(one, now)))
+                .map(one -> holdsSince(one, rows -> !RowRouting.escalate(rows), from, now))
+                .min(Instant::compareTo)
+                // it stands in for steps that reach no one
+                .orElseGet(() -> holdsSince(alert, targets(alert, now)::equals, from, now));
+    }
+
+    private List<RowTarget> targets(Alert alert, Instant at) {
+        return table.applyingTo(alert, hours -> hours.include(at, zone)).stream()
+                .map(RouteRow::target)
+                .toList();
+    }
+
+    /**
+     * The next step of each row that has one.
+     *
+     * @param silent whether the sender of the alert is silent, which stops the repetitions of a heartbeat
+     */
+    public static List<Step> next(Schedule schedule, List<RowTarget> targets, boolean silent, Instant now) {
+        List<Step> steps = new ArrayList<>(2);
+        for (Schedule.Row row : schedule.rows()) {
+            targets.stream()
+                    .filter(target -> target.key().equals(row.key()))
+                    .findFirst()
+                    .map(target -> next(row, target.rule(), target.steps(silent), now))
+                    .ifPresent(steps::add);
+        }
+        return steps;
+    }
+
+    private static Step next(Schedule.Row row, String rule, List<EscalationStep> steps, Instant now) {
+        long first = dueAfter(steps, row.doneMillis());
+        if (first == EscalationStep.NEVER) {
+            return null;
+        }
+        long until = Math.max(first, Duration.between(row.since(), now).toMillis());
+        long last = first;
+        Set<String> to = new LinkedHashSet<>();
+        for (EscalationStep step : steps) {
+            if (step.dueAfter(row.doneMillis()) <= until) {
+                to.addAll(step.to());
+                last = Math.max(last, step.lastDueBy(until));
+            }
+        }
+        to.removeAll(row.spared());
+        return new Step(row, rule, last, row.since().plusMillis(first), List.copyOf(to));
+    }
+
+    /**
+     * The schedule of an alert that an earlier release has escalated. There the steps of all rows made one series, and each time at
+     * which one of them was due was a level.
+     */
+    public static Schedule ofEarlierRelease(Alert alert, Set<String> escalatedTo, List<RowTarget> targets) {
+        List<EscalationStep> steps =
+                targets.stream().flatMap(target -> target.steps().stream()).toList();
+        long reached = Schedule.Row.NOTHING_DONE;
+        for (int level = 0; level < alert.level() && dueAfter(steps, reached) != EscalationStep.NEVER; level++) {
+            reached = dueAfter(steps, reached);
+        }
+        Instant origin = reached < 0 ? alert.firedAt() : alert.levelSince().minusMillis(reached);
+        Map<String, Schedule.Row> rows = new LinkedHashMap<>();
+        for (RowTarget target : targets) {
+            rows.put(target.key(), new Schedule.Row(target.key(), target.names(), origin, reached, Set.of()));
+        }
+        return Schedule.from(origin).withRows(List.copyOf(rows.values())).escalatedTo(escalatedTo, alert.levelSince());
+    }
+
+    private static long dueAfter(List<EscalationStep> steps, long millis) {
+        return steps.stream().mapToLong(step -> step.dueAfter(millis)).min().orElse(EscalationStep.NEVER);
+    }
+}

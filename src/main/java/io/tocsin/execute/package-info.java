@@ -1,5 +1,0 @@
-/**
- * Runs commands without a shell, within limits of time and output. Knows neither probes nor recovery actions; imports no other
- * package of Tocsin.
- */
-package io.tocsin.execute;

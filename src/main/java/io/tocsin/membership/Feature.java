@@ -1,0 +1,61 @@
+package io.tocsin.membership;
+
+import io.tocsin.model.LabelMatcher;
+
+/**
+ * What members of an earlier release would ignore or misread, so that it is refused while one of them would have to honour it.
+ * Members tell their release by the version of the database schema that they know, so a new constant needs a migration that no
+ * earlier release has.
+ */
+public enum Feature {
+    SILENCES(13, "silences"),
+    OVERRIDES(13, "overrides"),
+    FORGET(13, "forgetting a node"),
+    HANDS_OFF(13, "recovery actions"),
+    /** The queries {@code incident}, {@code silenced}, {@code figures}, {@code receivers} and {@code facts}. */
+    ALERT_QUERIES(13, "this query"),
+    SILENCE_OF_ALERTS(21, "silences of selected alerts (" + LabelMatcher.ALERT_ID + ")"),
+    QUOTED_LABEL_NAMES(21, "matchers with a quoted name"),
+    ESCALATE_NOW(21, "escalating at once"),
+    CONTACT_METHODS(21, "contact methods that people set themselves"),
+    CALENDAR_FEEDS(21, "calendar feeds"),
+    /** The query {@code routed}. */
+    ROUTING_QUERY(21, "this query"),
+    SENT_LABELS(22, "matchers on sent.NAME"),
+    LARGE_EXPRESSIONS(22, "expressions with so many repetitions"),
+    ESCALATE_TO(22, "escalating to a named rota or person"),
+    UNACKNOWLEDGE(22, "ending an acknowledgement"),
+    TEAM_ANSWERS(22, "silencing a cause for one team"),
+    /** An earlier release ignores the severity, and drops both when it writes to the person. */
+    CONTACT_CONDITIONS(22, "contact methods for one severity, or quiet hours of none"),
+    /** The queries {@code rule-inputs} and {@code route-test-clusters}. */
+    RULE_QUERIES(22, "this query");
+
+    private final int schema;
+    private final String words;
+
+    Feature(int schema, String words) {
+        this.schema = schema;
+        this.words = words;
+    }
+
+    /** The lowest version of the schema whose members have it. */
+    public int schema() {
+        return schema;
+    }
+
+    /** What it is, to follow "does not support". */
+    public String words() {
+        return words;
+    }
+
+    /** What a member needs to answer the query of this name; null if every release does. */
+    public static Feature ofQuery(String what) {
+        return switch (what) {
+            case "incident", "silenced", "figures", "receivers", "facts" -> ALERT_QUERIES;
+            case "routed" -> ROUTING_QUERY;
+            case "rule-inputs", "route-test-clusters" -> RULE_QUERIES;
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,270 @@
+package io.tocsin.monitor.alert;
+
+import io.tocsin.model.Ack;
+import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Because;
+import io.tocsin.model.Cause;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
+import io.tocsin.model.Reason;
+import io.tocsin.model.RecoveryLog;
+import io.tocsin.model.Resolution;
+import io.tocsin.model.Schedule;
+import io.tocsin.model.Severity;
+import io.tocsin.model.StateHistory;
+import io.tocsin.model.Suppression;
+import io.tocsin.model.Symptom;
+import io.tocsin.model.Tracking;
+import io.tocsin.model.Transition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** An alert while {@link Lifecycle} changes it. Collects the transitions and builds the {@link Decision}. */
+final class AlertUpdate {
+    private final Life before;
+    private final Instant now;
+    private final String ruleHash;
+    private final List<Transition> transitions = new ArrayList<>();
+    private boolean trackingChanged;
+    private boolean hasFindings;
+    private long revision;
+    private List<Because> because;
+    Symptom symptom;
+    AlertState state;
+    boolean stale;
+    int level;
+    Instant levelSince;
+    Instant nextEscalationAt;
+    Instant firedAt;
+    String firedMessage;
+    Double firedValue;
+    Ack ack;
+    Resolution resolution;
+    List<Tracking.Hold> holds;
+    Instant clearSince;
+    Set<String> escalatedTo;
+    Map<String, String> labels;
+    Suppression suppression;
+    RecoveryLog recovery;
+    Incident incident;
+    StateHistory history;
+    Map<String, Instant> reminders;
+    Schedule schedule;
+    private List<AffectedTeam> affected;
+
+    AlertUpdate(Life life, Instant now, String ruleHash) {
+        this.before = life;
+        this.now = now;
+        this.ruleHash = ruleHash;
+        Alert alert = life.alert();
+        revision = alert.revision();
+        symptom = alert.symptom();
+        state = alert.state();
+        stale = alert.stale();
+        level = alert.level();
+        levelSince = alert.levelSince();
+        nextEscalationAt = alert.nextEscalationAt();
+        firedAt = alert.firedAt();
+        firedMessage = alert.firedMessage();
+        firedValue = alert.firedValue();
+        ack = alert.ack();
+        resolution = alert.resolution();
+        holds = life.tracking().holds();
+        clearSince = life.tracking().clearSince();
+        escalatedTo = new LinkedHashSet<>(life.tracking().escalatedTo());
+        because = life.because();
+        labels = alert.labels();
+        suppression = alert.suppression();
+        recovery = life.tracking().recovery();
+        incident = alert.incident();
+        history = life.tracking().history();
+        reminders = life.tracking().reminders();
+        schedule = life.tracking().schedule();
+        affected = life.tracking().affected();
+    }
+
+    /** Adds a transition, which raises the revision by one. */
+    AlertUpdate transition(ChangeKind kind, Cause cause, String detail) {
+        return transition(kind, null, cause, detail, null, List.of());
+    }
+
+    AlertUpdate transition(ChangeKind kind, Reason reason, Cause cause, String detail) {
+        return transition(kind, reason, cause, detail, null, List.of());
+    }
+
+    AlertUpdate transition(ChangeKind kind, Cause cause, String detail, String by, List<String> to) {
+        return transition(kind, null, cause, detail, by, to);
+    }
+
+    private AlertUpdate transition(
+            ChangeKind kind, Reason reason, Cause cause, String detail, String by, List<String> to) {
+        revision++;
+        transitions.add(new Transition(before.alert().id(), revision, kind, reason, now, cause, detail, by, to));
+        return this;
+    }
+
+    /** Records a change of state for flap detection; {@code to} is null if the alert is back to normal. */
+    void recordState(Severity from, Severity to) {
+        StateHistory known = history.changes().isEmpty() ? history.with(firedAt, from) : history;
+        if (known.with(now, to) != known) {
+            history = known.with(now, to);
+            trackingChanged = true;
+            if (suppression != null && suppression.kind() == Suppression.Kind.FLAPPING) {
+                suppression = history.suppression(now);
+            }
+        }
+    }
+
+    /** Sets the history of state changes, which says whether the alert flaps. */
+    void setHistory(StateHistory other) {
+        trackingChanged |= other != history;
+        history = other;
+    }
+
+    /** Goes on with other rows. The names of those that have left are called no more. */
+    AlertUpdate reschedule(Schedule other) {
+        schedule = other;
+        escalatedTo.removeAll(other.left().keySet());
+        other.rows().stream()
+                .flatMap(row -> row.names().stream()
+                        .filter(name -> !other.escalated()
+                                .getOrDefault(name, Instant.MIN)
+                                .isBefore(row.since())))
+                .forEach(escalatedTo::add);
+        trackingChanged = true;
+        return this;
+    }
+
+    void setAffected(List<AffectedTeam> teams) {
+        affected = teams;
+        trackingChanged = true;
+    }
+
+    /** Begins the escalation again, at level 0. */
+    void restartEscalation() {
+        level = 0;
+        levelSince = now;
+        schedule = schedule.restarted(now);
+    }
+
+    /** Begins the quiet time, after which the alert resolves, unless it is running. */
+    void beginQuietTime() {
+        if (clearSince == null) {
+            clearSince = now;
+            holds = List.of();
+            trackingChanged = true;
+        }
+    }
+
+    /** Notes that the key has findings, which ends a quiet time. */
+    void endQuietTime() {
+        hasFindings = true;
+        if (clearSince != null) {
+            clearSince = null;
+            trackingChanged = true;
+        }
+    }
+
+    /** As {@link Tracking#isNormal}. */
+    boolean isNormal() {
+        return clearSince != null || history.flapsAndIsClear();
+    }
+
+    /** Begins a new incident if the last one went on as that of the cause. */
+    void beginIncident() {
+        if (incident != null && incident.id() == null) {
+            incident = incident.withId(before.alert().id() + "." + (revision + 1));
+        }
+    }
+
+    List<Because> because() {
+        return because;
+    }
+
+    /**
+     * Sets the reasons and holds. They are stored if a rule, severity, series or hold differs, not for new values
+     * alone.
+     */
+    void reasons(List<Because> reasons, List<Tracking.Hold> since) {
+        if (!since.equals(holds) || !alike(reasons, because)) {
+            trackingChanged = true;
+        }
+        holds = since;
+        because = reasons;
+    }
+
+    private static boolean alike(List<Because> some, List<Because> others) {
+        return some.size() == others.size()
+                && some.stream().allMatch(one -> others.stream().anyMatch(one::like));
+    }
+
+    Decision decision() {
+        return decision(false);
+    }
+
+    Decision decision(boolean discarded) {
+        // the stored alert names the rules that explain it
+        boolean otherRules = hasFindings && !ruleHash.equals(before.alert().ruleHash());
+        if (transitions.isEmpty() && !trackingChanged && !otherRules) {
+            boolean same =
+                    because == before.because() && symptom.equals(before.alert().symptom());
+            return new Decision.NothingToStore(same ? before : life());
+        }
+        return new Decision.Changed(life(), transitions, discarded);
+    }
+
+    private Life life() {
+        Alert old = before.alert();
+        Alert alert = new Alert(
+                old.id(),
+                old.key(),
+                old.node(),
+                labels,
+                symptom,
+                state,
+                stale,
+                old.degraded(),
+                level,
+                levelSince,
+                state == AlertState.FIRING && suppression == null ? nextEscalationAt : null,
+                old.since(),
+                firedAt,
+                ack,
+                resolution,
+                transitions.isEmpty() ? old.updatedAt() : now,
+                revision,
+                // the rules that the reasons come from; those that end an alert may be others
+                hasFindings ? ruleHash : old.ruleHash(),
+                firedMessage,
+                firedValue,
+                suppression,
+                incident,
+                old.nodeLabels());
+        Tracking tracking = new Tracking(
+                before.tracking().life(),
+                holds,
+                clearSince,
+                before.tracking().heard(),
+                escalatedTo,
+                before.tracking().passedOver(),
+                recovery,
+                history,
+                Set.of(),
+                reminders,
+                schedule,
+                affected,
+                before.tracking().paging());
+        List<Because> reasons = new ArrayList<>(because.size());
+        for (Because one : because) {
+            reasons.add(one.under(ruleHash));
+        }
+        return new Life(alert, tracking, reasons);
+    }
+}

@@ -1,0 +1,506 @@
+package io.tocsin.monitor.alert;
+
+import io.tocsin.model.Ack;
+import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Cause;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Escalation;
+import io.tocsin.model.FlapDetection;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
+import io.tocsin.model.Reason;
+import io.tocsin.model.RecoveryLog;
+import io.tocsin.model.Resolution;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Standing;
+import io.tocsin.model.StateHistory;
+import io.tocsin.model.Suppression;
+import io.tocsin.model.Text;
+import io.tocsin.model.Tracking;
+import io.tocsin.model.Tracking.Hold;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides what becomes of an alert: a pure function of the alert, a {@link Signal} and the time.
+ *
+ * <table>
+ * <caption>States; the notification is in parentheses</caption>
+ * <tr><th>state</th><th>signal</th><th>next state</th></tr>
+ * <tr><td>none</td><td>a rule finds a problem</td><td>pending, or firing if {@code holdFor} is 0 (fired)</td></tr>
+ * <tr><td>pending</td><td>a finding has lasted for its {@code holdFor}, and a reading shows it</td><td>firing (fired)</td></tr>
+ * <tr><td>pending</td><td>the findings end, by a fresh reading or a change of rules</td><td>discarded; its id is free again</td></tr>
+ * <tr><td>firing</td><td>the next escalation is due</td><td>firing, one level higher (escalated)</td></tr>
+ * <tr><td>firing</td><td>no one is on call at the level it has just reached</td><td>firing, one level higher (escalated)</td></tr>
+ * <tr><td>firing</td><td>a person asks for the next one</td><td>firing, one level higher (escalated)</td></tr>
+ * <tr><td>firing</td><td>a person's way is due again</td><td>unchanged (fired, to that way alone)</td></tr>
+ * <tr><td>firing, acknowledged</td><td>an affected team is added, escalates or acknowledges for itself</td><td>unchanged (to that team alone)</td></tr>
+ * <tr><td>firing</td><td>a user acknowledges</td><td>acknowledged (acknowledged)</td></tr>
+ * <tr><td>acknowledged</td><td>a user acknowledges again</td><td>unchanged</td></tr>
+ * <tr><td>acknowledged</td><td>the acknowledgement expires</td><td>firing; the level restarts (acknowledgement expired)</td></tr>
+ * <tr><td>acknowledged</td><td>the service at which it was given takes the acknowledgement back</td><td>as if it expired</td></tr>
+ * <tr><td>firing, acknowledged</td><td>the severity rises</td><td>firing, level 0, not acknowledged (raised)</td></tr>
+ * <tr><td>firing, acknowledged</td><td>the severity falls, by fresh readings of all that was worse</td><td>unchanged (fell)</td></tr>
+ * <tr><td>firing, acknowledged</td><td>the severity would fall because readings are missing</td><td>unchanged</td></tr>
+ * <tr><td>firing, acknowledged</td><td>the findings ended by fresh readings, {@code quietFor} ago</td><td>resolved (resolved)</td></tr>
+ * <tr><td>firing, acknowledged</td><td>the findings end by a change of rules</td><td>resolved (resolved)</td></tr>
+ * <tr><td>firing, acknowledged</td><td>the findings end because readings are missing</td><td>unchanged, stale</td></tr>
+ * <tr><td>any open state</td><td>nothing has reported for {@code stale_after}</td><td>resolved (resolved), or discarded if pending</td></tr>
+ * <tr><td>firing, acknowledged</td><td>a user resolves; no fresh reading supports the alert</td><td>resolved (resolved)</td></tr>
+ * <tr><td>firing, acknowledged</td><td>a user resolves; a fresh reading supports the alert</td><td>refused, naming the reading</td></tr>
+ * <tr><td>any open state</td><td>its node or series is gone for good</td><td>resolved (resolved), or discarded if pending</td></tr>
+ * <tr><td>pending</td><td>a user acknowledges or resolves</td><td>refused: not announced yet</td></tr>
+ * <tr><td>resolved</td><td>any</td><td>refused</td></tr>
+ * <tr><td>firing, acknowledged</td><td>a silence, a maintenance or another alert suppresses it</td><td>unchanged, suppressed; escalation stands still</td></tr>
+ * <tr><td>firing, suppressed</td><td>nothing suppresses it any longer</td><td>firing, level 0 (fired)</td></tr>
+ * <tr><td>acknowledged, suppressed</td><td>nothing suppresses it any longer</td><td>acknowledged</td></tr>
+ * <tr><td>any open state</td><td>a recovery action begins or ends</td><td>unchanged; the next notification tells it</td></tr>
+ * <tr><td>firing, acknowledged</td><td>its state has changed too often</td><td>unchanged, flapping: suppressed from the next change on</td></tr>
+ * <tr><td>flapping</td><td>the findings ended {@code quietFor} ago</td><td>unchanged; resolved (resolved) once it is calm</td></tr>
+ * <tr><td>flapping</td><td>a finding is back</td><td>unchanged (fired; no receiver is notified)</td></tr>
+ * <tr><td>flapping, acknowledged</td><td>a finding is back after a lasting normal phase</td><td>firing, level 0, not flapping (fired)</td></tr>
+ * </table>
+ *
+ * <p>While the problem of an open alert {@linkplain Tracking#isNormal is gone}, it does not escalate and its acknowledgement does
+ * not expire. What has become due is carried out when the problem is back.
+ *
+ * <p>Of a suppressed alert, receivers that know it are notified of its acknowledgement and its end only.
+ *
+ * <p>{@code holdFor} runs for each key, rule and severity, and continues while the value changes. Only a change in this
+ * table raises the revision of the alert.
+ */
+public final class Lifecycle {
+    // version 0.1.0 documented these texts, and its scenarios compare them
+    private static final String RULES_CHANGED = "policy changed";
+    private static final String NO_NEWS = "no news since stale_after; the last known state is unknown now";
+
+    private final String ruleHash;
+
+    /** Decides under the rule set with this hash. */
+    public Lifecycle(String ruleHash) {
+        this.ruleHash = ruleHash;
+    }
+
+    /**
+     * What earlier alerts of the key leave to a new one.
+     *
+     * @param life how many alerts its key will have had with it, from 1; part of the id
+     * @param revision the last revision of a pending alert with the same id that lapsed in the same step; 0 if there is
+     *     none
+     * @param history the changes of earlier alerts of the key
+     */
+    public record Predecessors(long life, long revision, StateHistory history) {}
+
+    /** Opens an alert for a key that has at least one finding. */
+    public Decision open(AlertKey key, Predecessors predecessors, Signal.Findings findings, Instant now) {
+        HoldState state = HoldState.of(findings, List.of(), null, now);
+        Alert alert = new Alert(
+                key.id(predecessors.life()),
+                key,
+                state.node(),
+                state.labels(),
+                state.symptom(),
+                AlertState.PENDING,
+                Boolean.FALSE.equals(findings.fresh()),
+                false,
+                0,
+                now,
+                null,
+                state.since(now),
+                null,
+                null,
+                null,
+                now,
+                predecessors.revision(),
+                ruleHash);
+        Tracking tracking = new Tracking(
+                predecessors.life(),
+                state.holds(),
+                null,
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                RecoveryLog.NONE,
+                predecessors.history());
+        AlertUpdate update = new AlertUpdate(new Life(alert, tracking, state.because()), now, ruleHash);
+        if (state.held().isEmpty()) {
+            String detail = "fires if it lasts for " + Text.duration(state.shortestHold());
+            return update.transition(ChangeKind.PENDING, findings.cause(), detail)
+                    .decision();
+        }
+        fire(update, state, findings.cause(), now);
+        return update.decision();
+    }
+
+    /** When the next {@code holdFor} of an alert's findings ends; null if none is running. */
+    public static Instant nextHoldEnd(Life life, List<Standing> standing, Instant now) {
+        return HoldState.nextHoldEnd(standing, life.tracking().holds(), now);
+    }
+
+    /** Decides what a signal does to an existing alert. */
+    public Decision decide(Life life, Signal signal, Instant now) {
+        Alert alert = life.alert();
+        if (alert.state() == AlertState.RESOLVED) {
+            return new Decision.Refused("alert " + alert.id() + " is resolved: "
+                    + alert.resolution().because());
+        }
+        AlertUpdate update = new AlertUpdate(life, now, ruleHash);
+        if (signal instanceof Signal.Findings findings) {
+            return findings(update, findings, now);
+        } else if (signal instanceof Signal.Acknowledge acknowledge) {
+            return acknowledge(alert, update, acknowledge, now);
+        } else if (signal instanceof Signal.Unacknowledge withdrawn) {
+            return unacknowledge(life, update, withdrawn.via(), now);
+        } else if (signal instanceof Signal.CheckAckExpiry) {
+            expireAck(update, now);
+            return update.decision();
+        } else if (signal instanceof Signal.Escalate escalate) {
+            return escalate(update, escalate);
+        } else if (signal instanceof Signal.Reschedule rows) {
+            return update.reschedule(rows.schedule()).decision();
+        } else if (signal instanceof Signal.Teams teams) {
+            update.setAffected(teams.teams());
+            return teams.detail() == null
+                    ? update.decision()
+                    : update.transition(ChangeKind.ROUTED, teams.cause(), teams.detail())
+                            .decision();
+        } else if (signal instanceof Signal.Remind remind) {
+            return remind(update, remind);
+        } else if (signal instanceof Signal.Gone gone) {
+            // clear, so that an alert of the same key can fire when it comes back
+            update.beginQuietTime();
+            return end(update, gone.cause(), new Resolution(now, gone.because(), gone.by()));
+        } else if (signal instanceof Signal.MoreConsequences more) {
+            String detail =
+                    Incident.GREW + more.count() + (more.count() == 1 ? " alert: " : " alerts: ") + more.consequences();
+            return update.transition(ChangeKind.ROUTED, Reason.CONSEQUENCES, Cause.DEADLINE, detail)
+                    .decision();
+        } else if (signal instanceof Signal.Suppress suppress) {
+            return suppress(update, suppress, now);
+        } else if (signal instanceof Signal.Recover recover) {
+            update.recovery = recover.log();
+            return update.transition(ChangeKind.ROUTED, recover.cause(), recover.detail(), recover.by(), List.of())
+                    .decision();
+        } else if (signal instanceof Signal.Reroute reroute) {
+            return update.transition(ChangeKind.ROUTED, reroute.cause(), reroute.detail())
+                    .decision();
+        } else if (signal instanceof Signal.DetectFlapping detect) {
+            return detectFlapping(update, detect.limits(), now);
+        }
+        return resolve(alert, update, (Signal.Resolve) signal, now);
+    }
+
+    private static Decision findings(AlertUpdate update, Signal.Findings findings, Instant now) {
+        if (findings.expired() && !Boolean.TRUE.equals(findings.fresh())) {
+            return end(update, Cause.EXPIRY, new Resolution(now, NO_NEWS, null));
+        }
+        if (!findings.standing().isEmpty()) {
+            return continued(update, findings, now);
+        }
+        return findings.lost().isEmpty() ? cleared(update, findings, now) : unconfirmed(update, findings, now);
+    }
+
+    /** The findings ended on evidence or by a change of rules. */
+    private static Decision cleared(AlertUpdate update, Signal.Findings findings, Instant now) {
+        if (findings.cause() == Cause.RULES) {
+            return end(update, Cause.RULES, new Resolution(now, RULES_CHANGED, null));
+        }
+        if (update.state == AlertState.PENDING) {
+            return end(update, findings.cause(), new Resolution(now, "back to normal before its hold was over", null));
+        }
+        update.beginQuietTime();
+        Duration quietFor = update.symptom.quietFor();
+        if (now.isBefore(update.clearSince.plus(quietFor))) {
+            return stale(update, false, findings.cause()).decision();
+        }
+        if (update.history.flaps()) {
+            update.recordState(update.symptom.severity(), null);
+            if (update.history.calmAt().isAfter(now)) {
+                return stale(update, false, findings.cause()).decision();
+            }
+            quietFor =
+                    Duration.ofSeconds(Duration.between(update.clearSince, now).toSeconds());
+        }
+        String because = quietFor.isZero() ? "back to normal" : "back to normal for " + Text.duration(quietFor);
+        return end(update, findings.cause(), new Resolution(now, because, null, findings.value()));
+    }
+
+    /** There are no findings, but some ended only because readings are missing: the alert stays open. */
+    private static Decision unconfirmed(AlertUpdate update, Signal.Findings findings, Instant now) {
+        UnconfirmedReasons reasons = new UnconfirmedReasons(findings.lost());
+        update.reasons(findings.lost(), reasons.holds(update.holds));
+        Severity before = update.symptom.severity();
+        if (update.state != AlertState.PENDING && reasons.worst().severity().compareTo(before) < 0) {
+            update.symptom = reasons.symptom(update.symptom, reasons.worst());
+            severityChanged(update, before, findings.cause(), now);
+        } else {
+            update.symptom = reasons.remainingSymptom(update.symptom);
+        }
+        return stale(update, true, findings.cause()).decision();
+    }
+
+    private static Decision continued(AlertUpdate update, Signal.Findings findings, Instant now) {
+        List<Hold> before =
+                findings.cause() == Cause.RULES ? HoldState.inherited(update.holds, findings.standing()) : update.holds;
+        Severity severity = update.symptom.severity();
+        boolean wasNormal = update.isNormal();
+        boolean hasFired = update.state != AlertState.PENDING && !update.history.flapsAndIsClear();
+        HoldState state = HoldState.of(findings, before, hasFired ? severity : null, now);
+        boolean held = !state.held().isEmpty();
+        boolean severityUnconfirmed =
+                state.below(severity) && findings.lost().stream().anyMatch(lost -> lost.severity() == severity);
+        update.endQuietTime();
+        update.reasons(state.because(update.because(), findings.lost()), state.holds(update.holds, findings.lost()));
+        if (update.state == AlertState.PENDING) {
+            update.symptom = state.symptom();
+            if (held) {
+                fire(update, state, findings.cause(), now);
+            }
+        } else if (held && !severityUnconfirmed) {
+            update.symptom = state.symptom();
+            update.labels = state.labels();
+            Severity known = update.history.flapsAndIsClear()
+                    ? firedAgain(update, state, severity, findings.cause(), now)
+                    : severity;
+            severityChanged(update, known, findings.cause(), now);
+        } else if (severityUnconfirmed) {
+            update.symptom = new UnconfirmedReasons(findings.lost()).remainingSymptom(update.symptom);
+        } else {
+            update.symptom = state.symptom(severity, update.symptom);
+        }
+        if (wasNormal) {
+            expireAck(update, now);
+        }
+        return stale(update, Boolean.FALSE.equals(findings.fresh()), findings.cause())
+                .decision();
+    }
+
+    /** A finding of an alert that flaps is back. Returns the severity to compare the present one with. */
+    private static Severity firedAgain(AlertUpdate update, HoldState state, Severity before, Cause cause, Instant now) {
+        Severity severity = update.symptom.severity();
+        Duration recovered =
+                update.history.recoveredFor(now, update.symptom.quietFor().minus(state.shortestHold()));
+        update.recordState(null, severity);
+        if (recovered != null && update.ack != null) {
+            // the acknowledgement was given for the flapping, and this is another outage
+            String ended = "the acknowledgement by " + update.ack.by() + " has ended: readings were normal for "
+                    + Text.duration(Duration.ofSeconds(recovered.toSeconds()));
+            endAck(update, cause, ended, now);
+            update.setHistory(update.history.steady());
+            update.transition(ChangeKind.FIRED, cause, update.symptom.message() + " (" + ended + ")");
+            return severity;
+        }
+        if (severity.compareTo(update.history.worst()) > 0) {
+            return before;
+        }
+        update.transition(ChangeKind.FIRED, cause, update.symptom.message());
+        return severity;
+    }
+
+    private static void fire(AlertUpdate update, HoldState state, Cause cause, Instant now) {
+        update.state = AlertState.FIRING;
+        update.symptom = state.symptom();
+        if (!update.history.changes().isEmpty()) {
+            update.recordState(null, update.symptom.severity());
+        }
+        update.labels = state.labels();
+        update.firedAt = now;
+        update.firedMessage = update.symptom.message();
+        update.firedValue = update.symptom.value();
+        update.level = 0;
+        update.levelSince = now;
+        update.transition(ChangeKind.FIRED, cause, state.symptom().message());
+    }
+
+    private static void severityChanged(AlertUpdate update, Severity before, Cause cause, Instant now) {
+        Severity severity = update.symptom.severity();
+        String detail = "from " + before.wire() + " to " + severity.wire();
+        if (severity != before) {
+            update.recordState(before, severity);
+            if (update.history.flaps() && severity.compareTo(update.history.worst()) > 0) {
+                update.setHistory(update.history.flapping(now, severity, update.history.leave()));
+            }
+        }
+        if (severity.compareTo(before) > 0) {
+            update.state = AlertState.FIRING;
+            update.ack = null;
+            update.restartEscalation();
+            update.transition(ChangeKind.RAISED, cause, detail);
+        } else if (severity.compareTo(before) < 0) {
+            update.schedule = update.schedule.afterFall(now);
+            update.transition(ChangeKind.FELL, cause, detail);
+        }
+    }
+
+    private static AlertUpdate stale(AlertUpdate update, boolean stale, Cause cause) {
+        if (update.stale != stale) {
+            update.stale = stale;
+            update.transition(
+                    stale ? ChangeKind.STALE : ChangeKind.FRESH,
+                    cause,
+                    stale ? "no fresh readings; the alert stays open" : "readings are fresh again");
+        }
+        return update;
+    }
+
+    private static Decision end(AlertUpdate update, Cause cause, Resolution resolution) {
+        boolean pending = update.state == AlertState.PENDING;
+        update.state = AlertState.RESOLVED;
+        update.resolution = resolution;
+        if (pending) {
+            return update.transition(ChangeKind.LAPSED, cause, resolution.because())
+                    .decision(true);
+        }
+        return update.transition(ChangeKind.RESOLVED, cause, resolution.because(), resolution.by(), List.of())
+                .decision();
+    }
+
+    private static Decision acknowledge(Alert alert, AlertUpdate update, Signal.Acknowledge signal, Instant now) {
+        if (update.state == AlertState.PENDING) {
+            return refusePending(alert);
+        }
+        if (update.state == AlertState.ACKNOWLEDGED) {
+            return update.decision();
+        }
+        Instant expiresAt = signal.expiresAfter() == null ? null : now.plus(signal.expiresAfter());
+        update.state = AlertState.ACKNOWLEDGED;
+        update.ack = new Ack(now, signal.by(), signal.message(), expiresAt, signal.auto(), signal.via());
+        String detail = signal.by() + (signal.message().isEmpty() ? "" : ": " + signal.message());
+        return update.transition(ChangeKind.ACKNOWLEDGED, Cause.COMMAND, detail, signal.by(), List.of())
+                .decision();
+    }
+
+    /** The acknowledgement of a team, and that of an alert whose problem is gone, only gets its end: it expires as any other. */
+    private static Decision unacknowledge(Life life, AlertUpdate update, String via, Instant now) {
+        List<AffectedTeam> teams = life.tracking().affected().stream()
+                .map(team -> team.hasOwnAck() && via.equals(team.ack().via())
+                        ? team.acknowledged(team.ack().until(now), team.ackedFrom())
+                        : team)
+                .toList();
+        boolean own = update.ack != null && via.equals(update.ack.via());
+        if (!own && teams.equals(life.tracking().affected())) {
+            return update.decision();
+        }
+        update.setAffected(teams);
+        if (own && update.isNormal()) {
+            update.ack = update.ack.until(now);
+        } else if (own) {
+            String detail = Ack.withdrawnAt(via) + "the acknowledgement by " + update.ack.by() + " has ended";
+            endAck(update, Cause.COMMAND, detail, now);
+        }
+        return update.decision();
+    }
+
+    private static Decision refusePending(Alert alert) {
+        return new Decision.Refused("alert " + alert.id() + " is pending: it has not fired yet");
+    }
+
+    private static void expireAck(AlertUpdate update, Instant now) {
+        Instant expiresAt = update.ack == null ? null : update.ack.expiresAt();
+        if (expiresAt != null && !expiresAt.isAfter(now) && !update.isNormal()) {
+            endAck(update, Cause.DEADLINE, "acknowledgement by " + update.ack.by() + " expired", now);
+        }
+    }
+
+    private static void endAck(AlertUpdate update, Cause cause, String detail, Instant now) {
+        update.state = AlertState.FIRING;
+        update.ack = null;
+        update.levelSince = now;
+        update.schedule = update.schedule.resumed(now);
+        update.transition(ChangeKind.ACK_EXPIRED, cause, detail);
+    }
+
+    private static Decision escalate(AlertUpdate update, Signal.Escalate signal) {
+        List<Escalation> escalations = signal.escalations();
+        if (update.state != AlertState.FIRING || update.isNormal() || escalations.isEmpty()) {
+            return update.decision();
+        }
+        List<String> to = escalations.stream()
+                .flatMap(escalation -> escalation.to().stream())
+                .distinct()
+                .toList();
+        String reason = signal.reason(update.level);
+        update.schedule = signal.schedule() == null ? update.schedule : signal.schedule();
+        update.level++;
+        update.levelSince = signal.since();
+        update.nextEscalationAt = null;
+        update.escalatedTo.addAll(to);
+        return update.transition(
+                        ChangeKind.ESCALATED,
+                        signal.by() == null ? Cause.DEADLINE : Cause.COMMAND,
+                        reason,
+                        signal.by(),
+                        to)
+                .decision();
+    }
+
+    private static Decision remind(AlertUpdate update, Signal.Remind signal) {
+        update.reminders = signal.reminders();
+        String detail = "reminder to " + String.join(", ", signal.to());
+        return update.transition(ChangeKind.ROUTED, Cause.DEADLINE, detail, null, signal.to())
+                .decision();
+    }
+
+    private static Decision suppress(AlertUpdate update, Signal.Suppress signal, Instant now) {
+        Suppression before = update.suppression;
+        Suppression next = signal.suppression();
+        if (update.state == AlertState.PENDING || (next == null ? before == null : next.sameAs(before))) {
+            return update.decision();
+        }
+        if (next == null) {
+            update.setHistory(update.history.steady());
+            update.suppression = null;
+            update.restartEscalation();
+            update.nextEscalationAt = null;
+            update.escalatedTo.clear();
+            update.beginIncident();
+            return update.transition(
+                            ChangeKind.ROUTED, before.over(signal.end()), signal.cause(), before.ended(signal.end()))
+                    .decision();
+        }
+        if (next.kind() == Suppression.Kind.FLAPPING) {
+            if (before != null && before.kind() != next.kind()) {
+                // receivers are notified now
+                update.setHistory(update.history.flapping(now, update.symptom.severity(), update.history.leave()));
+            }
+            next = update.history.suppression(now);
+            update.suppression = next;
+        } else {
+            // receivers were notified of an alert that flaps, so it is held back only from now on
+            boolean begins = before == null || before.kind() == Suppression.Kind.FLAPPING && next.isByAlert();
+            update.suppression = next.awaitsReading() ? next : next.since(begins ? now : before.since());
+        }
+        return update.transition(ChangeKind.ROUTED, signal.cause(), next.text()).decision();
+    }
+
+    private static Decision detectFlapping(AlertUpdate update, FlapDetection limits, Instant now) {
+        StateHistory history = update.history;
+        if (limits == null) {
+            // a rule that withdraws its conclusion because of it must not start it again at once
+            update.setHistory(now.equals(history.since()) ? history : history.steady());
+        } else if (!history.flaps()
+                && update.state != AlertState.PENDING
+                && history.worsenedAt(now)
+                // the outage that has just ended the flapping of this alert does not begin it again
+                && !(history.firedAt(now) && update.firedAt.isBefore(now))
+                && history.percent(now) > limits.enter()) {
+            update.setHistory(history.flapping(now, update.symptom.severity(), limits.leave()));
+        }
+        return update.decision();
+    }
+
+    private static Decision resolve(Alert alert, AlertUpdate update, Signal.Resolve signal, Instant now) {
+        if (update.state == AlertState.PENDING) {
+            return refusePending(alert);
+        }
+        if (signal.support() != null) {
+            return new Decision.Refused("alert " + alert.id() + " cannot be resolved: " + signal.support());
+        }
+        return end(update, Cause.COMMAND, new Resolution(now, "resolved by " + signal.by(), signal.by()));
+    }
+}

@@ -1,0 +1,209 @@
+package io.tocsin.monitor.alert;
+
+import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.Because;
+import io.tocsin.model.Cause;
+import io.tocsin.model.Escalation;
+import io.tocsin.model.FlapDetection;
+import io.tocsin.model.RecoveryLog;
+import io.tocsin.model.Schedule;
+import io.tocsin.model.Standing;
+import io.tocsin.model.Suppression;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** An input of {@link Lifecycle} that may change an alert. */
+public sealed interface Signal {
+    /**
+     * The findings of the alert's key after the rules have settled. Also sent when they are unchanged but time has
+     * passed.
+     *
+     * @param standing the findings
+     * @param lost reasons of the alert that have no finding any more although no reading contradicts them. Any other
+     *     reason without a finding is over: a fresh reading or a change of rules ended it
+     * @param cause what made the rules run
+     * @param fresh whether a reading behind the findings is fresh; null if there is no reading behind them
+     * @param expired whether nothing behind the alert has reported for {@code rules.stale_after}
+     * @param noReadingsUntil holds that ended before this instant end then, as no reading could arrive until then; null if
+     *     there was no such time
+     * @param validUntil until when the readings under a finding are valid; null for a finding that needs none
+     * @param value the present value of the reading that the alert is about, for an alert that ends; null if unknown
+     */
+    record Findings(
+            List<Standing> standing,
+            List<Because> lost,
+            Cause cause,
+            Boolean fresh,
+            boolean expired,
+            Instant noReadingsUntil,
+            Function<Standing, Instant> validUntil,
+            Double value)
+            implements Signal {
+        public Findings {
+            standing = List.copyOf(standing);
+            lost = List.copyOf(lost);
+        }
+
+        /** When a hold ends that would end at an instant. */
+        Instant endOf(Instant hold) {
+            return noReadingsUntil != null && hold.isBefore(noReadingsUntil) ? noReadingsUntil : hold;
+        }
+
+        /**
+         * Whether a finding has lasted until an instant that has passed: by a reading that arrived since, or was valid then.
+         * Silence proves it only to a rule on silence.
+         */
+        boolean lastsUntil(Standing one, Instant end) {
+            Instant valid = validUntil.apply(one);
+            return valid == null || !valid.isBefore(end);
+        }
+    }
+
+    /**
+     * A user acknowledges the alert.
+     *
+     * @param by name of the user
+     * @param message a note; empty if there is none
+     * @param expiresAfter after how long escalation resumes; null for never
+     * @param auto whether a rule or an integration acknowledges, not a person
+     * @param via as in {@link io.tocsin.model.Ack}
+     */
+    record Acknowledge(String by, String message, Duration expiresAfter, boolean auto, String via) implements Signal {
+        /** One that came through no known receiver. */
+        public Acknowledge(String by, String message, Duration expiresAfter, boolean auto) {
+            this(by, message, expiresAfter, auto, null);
+        }
+    }
+
+    /**
+     * The service of a receiver takes back the acknowledgements that were given there, also those of affected teams.
+     *
+     * @param via the name of that receiver
+     */
+    record Unacknowledge(String via) implements Signal {}
+
+    /** The acknowledgement may have expired. */
+    record CheckAckExpiry() implements Signal {}
+
+    /**
+     * The next escalation level is due.
+     *
+     * @param escalations the escalations of the rules for that level
+     * @param since from when the level counts: when it was due, also if that has passed
+     * @param early whether the level before is passed over, as no one is on call there
+     * @param by the person who asks for it before its time; null if none does
+     * @param schedule the alert's schedule after this level; null if it stays as it is
+     */
+    record Escalate(List<Escalation> escalations, Instant since, boolean early, String by, Schedule schedule)
+            implements Signal {
+        public Escalate {
+            escalations = List.copyOf(escalations);
+        }
+
+        /** One that no person asks for. */
+        public Escalate(List<Escalation> escalations, Instant since, boolean early) {
+            this(escalations, since, early, null);
+        }
+
+        /** One that leaves the schedule as it is. */
+        public Escalate(List<Escalation> escalations, Instant since, boolean early, String by) {
+            this(escalations, since, early, by, null);
+        }
+
+        /** Why it follows a level, for people. */
+        public String reason(int levelBefore) {
+            if (by != null) {
+                return by + " asks for the next person";
+            }
+            return early
+                    ? "No one is on call at level " + levelBefore
+                    : escalations.get(0).reason();
+        }
+    }
+
+    /**
+     * Other rows of tables of routes apply to the alert.
+     *
+     * @param schedule the one for these rows
+     */
+    record Reschedule(Schedule schedule) implements Signal {}
+
+    /**
+     * The teams that the alert affects have changed.
+     *
+     * @param teams all of them, from now on
+     * @param cause what made this known
+     * @param detail one line for the history; null if the change is not worth one
+     */
+    record Teams(List<AffectedTeam> teams, Cause cause, String detail) implements Signal {}
+
+    /**
+     * A firing alert is due to be repeated.
+     *
+     * @param to the receivers to notify
+     * @param reminders replaces {@link io.tocsin.model.Tracking#reminders}
+     */
+    record Remind(List<String> to, Map<String, Instant> reminders) implements Signal {}
+
+    /**
+     * What the alert is about is gone: a node, or a label that distinguished its series.
+     *
+     * @param cause what ended it
+     * @param because the reason, for people
+     * @param by the user who said so; null if no user did
+     */
+    record Gone(Cause cause, String because, String by) implements Signal {}
+
+    /**
+     * A user resolves the alert.
+     *
+     * @param by name of the user
+     * @param support a fresh reading that contradicts the user, as a phrase for people; null if there is none
+     */
+    record Resolve(String by, String support) implements Signal {}
+
+    /**
+     * More alerts are consequences of the alert than receivers know.
+     *
+     * @param count how many there are
+     * @param consequences their names, as text
+     */
+    record MoreConsequences(int count, String consequences) implements Signal {}
+
+    /**
+     * Whether the rules ask for a flap detection of the alert.
+     *
+     * @param limits null if they do not
+     */
+    record DetectFlapping(FlapDetection limits) implements Signal {}
+
+    /**
+     * What suppresses the alert at present.
+     *
+     * @param suppression null if nothing does
+     * @param end how the suppression before has ended; null if one goes on
+     * @param cause what made this known
+     */
+    record Suppress(Suppression suppression, Suppression.End end, Cause cause) implements Signal {}
+
+    /**
+     * A recovery action begins, ends, waits or is stopped.
+     *
+     * @param log the attempts from now on
+     * @param cause what made this known
+     * @param by the action, or the person who stops it
+     * @param detail one line for people
+     */
+    record Recover(RecoveryLog log, Cause cause, String by, String detail) implements Signal {}
+
+    /**
+     * The receivers of the alert change with the configuration, or with who is on call and can be reached.
+     *
+     * @param detail one line for people
+     * @param cause what made this known
+     */
+    record Reroute(String detail, Cause cause) implements Signal {}
+}

@@ -1,0 +1,38 @@
+package io.tocsin.monitor.health;
+
+import io.tocsin.bus.Address;
+import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.port.Commands;
+import io.tocsin.monitor.port.ProblemReports;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+
+/**
+ * Raises an alert for each problem with which this member keeps running: account files with mistakes, a receiver left out of
+ * the configuration, a data directory that cannot be written. Its parts report them to {@link Address#PROBLEM}.
+ *
+ * @param cluster the monitored cluster that the alerts belong to
+ * @param member the name of this host in them
+ */
+public record MemberProblems(ProblemReports reports, String cluster, String member) {
+    /** Listens to the parts of this member. */
+    public static MemberProblems start(Vertx vertx, Commands commands, String cluster, String member) {
+        MemberProblems problems = new MemberProblems(ProblemReports.start(vertx, commands), cluster, member);
+        vertx.eventBus()
+                .<JsonObject>localConsumer(
+                        Address.PROBLEM,
+                        message -> problems.report(
+                                message.body().getString("subject"),
+                                message.body().getString("problem")));
+        return problems;
+    }
+
+    /**
+     * Reports a part of this member.
+     *
+     * @param problem null if it has none
+     */
+    public void report(String subject, String problem) {
+        reports.reportChange(subject, new Command.MemberProblem(cluster, member + "/" + subject, problem));
+    }
+}

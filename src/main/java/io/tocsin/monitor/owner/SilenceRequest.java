@@ -1,0 +1,163 @@
+package io.tocsin.monitor.owner;
+
+import io.tocsin.bus.CommandKeys;
+import io.tocsin.membership.Feature;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.SentLabels;
+import io.tocsin.model.Silence;
+import io.tocsin.model.Text;
+import io.tocsin.platform.call.RequestFields;
+import io.tocsin.silence.MatcherSet;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Reads and checks the request to create a silence. Errors are {@link IllegalArgumentException}s for its sender. */
+final class SilenceRequest {
+    private static final int MAX_NAME = 256;
+    private static final int MAX_COMMENT = 4096;
+
+    private final JsonObject body;
+
+    private SilenceRequest(JsonObject body) {
+        this.body = body;
+    }
+
+    /**
+     * The silence that a request asks for.
+     *
+     * @param clusters the known clusters, to tell whether it would silence everything
+     */
+    static Silence read(JsonObject body, Collection<String> clusters, Instant now) {
+        return new SilenceRequest(body).silence(clusters, now.truncatedTo(ChronoUnit.MILLIS));
+    }
+
+    /** The checked matchers of a request. */
+    static List<LabelMatcher> matchers(JsonObject body) {
+        List<LabelMatcher> matchers = new ArrayList<>();
+        Object given = body.getValue("matchers");
+        for (Object one :
+                given instanceof JsonArray list ? list : given == null ? new JsonArray() : JsonArray.of(given)) {
+            if (!(one instanceof String text)) {
+                throw new IllegalArgumentException(
+                        "matchers: found " + RequestFields.found(one) + "; allowed: text such as node=n3");
+            }
+            matchers.add(named("matchers: ", () -> LabelMatcher.parse(text)));
+        }
+        named("matchers: ", () -> MatcherSet.of(matchers));
+        return matchers;
+    }
+
+    /** What a member needs to honour a silence with these matchers. */
+    static List<Feature> features(List<LabelMatcher> matchers) {
+        List<Feature> needed = new ArrayList<>(List.of(Feature.SILENCES));
+        for (LabelMatcher matcher : matchers) {
+            if (matcher.name().equals(LabelMatcher.ALERT_ID)) {
+                needed.add(Feature.SILENCE_OF_ALERTS);
+            }
+            if (matcher.name().startsWith(SentLabels.PREFIX)) {
+                needed.add(Feature.SENT_LABELS);
+            }
+            if (matcher.toString().startsWith("\"")) {
+                needed.add(Feature.QUOTED_LABEL_NAMES);
+            }
+        }
+        if (MatcherSet.needsCurrentVersion(matchers)) {
+            needed.add(Feature.LARGE_EXPRESSIONS);
+        }
+        return needed;
+    }
+
+    private Silence silence(Collection<String> clusters, Instant now) {
+        List<LabelMatcher> matchers = matchers(body);
+        if (!Boolean.TRUE.equals(body.getValue("all"))
+                && MatcherSet.of(matchers).needsConfirmation(clusters)) {
+            throw new IllegalArgumentException(
+                    "matchers: they match every alert, or every alert that lacks a label; confirm this with --all,"
+                            + " in JSON \"all\": true, or name a node, a type or the value of a label");
+        }
+        Instant startsAt = instant(key("from"));
+        startsAt = startsAt == null || startsAt.isBefore(now) ? now : startsAt;
+        Instant endsAt = end(startsAt);
+        if (!endsAt.isAfter(startsAt)) {
+            throw new IllegalArgumentException(key("until") + ": " + endsAt + " is not after "
+                    + (startsAt.equals(now) ? "the present time, " : key("from") + ", ") + startsAt);
+        }
+        return new Silence(
+                UUID.randomUUID().toString(),
+                matchers,
+                startsAt,
+                endsAt,
+                text("created_by", MAX_NAME, true),
+                text(key("message"), MAX_COMMENT, false),
+                now);
+    }
+
+    private Instant end(Instant startsAt) {
+        Instant endsAt = instant(key("until"));
+        Object span = body.getValue("for");
+        if ((endsAt == null) == (span == null)) {
+            throw new IllegalArgumentException(
+                    (endsAt == null ? "for: is missing" : "for: cannot be combined with " + key("until"))
+                            + "; set either for, such as 2h, or until");
+        }
+        if (endsAt != null) {
+            return endsAt;
+        }
+        Duration lasts = named("for: ", () -> Text.duration(String.valueOf(span)));
+        if (lasts.isZero()) {
+            throw new IllegalArgumentException("for: expected more than 0s");
+        }
+        return named("for: ", () -> startsAt.plus(lasts));
+    }
+
+    /** A key under the name that the request uses. */
+    private String key(String name) {
+        return CommandKeys.SILENCE.written(body, name);
+    }
+
+    private Instant instant(String field) {
+        Object value = body.getValue(field);
+        if (value == null) {
+            return null;
+        }
+        String text = String.valueOf(value);
+        try {
+            return RequestFields.time(text).truncatedTo(ChronoUnit.MILLIS);
+        } catch (DateTimeException invalid) {
+            throw new IllegalArgumentException(
+                    field + ": found " + RequestFields.found(text) + (isLocal(text) ? ", which has no time zone" : "")
+                            + "; allowed: times such as 2026-03-01T16:00:00Z or 2026-03-01T16:00:00+01:00",
+                    invalid);
+        }
+    }
+
+    private static boolean isLocal(String text) {
+        try {
+            return LocalDateTime.parse(text.replace(' ', 'T')) != null;
+        } catch (DateTimeException invalid) {
+            return false;
+        }
+    }
+
+    private String text(String field, int max, boolean required) {
+        return RequestFields.text(body, field, max, required);
+    }
+
+    private static <T> T named(String where, Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (IllegalArgumentException | DateTimeException | ArithmeticException fault) {
+            throw new IllegalArgumentException(where + fault.getMessage(), fault);
+        }
+    }
+}

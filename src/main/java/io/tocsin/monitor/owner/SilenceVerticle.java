@@ -1,0 +1,286 @@
+package io.tocsin.monitor.owner;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.tocsin.bus.Address;
+import io.tocsin.bus.Failure;
+import io.tocsin.bus.SilenceJson;
+import io.tocsin.membership.IdPrefix;
+import io.tocsin.membership.MemberRefresh;
+import io.tocsin.membership.Ownership;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Silence;
+import io.tocsin.model.Text;
+import io.tocsin.monitor.lane.ClusterDirectory;
+import io.tocsin.monitor.port.Queries;
+import io.tocsin.monitor.port.Query;
+import io.tocsin.monitor.port.SilenceRequests;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.call.RequestFields;
+import io.tocsin.silence.MaintenanceSettings;
+import io.tocsin.silence.Silences;
+import io.tocsin.store.OlderMembers;
+import io.tocsin.store.RecordStore;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Creates, ends and lists silences for the API and for applications on the bus. A change is stored, then put in force on
+ * all members, then answered.
+ */
+public final class SilenceVerticle extends VerticleBase implements SilenceRequests {
+    @Limit("silences that have not ended")
+    private static final int MAX_SILENCES = 10_000;
+
+    private static final int MAX_NAME = 256;
+
+    private static final Duration QUERY_LIMIT = Duration.ofSeconds(3);
+
+    /** How often all silences are read, which drops those from memory that have ended or that the store no longer keeps. */
+    private static final Duration TIDY_EVERY = Duration.ofMinutes(10);
+
+    private static final List<String> STATES = List.of("active", "pending", "expired");
+
+    /** By state, then what ends first; of those that ended the last one first. */
+    private static final Comparator<JsonObject> ORDER = Comparator.comparingInt(
+                    (JsonObject one) -> STATES.indexOf(one.getString("state")))
+            .thenComparing((one, other) -> {
+                int byEnd = one.getString("ends_at").compareTo(other.getString("ends_at"));
+                return one.getString("state").equals("expired") ? -byEnd : byEnd;
+            });
+
+    private final Silences silences;
+    private final RecordStore<Silence> store;
+    private final ClusterDirectory directory;
+    private final Ownership ownership;
+    private final Supplier<Instant> clock;
+    private final MeterRegistry registry;
+    private final Port<SilenceRequests> port;
+    private final Queries queries;
+    private OlderMembers older = OlderMembers.NONE;
+    private MemberRefresh members;
+
+    public SilenceVerticle(
+            Silences silences,
+            RecordStore<Silence> store,
+            ClusterDirectory directory,
+            Ownership ownership,
+            Supplier<Instant> clock,
+            MeterRegistry registry,
+            Port<SilenceRequests> silencePort,
+            Port<Queries> queries) {
+        this.silences = silences;
+        this.store = store;
+        this.directory = directory;
+        this.ownership = ownership;
+        this.clock = clock;
+        this.registry = registry;
+        this.port = silencePort;
+        this.queries = queries.caller(QUERY_LIMIT);
+    }
+
+    /** Has it refuse what these members cannot honour. Call it before the deployment. */
+    public SilenceVerticle beside(OlderMembers others) {
+        older = others;
+        return this;
+    }
+
+    @Override
+    public Future<?> start() {
+        Gauge.builder("tocsin_silences_active", silences, this::active)
+                .description("Silences and maintenance windows in force")
+                .register(registry);
+        port.serve(context, this);
+        vertx.eventBus()
+                .<Object>consumer(
+                        Address.COMMAND_SILENCE, message -> answerBus(message, "silence", "created_by", this::add));
+        vertx.eventBus()
+                .<Object>consumer(
+                        Address.COMMAND_EXPIRE_SILENCE,
+                        message -> answerBus(message, "expire_silence", "expired_by", this::expireAsRequested));
+        members = new MemberRefresh(
+                vertx,
+                ownership,
+                Address.MEMBER_SILENCES,
+                () -> silences.replace(store.all(), clock.get()),
+                id -> store.find(id).ifPresent(silence -> silences.put(silence, clock.get())),
+                MemberRefresh.PATIENCE);
+        members.start();
+        vertx.setPeriodic(TIDY_EVERY.toMillis(), any -> members.here());
+        return Future.succeededFuture();
+    }
+
+    private double active(Silences all) {
+        Instant now = clock.get();
+        return all.stored().stream().filter(silence -> silence.active(now)).count()
+                + all.windows().stream()
+                        .filter(window -> !window.next(now).from().isAfter(now))
+                        .count();
+    }
+
+    /** Answers an application. The audit log names the bus, since the sender's identity is not verified. */
+    private void answerBus(
+            Message<?> message, String action, String actor, Function<JsonObject, Future<JsonObject>> change) {
+        if (!(message.body() instanceof JsonObject body)) {
+            message.fail(Failure.INVALID, "expected a JSON object");
+            return;
+        }
+        JsonObject audit = new JsonObject()
+                .put("client", "bus")
+                .put("action", action)
+                .put("actor", body.getValue(actor) instanceof String name ? Text.cut(name, MAX_NAME) : null);
+        Future<JsonObject> answer;
+        try {
+            answer = change.apply(body);
+        } catch (IllegalArgumentException invalid) {
+            answer = failed(Failure.INVALID, invalid.getMessage());
+        }
+        Refusals.reply(message, answer);
+        answer.onSuccess(silence -> audit.put("outcome", "ok").put("target", silence.getString("id")))
+                .onFailure(fault -> audit.put("outcome", "refused").put("detail", fault.getMessage()))
+                .onComplete(any -> vertx.eventBus().publish(Address.AUDIT, audit, Address.LOCAL));
+    }
+
+    @Override
+    public Future<JsonObject> add(JsonObject request) {
+        Instant now = clock.get();
+        Silence silence = SilenceRequest.read(request, directory.known(), now);
+        return older.require(SilenceRequest.features(silence.matchers()))
+                .compose(supported -> Future.fromCompletionStage(store.addWithin(silence, MAX_SILENCES, now), context))
+                .compose(stored -> stored
+                        ? putInForce(silence)
+                        : failed(
+                                Failure.CONFLICT,
+                                "there are " + MAX_SILENCES
+                                        + " silences already; end some, or use fewer with a matcher =~"))
+                // it is in force, so a lane that does not answer is no failure
+                .compose(saved -> count(silence.matchers()).otherwise(new JsonObject()))
+                .map(count -> {
+                    JsonObject answer = SilenceJson.encode(silence, clock.get());
+                    return count.isEmpty() ? answer : answer.put("alerts", count.getLong("alerts"));
+                });
+    }
+
+    @Override
+    public Future<JsonObject> preview(JsonObject request) {
+        List<LabelMatcher> matchers = SilenceRequest.matchers(request);
+        return older.require(SilenceRequest.features(matchers)).compose(supported -> count(matchers));
+    }
+
+    private Future<JsonObject> expireAsRequested(JsonObject request) {
+        String id = RequestFields.text(request, "silence_id", MAX_NAME, true);
+        RequestFields.text(request, "expired_by", MAX_NAME, true);
+        return expire(id);
+    }
+
+    @Override
+    public Future<JsonObject> expire(String id) {
+        Instant now = clock.get();
+        if (silences.windows().stream().anyMatch(window -> window.name().equals(id))) {
+            return failed(
+                    Failure.CONFLICT,
+                    id + " is a maintenance window of the configuration; change it there, under maintenance");
+        }
+        return find(id).compose(silence -> {
+            if (!silence.endsAt().isAfter(now)) {
+                return Future.succeededFuture(SilenceJson.encode(silence, now));
+            }
+            Silence ended = silence.endedAt(now);
+            return Future.fromCompletionStage(store.save(ended), context)
+                    .compose(stored -> putInForce(ended))
+                    .map(done -> SilenceJson.encode(ended, clock.get()));
+        });
+    }
+
+    /** The silence with an id or the beginning of one, from the store, as another member may have changed it a moment ago. */
+    private Future<Silence> find(String id) {
+        return members.here(id)
+                .compose(fresh -> silences.find(id)
+                        .map(Future::succeededFuture)
+                        .orElseGet(() -> members.here()
+                                .compose(all -> IdPrefix.find(silences.stored(), Silence::id, id, "silence"))));
+    }
+
+    /** Puts a stored silence in force here, also if it cannot be read again, and on all members that answer. */
+    private Future<Void> putInForce(Silence silence) {
+        return members.everywhere(silence.id(), () -> silences.put(silence, clock.get()));
+    }
+
+    /** How many open alerts matchers match, as {@code {alerts, open}}. */
+    private Future<JsonObject> count(List<LabelMatcher> matchers) {
+        return query(Query.matching(matchers))
+                .map(counts -> new JsonObject()
+                        .put("matchers", SilenceJson.matchers(matchers))
+                        .put("alerts", sum(counts, "alerts"))
+                        .put("open", sum(counts, "open")));
+    }
+
+    private static long sum(List<JsonObject> counts, String field) {
+        return counts.stream().mapToLong(count -> count.getLong(field, 0L)).sum();
+    }
+
+    private Future<List<JsonObject>> query(Query<JsonArray> query) {
+        return queries.ask(query)
+                .map(found -> found.stream().map(JsonObject.class::cast).toList());
+    }
+
+    /**
+     * All silences and maintenance windows: what is in force first, then what begins next, then what ended last. They are
+     * listed without their numbers of alerts if a lane does not answer.
+     */
+    @Override
+    public Future<JsonObject> list() {
+        return members.here()
+                .otherwiseEmpty()
+                .compose(fresh -> query(Query.silenced()).map(Optional::of))
+                .otherwise(Optional.empty())
+                .map(counts -> {
+                    Map<String, Long> alerts = new HashMap<>();
+                    counts.orElse(List.of())
+                            .forEach(one -> alerts.merge(one.getString("id"), one.getLong("alerts"), Long::sum));
+                    Instant now = clock.get();
+                    List<JsonObject> all = Stream.concat(
+                                    silences.windows().stream().map(window -> encode(window, now)),
+                                    silences.stored().stream().map(silence -> SilenceJson.encode(silence, now)))
+                            .map(one -> counts.isEmpty()
+                                    ? one
+                                    : one.put("alerts", alerts.getOrDefault(one.getString("id"), 0L)))
+                            .sorted(ORDER)
+                            .toList();
+                    return new JsonObject().put("silences", new JsonArray(all));
+                });
+    }
+
+    private static JsonObject encode(MaintenanceSettings window, Instant now) {
+        MaintenanceSettings.Occurrence next = window.next(now);
+        return new JsonObject()
+                .put("id", window.name())
+                .put("kind", "maintenance")
+                .put("state", next.from().isAfter(now) ? "pending" : "active")
+                .put("matchers", SilenceJson.matchers(window.matchers()))
+                .put("starts_at", next.from().toString())
+                .put("ends_at", next.to().toString())
+                .putNull("created_by")
+                .put("comment", window.comment())
+                .putNull("updated_at");
+    }
+
+    private static <T> Future<T> failed(int code, String reason) {
+        return Refusals.failed(code, Text.clean(reason));
+    }
+}

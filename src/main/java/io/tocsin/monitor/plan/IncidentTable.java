@@ -1,0 +1,196 @@
+package io.tocsin.monitor.plan;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
+import io.tocsin.model.Suppression;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Which consequences receivers are told of with an alert, and which incident of a receiver belongs to it.
+ *
+ * <p>A cause that fires after its consequence was notified takes over the incident and the messages of the consequence, so that
+ * people are not notified again. It takes over neither if a person has acknowledged or silenced the consequence, or if the cause is
+ * more severe. The incident passes only if all receivers that keep it are notified of the cause. Messages pass only within
+ * {@link Incident#ONE_OUTAGE}, and not to a cause that escalates at once.
+ */
+public final class IncidentTable {
+    /** After so long, receivers are told of the consequences that a cause has had since. */
+    static final Duration GROWTH_DELAY = Duration.ofSeconds(30);
+
+    /** A cause that is about more than the node of its consequence is news unless it fires within this time. */
+    private static final Duration AT_ONCE = Duration.ofMinutes(1);
+
+    private static final int NAMED = 10;
+
+    private final Function<String, Set<String>> consequences;
+    private final Function<String, Life> open;
+    private final Consumer<Life> store;
+
+    /** When receivers are to be told of further consequences, by the id of the cause. */
+    private final Map<String, Instant> growing = new HashMap<>();
+
+    /**
+     * The causes that have fired in this step, or wait for a pending cause of their own since they fired, by the id of a
+     * consequence whose incident they may take over.
+     */
+    private final Map<String, String> fired = new LinkedHashMap<>();
+
+    /**
+     * For the alerts of one cluster.
+     *
+     * @param consequences the ids of the alerts that rules hold to be consequences of an alert
+     * @param open an open alert by its id; null if there is none
+     * @param store replaces an open alert and has it stored
+     */
+    public IncidentTable(
+            Function<String, Set<String>> consequences, Function<String, Life> open, Consumer<Life> store) {
+        this.consequences = consequences;
+        this.open = open;
+        this.store = store;
+    }
+
+    /** An alert has become the consequence of another one. */
+    public void join(Life consequence, String causeId, Instant now) {
+        Life cause = open.apply(causeId);
+        if (cause == null || consequence == null) {
+            return;
+        }
+        // the first message of a cause that fires now names the consequence already
+        if (!cause.tracking().heard().isEmpty() || cause.alert().firedAt().isBefore(now)) {
+            growing.putIfAbsent(causeId, now.plus(GROWTH_DELAY));
+        } else {
+            fired.put(consequence.alert().id(), causeId);
+        }
+    }
+
+    /**
+     * Gives the causes that have fired the incidents and messages of their consequences. Call it at the end of a step, when the rules have
+     * said who is notified of a cause and whether it is a consequence itself.
+     *
+     * @param notified which receivers that keep incidents are notified of an alert
+     * @param incidentReceivers the names of these receivers
+     */
+    public void passOn(Function<Alert, Set<String>> notified, Set<String> incidentReceivers, Instant now) {
+        fired.forEach((consequenceId, causeId) -> {
+            Life consequence = open.apply(consequenceId);
+            Life cause = open.apply(causeId);
+            if (consequence == null || cause == null || !mayTakeOver(cause.alert(), consequence)) {
+                return;
+            }
+            Alert alert = consequence.alert();
+            Incident ofCause = Incident.of(cause.alert());
+            Incident own = Incident.of(alert);
+            Set<String> heard = new HashSet<>(consequence.tracking().heard());
+            heard.retainAll(incidentReceivers);
+            if (causeId.equals(ofCause.id())
+                    && own.id() != null
+                    && notified.apply(cause.alert()).containsAll(heard)) {
+                ofCause = ofCause.withId(own.id());
+                own = own.withId(null);
+            }
+            Duration recent = Objects.equals(alert.node(), cause.alert().node()) ? Incident.ONE_OUTAGE : AT_ONCE;
+            if (cause.alert().level() == 0
+                    && ofCause.continues().size() < NAMED
+                    && alert.firedAt().plus(recent).isAfter(now)) {
+                ofCause = ofCause.continuing(consequenceId);
+                own = own.continuedBy(causeId);
+            }
+            if (!own.equals(Incident.of(alert))) {
+                store.accept(cause.with(cause.alert().in(ofCause)));
+                store.accept(consequence.with(alert.in(own)));
+            }
+        });
+        fired.values().removeIf(causeId -> !waits(open.apply(causeId)));
+    }
+
+    private static boolean waits(Life cause) {
+        Suppression suppression = cause == null ? null : cause.alert().suppression();
+        return suppression != null && suppression.kind() == Suppression.Kind.POSSIBLE_CONSEQUENCE;
+    }
+
+    private static boolean mayTakeOver(Alert cause, Life consequence) {
+        return cause.suppression() == null
+                // receivers are not notified of a cause that was acknowledged while it waited
+                && cause.state() == AlertState.FIRING
+                && isConsequence(consequence.alert(), cause.id())
+                && !consequence.tracking().heard().isEmpty()
+                && consequence.alert().state() == AlertState.FIRING
+                && consequence.alert().severity() == cause.severity();
+    }
+
+    /** The same alert with the names of its present consequences. */
+    public Life withConsequences(Life life) {
+        Alert alert = life.alert();
+        List<Alert> all = presentConsequences(alert);
+        return all.isEmpty()
+                ? life
+                : life.with(alert.in(Incident.of(alert)
+                        .withConsequences(
+                                all.stream().limit(NAMED).map(Incident::name).toList(),
+                                Math.max(0, all.size() - NAMED))));
+    }
+
+    private List<Alert> presentConsequences(Alert cause) {
+        Set<String> ids = cause.open() ? consequences.apply(cause.id()) : Set.of();
+        if (ids.isEmpty()) {
+            return List.of(); // nearly always
+        }
+        return ids.stream()
+                .map(open)
+                .filter(Objects::nonNull)
+                .map(Life::alert)
+                .filter(one -> isConsequence(one, cause.id()))
+                .sorted(Comparator.comparing(Alert::since).thenComparing(Alert::id))
+                .toList();
+    }
+
+    private static boolean isConsequence(Alert alert, String causeId) {
+        Suppression suppression = alert.suppression();
+        return suppression != null
+                && suppression.kind() == Suppression.Kind.CONSEQUENCE
+                && suppression.id().equals(causeId);
+    }
+
+    /** When {@link #due} has to be called next; null if nothing is due. */
+    public Instant nextDue() {
+        return growing.isEmpty()
+                ? null
+                : growing.values().stream().min(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /** The causes of which receivers are to be told further consequences now. */
+    public List<Life> due(Instant now) {
+        if (growing.isEmpty()) {
+            return List.of();
+        }
+        List<String> due = new ArrayList<>();
+        growing.forEach((id, at) -> {
+            if (!at.isAfter(now)) {
+                due.add(id);
+            }
+        });
+        due.forEach(growing::remove);
+        return due.stream()
+                .sorted()
+                .map(open)
+                .filter(Objects::nonNull)
+                .filter(cause -> cause.alert().state() == AlertState.FIRING
+                        && cause.alert().suppression() == null
+                        && !presentConsequences(cause.alert()).isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,98 @@
+package io.tocsin.monitor.plan;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Life;
+import io.tocsin.model.Notification;
+import io.tocsin.model.NotificationState;
+import io.tocsin.model.Paging;
+import io.tocsin.oncall.Recipients;
+import io.tocsin.store.outbox.DeliveryPlan;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Notes with an alert which people its notifications go to, and which of these notifications wait. {@link StandIns} reads that. */
+public final class PagingUpdate {
+    private PagingUpdate() {}
+
+    /**
+     * The alert after a step; the same object if nothing changes.
+     *
+     * @param routes the names that the rules route it to
+     * @param planned all its notifications of the step, with their final times
+     */
+    public static Life after(
+            Life life, Set<String> routes, List<Notification> planned, Recipients recipients, Instant now) {
+        Paging old = life.tracking().paging();
+        if (planned.isEmpty()
+                || !recipients.hasPeople() && life.tracking().affected().isEmpty() && old.equals(Paging.NONE)) {
+            return life;
+        }
+        Map<String, String> people = new HashMap<>(old.people());
+        Map<String, Paging.Wait> waiting = new HashMap<>(old.waiting());
+        waiting.values().removeIf(wait -> wait.due().isBefore(now));
+        Map<String, Instant> due = new HashMap<>();
+        for (Notification one : planned) {
+            if (asksForAnswer(one)) {
+                due.put(one.receiver(), one.nextAttemptAt());
+            }
+            if (asksForAnswer(one) || !DeliveryPlan.callsForAction(one.change())) {
+                waiting.remove(one.receiver());
+            }
+        }
+        Alert alert = life.alert();
+        Set<String> passedOver = new HashSet<>(old.passedOver());
+        for (Audience audience : Audience.of(life, routes)) {
+            Map<String, Duration> delays = recipients.of(alert, audience.severity(), audience.names(), now);
+            for (String name : audience.names()) {
+                String person = recipients.isOnCall(name) ? recipients.person(name, audience.severity(), now) : null;
+                passedOver.addAll(recipients.unreachable(name, now));
+                if (person == null || !recipients.reaches(person)) {
+                    recipients.unreachable(name, now).stream()
+                            .findFirst()
+                            .ifPresent(one -> people.putIfAbsent(name, one));
+                    continue;
+                }
+                for (String receiver : recipients
+                        .of(alert, audience.severity(), Set.of(person), now)
+                        .keySet()) {
+                    Instant at = due.get(receiver);
+                    if (at != null) {
+                        people.put(name, person);
+                    }
+                    if (at != null && at.isAfter(now)) {
+                        Duration delay = delays.getOrDefault(receiver, Duration.ZERO);
+                        waiting.putIfAbsent(receiver, new Paging.Wait(person, at.minus(delay), at));
+                    }
+                }
+            }
+        }
+        Paging after = new Paging(people, waiting, old.reported(), passedOver, relieved(life, planned));
+        return after.equals(old) ? life : new Life(alert, life.tracking().with(after), life.because());
+    }
+
+    private static Set<String> relieved(Life life, List<Notification> planned) {
+        Set<String> relieved = new HashSet<>(life.tracking().paging().relieved());
+        for (Notification one : planned) {
+            if (one.change() == ChangeKind.ACKNOWLEDGED && life.alert().state() == AlertState.FIRING) {
+                relieved.add(one.receiver());
+            } else if (asksForAnswer(one) && one.change() != ChangeKind.FELL) {
+                relieved.remove(one.receiver());
+            }
+        }
+        return relieved;
+    }
+
+    /** Whether a notification is going to be sent, and asks people to act. */
+    static boolean asksForAnswer(Notification one) {
+        return one.state() == NotificationState.PENDING
+                && DeliveryPlan.callsForAction(one.change())
+                && DeliveryPlan.standsForOtherChanges(one.reason());
+    }
+}

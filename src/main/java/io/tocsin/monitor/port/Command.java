@@ -1,0 +1,286 @@
+package io.tocsin.monitor.port;
+
+import io.tocsin.membership.Feature;
+import io.tocsin.model.RecoveryLog;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+
+/** A change that the monitor of a cluster is to make. {@code by} is the name of a person. */
+public sealed interface Command {
+    /** The form in which members send it to each other and recordings keep it. */
+    JsonObject json();
+
+    /** The cluster that it is for; null if its alert tells that, or if a lane gives it to its own monitors. */
+    default String cluster() {
+        return null;
+    }
+
+    /** The alert that it is about; null if there is none. */
+    default String alertId() {
+        return null;
+    }
+
+    /** Whether a person or an application gives it, and not Tocsin itself. */
+    default boolean isFromUser() {
+        return !(this instanceof Report);
+    }
+
+    /** The problem of Tocsin itself that it reports as lasting, see {@link ProblemReports}; null if there is none. */
+    default String problem() {
+        return null;
+    }
+
+    /**
+     * Acknowledges an alert.
+     *
+     * @param message what the person says about it; may be empty
+     * @param lasts when the acknowledgement ends; null for never
+     * @param answeredAt the receiver that need not be notified, as the answer was given there; null for none
+     * @param auto whether an application answers by itself, and no person
+     * @param via the receiver in whose message the answer was given, which tells the team that answers; null if it is unknown
+     */
+    record Acknowledge(
+            String alertId, String by, String message, Duration lasts, String answeredAt, boolean auto, String via)
+            implements Command {
+        /** Given at {@code answeredAt}, if that is known. */
+        public Acknowledge(String alertId, String by, String message, Duration lasts, String answeredAt, boolean auto) {
+            this(alertId, by, message, lasts, answeredAt, auto, answeredAt);
+        }
+
+        /** By a person. */
+        public Acknowledge(String alertId, String by, String message, Duration lasts, String answeredAt) {
+            this(alertId, by, message, lasts, answeredAt, false);
+        }
+
+        @Override
+        public JsonObject json() {
+            return encode(
+                    "ack",
+                    "alert_id",
+                    alertId,
+                    "acknowledged_by",
+                    by,
+                    "ack_message",
+                    message,
+                    "ack_for",
+                    lasts == null ? null : lasts.toMillis() + "ms",
+                    "answered_at",
+                    answeredAt,
+                    "auto_ack",
+                    auto ? true : null,
+                    "via",
+                    via == null || via.equals(answeredAt) ? null : via);
+        }
+    }
+
+    /**
+     * Acknowledges a cause for the affected teams that a person answers for. Refused with {@link io.tocsin.bus.Failure#CONFLICT} if
+     * that person answers for everybody.
+     */
+    record AcknowledgeForTeam(Acknowledge ack) implements Command {
+        @Override
+        public String alertId() {
+            return ack.alertId();
+        }
+
+        @Override
+        public JsonObject json() {
+            return ack.json().put("what", "team_ack");
+        }
+    }
+
+    /**
+     * Ends the acknowledgement of an alert if it was given at a receiver, so that the escalation resumes. Any other one stays.
+     *
+     * @param via the name of that receiver
+     */
+    record Unacknowledge(String alertId, String via) implements Command {
+        @Override
+        public JsonObject json() {
+            return encode("unack", "alert_id", alertId, "via", via);
+        }
+    }
+
+    /**
+     * Resolves an alert.
+     *
+     * @param answeredAt as in {@link Acknowledge}
+     */
+    record Resolve(String alertId, String by, String answeredAt) implements Command {
+        @Override
+        public JsonObject json() {
+            return encode("resolve", "alert_id", alertId, "resolved_by", by, "answered_at", answeredAt);
+        }
+    }
+
+    /**
+     * Escalates a firing alert at once, to the next level that reaches someone new, else to the next person of the rota. The person
+     * who asks is not notified of that. Refused with {@link io.tocsin.bus.Failure#CONFLICT} and a reason for that person if there is no
+     * one; nothing changes then.
+     *
+     * @param to the rota or person to notify instead; null for whoever is next
+     */
+    record NextPerson(String alertId, String by, String to) implements Command {
+        /** To whoever is next. */
+        public NextPerson(String alertId, String by) {
+            this(alertId, by, null);
+        }
+
+        /** One that names someone is another command on the wire, so that an older member refuses it and does not wake another. */
+        @Override
+        public JsonObject json() {
+            return to == null
+                    ? encode("next_person", "alert_id", alertId, "requested_by", by)
+                    : encode("escalate_to", "alert_id", alertId, "requested_by", by, "to", to);
+        }
+    }
+
+    /**
+     * Removes a node that is gone for good; the result is {@code {cluster, node, resolved: [alert]}}.
+     *
+     * @param reason null for none
+     */
+    record Forget(String cluster, String node, String by, String reason) implements Command {
+        @Override
+        public JsonObject json() {
+            return encode("forget", "cluster", cluster, "node", node, "forgotten_by", by, "reason", reason);
+        }
+    }
+
+    /**
+     * Stops recovery actions for an alert.
+     *
+     * @param reason null for none
+     */
+    record HandsOff(String alertId, String by, String reason) implements Command {
+        @Override
+        public JsonObject json() {
+            return encode("hands_off", "alert_id", alertId, "requested_by", by, "reason", reason);
+        }
+    }
+
+    /** The same for a node; the result is the alert that says so. */
+    record HandsOffNode(String cluster, String node, String by, String reason) implements Command {
+        @Override
+        public JsonObject json() {
+            return encode("hands_off", "cluster", cluster, "node", node, "requested_by", by, "reason", reason);
+        }
+    }
+
+    /** What Tocsin itself tells a monitor. */
+    sealed interface Report extends Command {}
+
+    /**
+     * Says whether the rules in the folder are in force; has no result.
+     *
+     * @param file with {@code line}, where the problem is
+     * @param problem why they are not; null if they are
+     */
+    record RulesVerdict(String cluster, String file, Integer line, String problem) implements Report {
+        @Override
+        public JsonObject json() {
+            return encode("verdict", "cluster", cluster, "file", file, "line", line, "problem", problem);
+        }
+    }
+
+    /**
+     * Says with which problem a member keeps running; has no result.
+     *
+     * @param subject {@code MEMBER/PART}
+     * @param problem null if it is over
+     */
+    record MemberProblem(String cluster, String subject, String problem) implements Report {
+        @Override
+        public JsonObject json() {
+            return encode("problem", "cluster", cluster, "subject", subject, "problem", problem);
+        }
+    }
+
+    /**
+     * Says how a recovery action has ended.
+     *
+     * @param number of the attempt for this alert
+     */
+    record Recovered(String cluster, String alertId, int number, RecoveryLog.Outcome outcome, String detail)
+            implements Report {
+        @Override
+        public JsonObject json() {
+            return encode(
+                    "recovered",
+                    "cluster",
+                    cluster,
+                    "alert_id",
+                    alertId,
+                    "number",
+                    number,
+                    "outcome",
+                    outcome.wire(),
+                    "detail",
+                    detail);
+        }
+    }
+
+    /** Says whether readings may expire and sources become silent. Enabling it expires at once whatever is overdue. */
+    record Expiry(boolean enabled) implements Report {
+        @Override
+        public JsonObject json() {
+            return encode("silence", "counts", enabled);
+        }
+    }
+
+    /**
+     * Says that nothing was received for a time that ends now, as the process was suspended or refused telemetry. It is repeated
+     * while telemetry is refused, and once when that ends.
+     *
+     * @param lostMs the part of that time that no earlier command told
+     * @param wholeMs all of it
+     * @param nextMs the time until the next such command at the latest; 0 if telemetry is accepted again
+     */
+    record Pause(long lostMs, long wholeMs, long nextMs) implements Report {
+        /** One that is over, and of which nothing was told before. */
+        public Pause(Duration length) {
+            this(length.toMillis(), length.toMillis(), 0);
+        }
+
+        @Override
+        public JsonObject json() {
+            return encode("stood_still", "lost_ms", lostMs, "refused_ms", wholeMs, "next_ms", nextMs);
+        }
+    }
+
+    /** Says how far the clock of this member has jumped in sum, negative for back, so that no node is blamed for it. */
+    record ClockJump(long sumMs) implements Report {
+        @Override
+        public JsonObject json() {
+            return encode("clock_jumped", "sum_ms", sumMs);
+        }
+    }
+
+    /** A command with those of its fields, given as name and value, that are not null. */
+    private static JsonObject encode(String what, Object... fields) {
+        JsonObject json = JsonObject.of("what", what);
+        for (int i = 0; i < fields.length; i += 2) {
+            if (fields[i + 1] != null) {
+                json.put((String) fields[i], fields[i + 1]);
+            }
+        }
+        return json;
+    }
+
+    /** What the owner of a cluster needs to carry out this command; null if every release does, or if Tocsin itself gives it. */
+    default Feature needs() {
+        if (this instanceof NextPerson next) {
+            return next.to() == null ? Feature.ESCALATE_NOW : Feature.ESCALATE_TO;
+        }
+        if (this instanceof AcknowledgeForTeam) {
+            return Feature.TEAM_ANSWERS;
+        }
+        if (this instanceof Unacknowledge) {
+            return Feature.UNACKNOWLEDGE;
+        }
+        if (this instanceof HandsOff || this instanceof HandsOffNode) {
+            return Feature.HANDS_OFF;
+        }
+        return this instanceof Forget ? Feature.FORGET : null;
+    }
+}

@@ -1,0 +1,179 @@
+package io.tocsin.monitor.port;
+
+import io.tocsin.bus.SilenceJson;
+import io.tocsin.model.LabelMatcher;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A question to monitors. The results are parts of the API's documents. A node or type that is null means any.
+ *
+ * @param result the type of the result
+ * @param json the form in which lanes and other members get it
+ * @param <R> the same type
+ */
+public record Query<R>(Class<R> result, JsonObject json) {
+    private static <R> Query<R> of(Class<R> result, String what) {
+        return new Query<>(result, JsonObject.of("what", what));
+    }
+
+    private Query<R> with(String field, Object value) {
+        if (value != null) {
+            json.put(field, value);
+        }
+        return this;
+    }
+
+    /** The state and the owner of each cluster. */
+    public static Query<JsonArray> clusters() {
+        return of(JsonArray.class, "clusters");
+    }
+
+    /** The rules in force, with how often each has fired. */
+    public static Query<JsonObject> rules() {
+        return of(JsonObject.class, "rules");
+    }
+
+    /** {@code {rule_hash, since, unanswered_members, unsearched_clusters, by_rule}}: which inputs of each rule were seen. */
+    public static Query<JsonObject> ruleInputs() {
+        return of(JsonObject.class, "rule-inputs");
+    }
+
+    /** The numbers of open alerts by severity and by state. */
+    public static Query<JsonObject> tally() {
+        return of(JsonObject.class, "tally");
+    }
+
+    /** {@code [{id, receivers, message}]} of all open alerts. */
+    public static Query<JsonArray> receivers() {
+        return of(JsonArray.class, "receivers");
+    }
+
+    /** {@code [{id, acknowledged, since, receivers}]} of the open alerts of an incident. */
+    public static Query<JsonArray> incident(String id) {
+        return of(JsonArray.class, "incident").with("incident_id", id);
+    }
+
+    /** {@code [{id, alerts}]} of each lane: how many alerts each silence suppresses. */
+    public static Query<JsonArray> silenced() {
+        return of(JsonArray.class, "silenced");
+    }
+
+    /** {@code [{alerts, open}]} of each lane: how many of the open alerts these matchers match. */
+    public static Query<JsonArray> matching(List<LabelMatcher> matchers) {
+        return silenced().with("matchers", SilenceJson.matchers(matchers));
+    }
+
+    /**
+     * The present figures of some open alerts.
+     *
+     * @param ids by cluster
+     * @param suppression whether to add what suppresses each
+     */
+    public static Query<JsonArray> figures(Map<String, List<String>> ids, boolean suppression) {
+        JsonObject known = new JsonObject();
+        ids.forEach((cluster, some) -> known.put(cluster, new JsonArray(some)));
+        return of(JsonArray.class, "figures").with("known", known).with("suppression", suppression);
+    }
+
+    /**
+     * The figures that are newer than their stored alerts.
+     *
+     * @param within only those that have changed within this time; null for all
+     */
+    public static Query<JsonArray> changedFigures(Duration within) {
+        return of(JsonArray.class, "figures").with("since_ms", within == null ? null : within.toMillis());
+    }
+
+    /** {@code [{rule, severity, facts}]}: what the rules under an open alert match at present. */
+    public static Query<JsonArray> facts(String cluster, String alertId) {
+        return of(JsonArray.class, "facts").with("cluster", cluster).with("alert_id", alertId);
+    }
+
+    /** What keeps an alert from its receivers at present. */
+    public static Query<JsonArray> suppressions(String cluster, String alertId) {
+        return of(JsonArray.class, "suppressed").with("cluster", cluster).with("alert_id", alertId);
+    }
+
+    /** {@code [{kind, to, rule}]}: the rows and rules that route and escalate an open alert at present. */
+    public static Query<JsonArray> routing(String cluster, String alertId) {
+        return of(JsonArray.class, "routed").with("cluster", cluster).with("alert_id", alertId);
+    }
+
+    /**
+     * Who would hear of an alert; the member that is asked answers itself.
+     *
+     * @param labels words such as {@code team=db}
+     * @param at when it fires, such as {@code sat 03:00}; null for now
+     */
+    public static Query<JsonObject> routeTest(List<String> labels, String at) {
+        return of(JsonObject.class, "route-test")
+                .with("labels", new JsonArray(labels))
+                .with("at", at);
+    }
+
+    /** The health of a cluster. */
+    public static Query<JsonObject> health(String cluster) {
+        return of(JsonObject.class, "health").with("cluster", cluster);
+    }
+
+    /** The nodes of a cluster with their states. */
+    public static Query<JsonObject> nodes(String cluster) {
+        return of(JsonObject.class, "nodes").with("cluster", cluster);
+    }
+
+    /** The newest reading of each series. */
+    public static Query<JsonArray> readings(String cluster) {
+        return of(JsonArray.class, "readings").with("cluster", cluster);
+    }
+
+    /**
+     * {@code {mark, readings, omitted}}: the readings that came after an earlier result.
+     *
+     * @param mark of that result; empty to get the first one
+     */
+    public static Query<JsonObject> readingsSince(String cluster, String node, String type, String mark) {
+        return of(JsonObject.class, "readings-since")
+                .with("cluster", cluster)
+                .with("node", node)
+                .with("type", type)
+                .with("mark", mark);
+    }
+
+    /** The health of a cluster during the last time. */
+    public static Query<JsonObject> history(String cluster, Duration last) {
+        return of(JsonObject.class, "history").with("cluster", cluster).with("since_ms", last.toMillis());
+    }
+
+    /**
+     * A page of charts, as JSON text, so that it is not parsed and encoded again.
+     *
+     * @param cluster null for the only one, else the default one
+     * @param after the cursor of the previous page; empty for the first
+     */
+    public static Query<String> series(
+            String cluster, String node, String type, Duration last, int limit, String after) {
+        return of(String.class, "series")
+                .with("cluster", cluster)
+                .with("node", node)
+                .with("type", type)
+                .with("since_ms", last.toMillis())
+                .with("limit", limit)
+                .with("after", after);
+    }
+
+    /**
+     * Why a rule has no finding.
+     *
+     * @param cluster null for the only one, else the one with the node, else the default one
+     */
+    public static Query<JsonObject> whyNot(String rule, String node, String cluster) {
+        return of(JsonObject.class, "why-not")
+                .with("rule", rule)
+                .with("node", node)
+                .with("cluster", cluster);
+    }
+}

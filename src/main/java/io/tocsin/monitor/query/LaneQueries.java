@@ -1,0 +1,312 @@
+package io.tocsin.monitor.query;
+
+import io.tocsin.bus.Failure;
+import io.tocsin.bus.TelemetryJson;
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleAttributes;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.ClusterHealth;
+import io.tocsin.model.Head;
+import io.tocsin.model.Life;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Origin;
+import io.tocsin.model.Reading;
+import io.tocsin.model.RuleInfo;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Text;
+import io.tocsin.model.Topology;
+import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.platform.call.Refusals;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Answers the queries of the API from the monitors of one lane. */
+public final class LaneQueries {
+    @Limit("readings in an answer of the API")
+    private static final int MAX_READINGS = 10_000;
+
+    private LaneQueries() {}
+
+    /**
+     * Answers a query.
+     *
+     * @param query its {@code what} selects the answer; most need a {@code cluster}
+     * @param monitors the monitors of the lane by cluster
+     * @return null if the lane does not have the answer
+     * @throws io.vertx.core.eventbus.ReplyException if the query is not known, as one of a later release may be
+     */
+    public static Object answer(JsonObject query, Map<String, ClusterMonitor> monitors, RuleSet rules) {
+        String cluster = query.getString("cluster");
+        ClusterMonitor monitor = cluster == null ? null : monitors.get(cluster);
+        return switch (query.getString("what")) {
+            case "clusters-of" -> clustersOf(monitors.values(), query.getString("node"));
+            case "open" -> clusterOfAlert(monitors.values(), query.getString("alert_id"));
+            case "incident" -> ofIncident(monitors.values(), query.getString("incident_id"));
+            case "tally" -> countOpenAlerts(monitors.values());
+            case "silenced" -> SilencedAlerts.of(monitors.values(), query);
+            case "figures" -> PresentFigures.of(monitors, query);
+            case "receivers" -> PresentFigures.receivers(monitors.values());
+            case "facts" -> monitor == null ? null : PresentFigures.facts(monitor, query.getString("alert_id"));
+            case "health" -> monitor == null ? null : health(monitor);
+            case "suppressed" -> monitor == null ? null : SuppressionReasons.of(monitor, query.getString("alert_id"));
+            case "routed" -> monitor == null ? null : RoutingReasons.of(monitor, query.getString("alert_id"));
+            case "readings" -> monitor == null ? null : readings(monitor);
+            case "readings-since" -> monitor == null ? null : ChangedReadings.of(monitor, query);
+            case "nodes" -> monitor == null ? null : NodeMatrix.of(monitor);
+            case "rules" -> rules(monitors.values(), rules);
+            default ->
+                throw Refusals.of(
+                        Failure.INVALID,
+                        "what: " + Text.quoted(query.getString("what"), 40) + " is not a query that this member knows");
+        };
+    }
+
+    /** The cluster of an open alert; null if the alert is not open here. */
+    private static String clusterOfAlert(Collection<ClusterMonitor> monitors, String alertId) {
+        return monitors.stream()
+                .filter(monitor -> monitor.registry().life(alertId) != null)
+                .map(ClusterMonitor::cluster)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The open alerts of an incident at receivers that keep incidents, each with when it fired or got worse, and who knows it. */
+    private static JsonArray ofIncident(Collection<ClusterMonitor> monitors, String incident) {
+        JsonArray found = new JsonArray();
+        for (ClusterMonitor monitor : monitors) {
+            for (Life life : monitor.registry().openLives()) {
+                Alert alert = life.alert();
+                if (alert.state() != AlertState.PENDING && incident.equals(alert.incidentId())) {
+                    found.add(new JsonObject()
+                            .put("id", alert.id())
+                            .put("acknowledged", alert.acknowledged())
+                            .put("since", (alert.level() == 0 ? alert.levelSince() : alert.firedAt()).toString())
+                            .put(
+                                    "receivers",
+                                    new JsonArray(List.copyOf(life.tracking().heard()))));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The clusters in which a node ever reported. */
+    private static JsonArray clustersOf(Collection<ClusterMonitor> monitors, String node) {
+        return new JsonArray(monitors.stream()
+                .filter(monitor -> monitor.session().nodes().contains(node))
+                .map(ClusterMonitor::cluster)
+                .toList());
+    }
+
+    /** The state of each cluster. */
+    public static JsonArray clusters(Collection<ClusterMonitor> monitors) {
+        JsonArray clusters = new JsonArray();
+        for (ClusterMonitor monitor : monitors) {
+            ClusterHealth health = monitor.session().health();
+            Topology topology = monitor.settings().session().topology();
+            clusters.add(new JsonObject()
+                    .put("cluster", monitor.cluster())
+                    .put("status", health == null ? null : health.status().wire())
+                    .put("healthy_nodes", health == null ? null : health.healthyNodes())
+                    .put("total_nodes", health == null ? null : health.totalNodes())
+                    .put(
+                            "quorum_status",
+                            health == null || health.quorumStatus() == null
+                                    ? null
+                                    : health.quorumStatus().wire())
+                    .put("quorum", topology == null ? null : topology.quorum())
+                    .put("epoch", monitor.epoch())
+                    .put("frozen", !monitor.expiryEnabled())
+                    .put("series", monitor.session().size())
+                    .put("open_alerts", monitor.openAlerts().size())
+                    .put("restoring", false));
+        }
+        return clusters;
+    }
+
+    /**
+     * The entry in {@code clusters} of a cluster that no member evaluates.
+     *
+     * @param restoring whether its owner is about to; otherwise the owner does not answer, or there is none
+     */
+    public static JsonObject unavailable(String cluster, String owner, long epoch, boolean restoring) {
+        return new JsonObject()
+                .put("cluster", cluster)
+                .putNull("status")
+                .putNull("healthy_nodes")
+                .putNull("total_nodes")
+                .putNull("quorum_status")
+                .putNull("quorum")
+                .put("owner", owner)
+                .put("epoch", epoch)
+                .putNull("frozen")
+                .putNull("series")
+                .putNull("open_alerts")
+                .put("restoring", restoring);
+    }
+
+    /** Counts the open alerts by severity and by state, without pending ones, which are not announced yet. */
+    private static JsonObject countOpenAlerts(Collection<ClusterMonitor> monitors) {
+        int[] severities = new int[Severity.values().length];
+        int[] states = new int[AlertState.values().length];
+        for (ClusterMonitor monitor : monitors) {
+            for (Alert alert : monitor.openAlerts()) {
+                states[alert.state().ordinal()]++;
+                if (alert.state() != AlertState.PENDING) {
+                    severities[alert.severity().ordinal()]++;
+                }
+            }
+        }
+        return new JsonObject()
+                .put("critical", severities[Severity.CRITICAL.ordinal()])
+                .put("warning", severities[Severity.WARNING.ordinal()])
+                .put("info", severities[Severity.INFO.ordinal()])
+                .put("firing", states[AlertState.FIRING.ordinal()])
+                .put("acknowledged", states[AlertState.ACKNOWLEDGED.ordinal()]);
+    }
+
+    /** Adds up the open alerts that the lanes have counted. */
+    public static JsonObject sumOpenAlerts(List<JsonObject> answers) {
+        JsonObject sum = new JsonObject();
+        for (JsonObject answer : answers) {
+            answer.getJsonObject("result")
+                    .forEach(count -> sum.put(
+                            count.getKey(),
+                            sum.getInteger(count.getKey(), 0) + ((Number) count.getValue()).intValue()));
+        }
+        return sum;
+    }
+
+    private static JsonObject health(ClusterMonitor monitor) {
+        ClusterHealth health = monitor.session().health();
+        if (health == null) {
+            return new JsonObject()
+                    .put("type", ClusterHealth.TYPE)
+                    .put("cluster", monitor.cluster())
+                    .putNull("status");
+        }
+        return TelemetryJson.encode(
+                health.origin() != Origin.DERIVED
+                        ? health
+                        : health.with(Head.of(monitor.cluster(), null, monitor.now(), null)));
+    }
+
+    private static JsonArray readings(ClusterMonitor monitor) {
+        JsonArray readings = new JsonArray();
+        monitor.session().readings().stream().limit(MAX_READINGS).forEach(reading -> readings.add(json(reading)));
+        return readings;
+    }
+
+    private static JsonObject json(Reading reading) {
+        return TelemetryJson.encode(reading)
+                .put("received_at", reading.receivedAt().toString())
+                .put("fresh", reading.fresh());
+    }
+
+    private static JsonObject rules(Collection<ClusterMonitor> monitors, RuleSet rules) {
+        Map<String, long[]> firings = new HashMap<>();
+        Map<String, String> faults = new HashMap<>();
+        // a table may have many rows, few of which fire
+        for (ClusterMonitor monitor : monitors) {
+            monitor.session().conclusions().firingCounts().forEach((name, counts) -> {
+                long[] all = firings.computeIfAbsent(name, none -> new long[2]);
+                all[0] += counts[0];
+                all[1] = Math.max(all[1], counts[1]);
+            });
+            faults.putAll(monitor.counters().faults());
+        }
+        JsonArray json = new JsonArray();
+        for (RuleInfo rule : rules.rules()) {
+            String name = rule.ref().name();
+            long[] counts = firings.getOrDefault(name, new long[2]);
+            long fired = counts[0];
+            long lastFired = counts[1];
+            String error = faults.get(name);
+            json.add(new JsonObject()
+                    .put("name", name)
+                    .put("family", rule.family())
+                    .put("file", rule.ref().file())
+                    .put("line", rule.ref().line())
+                    .put("state", error == null ? "active" : "quarantined")
+                    .put("enabled", !RuleAttributes.isDisabled(rule))
+                    .put("fired", fired)
+                    .put(
+                            "last_fired",
+                            lastFired == 0
+                                    ? null
+                                    : Instant.ofEpochMilli(lastFired).toString())
+                    .put("last_error", error));
+        }
+        JsonArray files = new JsonArray();
+        rules.rules().stream().map(rule -> rule.ref().file()).distinct().forEach(files::add);
+        return new JsonObject()
+                .put("rule_hash", rules.hash())
+                .put("files", files)
+                .put("rules", json)
+                .put("warnings", warnings(rules));
+    }
+
+    /** What a check says about the rules in force, whether they were loaded at the start or by a reload. */
+    private static JsonArray warnings(RuleSet rules) {
+        return new JsonArray(rules.reviewProblems().stream()
+                .sorted()
+                .distinct()
+                .map(one -> new JsonObject()
+                        .put("file", one.file())
+                        .put("line", one.line())
+                        .put("column", one.column())
+                        .put("what", one.what())
+                        .put("hint", one.hint()))
+                .toList());
+    }
+
+    /** The newest readings of the series of a cluster that reported since the previous query. */
+    private static final class ChangedReadings {
+        private static final int MAX_CHANGED = 5_000;
+
+        private final JsonArray readings = new JsonArray();
+        private final String node;
+        private final String type;
+        private int omitted;
+
+        private ChangedReadings(String node, String type) {
+            this.node = node;
+            this.type = type;
+        }
+
+        /**
+         * Answers a query for changes.
+         *
+         * @param query its {@code mark} is the one of the previous answer. Without a mark, or with one of a former
+         *     owner, the answer has no readings but a mark to begin with
+         */
+        static JsonObject of(ClusterMonitor monitor, JsonObject query) {
+            ChangedReadings changed = new ChangedReadings(query.getString("node"), query.getString("type"));
+            String[] mark = query.getString("mark", "").split(":");
+            if (mark.length == 2 && mark[0].equals(Long.toString(monitor.epoch()))) {
+                monitor.session().lookup().since(Long.parseLong(mark[1]), changed::add);
+            }
+            return new JsonObject()
+                    .put("mark", monitor.epoch() + ":" + monitor.session().round())
+                    .put("readings", changed.readings)
+                    .put("omitted", changed.omitted);
+        }
+
+        private void add(Reading reading) {
+            if (node != null && !node.equals(reading.node()) || type != null && !type.equals(reading.type())) {
+                return;
+            }
+            if (readings.size() < MAX_CHANGED) {
+                readings.add(json(reading));
+            } else {
+                omitted++;
+            }
+        }
+    }
+}

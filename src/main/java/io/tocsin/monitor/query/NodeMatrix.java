@@ -1,0 +1,124 @@
+package io.tocsin.monitor.query;
+
+import io.tocsin.model.ClusterHealth;
+import io.tocsin.model.ComponentHealth;
+import io.tocsin.model.HealthStatus;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Reading;
+import io.tocsin.model.SeenSource;
+import io.tocsin.model.Source;
+import io.tocsin.model.Text;
+import io.tocsin.model.Topology;
+import io.tocsin.monitor.ClusterMonitor;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The nodes of a cluster with their components, as JSON. A silent node is unhealthy; otherwise a node has the status
+ * that the cluster's health gives it or, if it gives none, that of its worst component.
+ */
+final class NodeMatrix {
+    @Limit("components in an answer of the API")
+    private static final int MAX_COMPONENTS = 10_000;
+
+    private static final int MAX_DETAIL = 200;
+
+    private static final class Node {
+        private SeenSource source;
+        private HealthStatus worst;
+        private final TreeMap<String, ComponentHealth> components = new TreeMap<>();
+    }
+
+    private final Map<String, Node> nodes = new TreeMap<>();
+    private final ClusterHealth health;
+    private int components;
+
+    private NodeMatrix(ClusterHealth health) {
+        this.health = health;
+    }
+
+    static JsonObject of(ClusterMonitor monitor) {
+        NodeMatrix matrix = new NodeMatrix(monitor.session().health());
+        Topology topology = monitor.settings().session().topology();
+        if (topology != null) {
+            topology.nodes().forEach(matrix::node);
+        }
+        for (SeenSource source : monitor.session().sources().all()) {
+            if (source.check() == null) {
+                matrix.node(source.node()).source = source;
+            }
+        }
+        if (matrix.health != null) {
+            // the cluster may list nodes that have never reported here
+            matrix.health.unhealthyNodes().forEach(matrix::node);
+            matrix.health.degradedNodes().forEach(matrix::node);
+        }
+        monitor.session().lookup().each(matrix::add);
+        JsonArray nodes = new JsonArray();
+        matrix.nodes.forEach((name, node) -> nodes.add(matrix.json(name, node)));
+        return new JsonObject().put("nodes", nodes);
+    }
+
+    private Node node(String name) {
+        return nodes.computeIfAbsent(name, any -> new Node());
+    }
+
+    private void add(Reading reading) {
+        if (reading instanceof ComponentHealth component && components < MAX_COMPONENTS) {
+            components++;
+            Node node = node(component.node());
+            String ofNode = Source.name(component.node(), "");
+            String subject = component.subject();
+            // a long subject is shortened, perhaps within the name of the node
+            node.components.put(subject.startsWith(ofNode) ? subject.substring(ofNode.length()) : subject, component);
+            if (component.fresh() && (node.worst == null || component.status().compareTo(node.worst) > 0)) {
+                node.worst = component.status();
+            }
+        }
+    }
+
+    private JsonObject json(String name, Node node) {
+        JsonArray components = new JsonArray();
+        node.components.forEach((component, reading) -> components.add(new JsonObject()
+                .put("component", component)
+                .put("status", reading.status().wire())
+                .put("last_seen", reading.receivedAt().toString())
+                .put("fresh", reading.fresh())
+                .put("detail", detail(reading))));
+        HealthStatus status = status(name, node);
+        return new JsonObject()
+                .put("node", name)
+                .put("status", status == null ? null : status.wire())
+                .put("silent", node.source != null && node.source.silent())
+                .put(
+                        "last_seen",
+                        node.source == null ? null : node.source.lastSeen().toString())
+                .put("components", components);
+    }
+
+    private HealthStatus status(String name, Node node) {
+        if (health != null && health.unhealthyNodes().contains(name) || node.source != null && node.source.silent()) {
+            return HealthStatus.UNHEALTHY;
+        }
+        if (health != null && health.degradedNodes().contains(name)) {
+            return HealthStatus.DEGRADED;
+        }
+        if (node.worst == null) {
+            return health == null || node.source == null ? null : HealthStatus.HEALTHY;
+        }
+        return node.worst;
+    }
+
+    /** The details of a component as text, such as {@code response_time_ms 12, store_id main}; null if it has none. */
+    private static String detail(ComponentHealth component) {
+        String text = component.details().entrySet().stream()
+                .sorted(Comparator.comparing(Map.Entry::getKey))
+                .map(entry -> entry.getKey() + " " + entry.getValue())
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? null : Text.clean(Text.cut(text, MAX_DETAIL));
+    }
+}

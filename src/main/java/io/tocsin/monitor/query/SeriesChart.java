@@ -1,0 +1,180 @@
+package io.tocsin.monitor.query;
+
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.LatencyMetric;
+import io.tocsin.model.Metric;
+import io.tocsin.model.MetricAlert;
+import io.tocsin.model.Reading;
+import io.tocsin.model.ResourceUsage;
+import io.tocsin.model.Standing;
+import io.tocsin.model.ThroughputMetric;
+import io.tocsin.model.Wire;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The figures of one series over the last hour, one slot for each sample, and the limits of the rules that found it at
+ * fault.
+ */
+final class SeriesChart {
+    private static final int MAX_LIMITS = 8;
+
+    private final Map<String, JsonObject> limits = new TreeMap<>();
+    private final double[] figures;
+    private final String keyHash;
+    private Reading latest;
+    private long latestSample;
+
+    /** Begins a chart with its first reading. */
+    SeriesChart(Reading first, int slots, long sample) {
+        this.keyHash = hash(first.key());
+        this.figures = new double[slots];
+        Arrays.fill(figures, Double.NaN);
+        set(first, sample);
+    }
+
+    /**
+     * The position of the chart in the order of pages: series with limits come first, since those are at fault. Uses a
+     * hash of the key, which may be too long for a URL.
+     */
+    String cursor() {
+        return (limits.isEmpty() ? "1" : "0") + keyHash;
+    }
+
+    private static String hash(String key) {
+        long hash = 0xcbf29ce484222325L;
+        for (int i = 0; i < key.length(); i++) {
+            hash = (hash ^ key.charAt(i)) * 0x100000001b3L;
+        }
+        hash = (hash ^ (hash >>> 32)) * 0xff51afd7ed558ccdL;
+        return HexFormat.of().toHexDigits(hash ^ (hash >>> 29));
+    }
+
+    /** Whether a reading has a figure that can be drawn. */
+    static boolean hasFigure(Reading reading) {
+        return Double.isFinite(reading.figure());
+    }
+
+    /** Adds a sample. It stays empty if the newest reading is null or was sampled before. */
+    void sample(Reading newest, long sample) {
+        if (newest != null && newest.receivedAt().isAfter(latest.receivedAt())) {
+            set(newest, sample);
+        } else {
+            figures[slot(sample)] = Double.NaN;
+        }
+    }
+
+    /** Adds a reading that arrived late, unless there is a figure for its time. */
+    void addPast(Reading reading, long sample) {
+        if (Double.isNaN(figures[slot(sample)])) {
+            figures[slot(sample)] = reading.figure();
+            latestSample = Math.max(latestSample, sample);
+        }
+    }
+
+    private void set(Reading reading, long sample) {
+        figures[slot(sample)] = reading.figure();
+        latest = reading;
+        latestSample = sample;
+    }
+
+    private int slot(long sample) {
+        return (int) (sample % figures.length);
+    }
+
+    /** Whether all slots are empty. */
+    boolean isEmpty(long sample) {
+        return sample - latestSample >= figures.length;
+    }
+
+    Reading latest() {
+        return latest;
+    }
+
+    void addLimit(Standing standing) {
+        String rule = standing.rule().name();
+        if (limits.size() < MAX_LIMITS || limits.containsKey(rule)) {
+            limits.put(
+                    rule,
+                    new JsonObject()
+                            .put("rule", rule)
+                            .put("limit", standing.finding().limit())
+                            .put("limit_type", wire(standing.finding().limitType()))
+                            .put("severity", wire(standing.finding().severity())));
+        }
+    }
+
+    private static String wire(Wire word) {
+        return word == null ? null : word.wire();
+    }
+
+    void clearLimits() {
+        limits.clear();
+    }
+
+    Snapshot snapshot() {
+        return new Snapshot(latest, figures.clone(), limits.values().toArray(JsonObject[]::new));
+    }
+
+    /** An immutable copy of a chart. */
+    record Snapshot(Reading latest, double[] figures, JsonObject[] limits) {
+        /**
+         * The chart as JSON.
+         *
+         * @param times when the sample of each slot was taken, in milliseconds since 1970
+         * @param oldest the earliest time to include
+         * @param sample the number of the latest sample
+         */
+        JsonObject json(long[] times, long oldest, long sample) {
+            JsonArray points = new JsonArray();
+            for (long one = Math.max(0, sample - figures.length + 1); one <= sample; one++) {
+                int slot = (int) (one % figures.length);
+                if (!Double.isNaN(figures[slot]) && times[slot] >= oldest) {
+                    points.add(new JsonArray().add(times[slot]).add(figures[slot]));
+                }
+            }
+            return new JsonObject()
+                    .put("type", latest.type())
+                    .put("node", latest.node())
+                    .put("key", key(latest))
+                    .put("labels", new TreeMap<String, Object>(latest.labels()))
+                    .put("unit", unit(latest))
+                    .put("points", points)
+                    .put("limits", new JsonArray(List.of(limits)));
+        }
+    }
+
+    private static JsonObject key(Reading reading) {
+        JsonObject key = new JsonObject();
+        if (reading instanceof ResourceUsage one) {
+            key.put("resource_type", one.resourceType().wire());
+        } else if (reading instanceof LatencyMetric one) {
+            key.put("operation", one.operation())
+                    .put("percentile", one.percentile().wire());
+        } else if (reading instanceof ThroughputMetric one) {
+            key.put("operation", one.operation());
+        } else if (reading instanceof HealthCheck one) {
+            key.put("check_name", one.checkName());
+        } else if (reading instanceof Metric one) {
+            key.put("name", one.name());
+        } else if (reading instanceof MetricAlert one) {
+            key.put("metric_name", one.metricName());
+        }
+        return key;
+    }
+
+    private static String unit(Reading reading) {
+        if (reading instanceof ResourceUsage) {
+            return "%";
+        }
+        if (reading instanceof ThroughputMetric) {
+            return "1/s";
+        }
+        return reading instanceof LatencyMetric || reading instanceof HealthCheck ? "ms" : null;
+    }
+}

@@ -1,0 +1,190 @@
+package io.tocsin.monitor.query;
+
+import io.tocsin.evaluate.FactLookup;
+import io.tocsin.model.Alert;
+import io.tocsin.model.Reading;
+import io.tocsin.model.Standing;
+import io.tocsin.monitor.ClusterMonitor;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The charts of one cluster. They are sampled from the newest readings at intervals, so an incoming reading costs
+ * nothing. Series get a chart first come, first served; a series that has not reported for an hour loses it.
+ */
+final class SeriesCharts {
+    /** Samples in a chart: one hour. */
+    static final int SLOTS = 240;
+
+    /** In large clusters only every fourth sample looks for new series, which takes a scan of all readings. */
+    private static final int SCAN_EVERY = 4;
+
+    private static final int SMALL_CLUSTER = 5_000;
+
+    private final Map<String, SeriesChart> charts = new HashMap<>();
+    private final long[] sampleTimes = new long[SLOTS];
+    private final ChartLimit limit;
+    private String ruleHash = "";
+    private long sample = -1;
+    private long seriesWithoutChart;
+
+    SeriesCharts(ChartLimit limit) {
+        this.limit = limit;
+    }
+
+    /** Adds the present readings and the limits in the present findings. */
+    void sample(ClusterMonitor monitor, Instant now) {
+        if (sample < 0) {
+            sample = beginAnHourBefore(now);
+        }
+        sample++;
+        sampleTimes[(int) (sample % SLOTS)] = now.toEpochMilli();
+        FactLookup lookup = monitor.session().lookup();
+        for (Iterator<Map.Entry<String, SeriesChart>> all = charts.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<String, SeriesChart> chart = all.next();
+            Reading newest = lookup.reading(chart.getKey());
+            chart.getValue().sample(newest != null && SeriesChart.hasFigure(newest) ? newest : null, sample);
+            if (chart.getValue().isEmpty(sample)) {
+                all.remove();
+                limit.release(1);
+            }
+        }
+        if (sample % SCAN_EVERY == 0 || monitor.session().size() <= SMALL_CLUSTER) {
+            seriesWithoutChart = 0;
+            lookup.each(this::addChart);
+        }
+        addLimits(monitor);
+    }
+
+    /** Gives the slots before the first sample their times, for readings that arrive late. */
+    private int beginAnHourBefore(Instant now) {
+        for (int slot = 0; slot < SLOTS; slot++) {
+            sampleTimes[slot] = now.minus(RecentHistory.SAMPLE_EVERY.multipliedBy(SLOTS - slot))
+                    .toEpochMilli();
+        }
+        return SLOTS - 1;
+    }
+
+    /** Adds readings of the last hour that arrived late, where no sample was taken. */
+    void addPast(List<Reading> readings) {
+        for (Reading reading : readings) {
+            long slot = SeriesChart.hasFigure(reading) ? sampleAfter(reading.timestamp()) : -1;
+            if (slot >= 0) {
+                SeriesChart chart = charts.get(reading.key());
+                if (chart == null && limit.reserve()) {
+                    charts.put(reading.key(), new SeriesChart(reading, SLOTS, slot));
+                } else if (chart != null) {
+                    chart.addPast(reading, slot);
+                }
+            }
+        }
+    }
+
+    /** The first sample that was taken at an instant or later; -1 if there is none or it was more than an hour ago. */
+    private long sampleAfter(Instant at) {
+        long time = at.toEpochMilli();
+        long first = Math.max(0, sample - SLOTS + 1);
+        if (sample < 0 || time > sampleTimes[(int) (sample % SLOTS)] || time < sampleTimes[(int) (first % SLOTS)]) {
+            return -1;
+        }
+        long last = sample;
+        while (first < last) {
+            long middle = (first + last) / 2;
+            if (sampleTimes[(int) (middle % SLOTS)] < time) {
+                first = middle + 1;
+            } else {
+                last = middle;
+            }
+        }
+        return first;
+    }
+
+    private void addChart(Reading reading) {
+        // a reading that is not fresh was restored, and its time of arrival is uncertain
+        if (!SeriesChart.hasFigure(reading) || !reading.fresh() || charts.containsKey(reading.key())) {
+            return;
+        }
+        if (limit.reserve()) {
+            charts.put(reading.key(), new SeriesChart(reading, SLOTS, sample));
+        } else {
+            seriesWithoutChart++;
+        }
+    }
+
+    private void addLimits(ClusterMonitor monitor) {
+        String hash = monitor.session().rules().hash();
+        if (!hash.equals(ruleHash)) {
+            ruleHash = hash;
+            charts.values().forEach(SeriesChart::clearLimits);
+        }
+        for (Alert alert : monitor.openAlerts()) {
+            for (Standing standing : monitor.session().findings(alert.key())) {
+                if (standing.finding().limit() != null && standing.finding().value() != null) {
+                    standing.facts().forEach(fact -> addLimit(standing, fact));
+                }
+            }
+        }
+    }
+
+    /** A rule may match several series; its limit belongs to the one whose figure is the finding's value. */
+    private void addLimit(Standing standing, Object fact) {
+        if (fact instanceof Reading reading
+                && reading.figure() == standing.finding().value()) {
+            SeriesChart chart = charts.get(reading.key());
+            if (chart != null) {
+                chart.addLimit(standing);
+            }
+        }
+    }
+
+    /** How many series have no chart because of the limit. */
+    long seriesWithoutChart() {
+        return seriesWithoutChart;
+    }
+
+    void close() {
+        limit.release(charts.size());
+        charts.clear();
+        seriesWithoutChart = 0;
+    }
+
+    /**
+     * Copies a page of charts. The returned supplier encodes it and may be called on any thread.
+     *
+     * @param request {@code {node?, type?, since_ms, after?, limit}}
+     */
+    Supplier<JsonObject> page(JsonObject request, Instant now) {
+        String node = request.getString("node");
+        String type = request.getString("type");
+        String after = request.getString("after", "");
+        int size = request.getInteger("limit");
+        List<SeriesChart> found = charts.values().stream()
+                .filter(chart -> chart.cursor().compareTo(after) > 0)
+                .filter(chart -> node == null || node.equals(chart.latest().node()))
+                .filter(chart -> type == null || type.equals(chart.latest().type()))
+                .sorted(Comparator.comparing(SeriesChart::cursor))
+                .limit(size + 1L)
+                .toList();
+        String next = found.size() > size ? found.get(size - 1).cursor() : null;
+        List<SeriesChart.Snapshot> page = found.stream()
+                .limit(size)
+                .sorted(Comparator.comparing(chart -> chart.latest().key()))
+                .map(SeriesChart::snapshot)
+                .toList();
+        long[] times = sampleTimes.clone();
+        long last = sample;
+        long oldest = now.toEpochMilli() - request.getLong("since_ms");
+        return () -> {
+            JsonArray series = new JsonArray();
+            page.forEach(chart -> series.add(chart.json(times, oldest, last)));
+            return new JsonObject().put("series", series).put("next_cursor", next);
+        };
+    }
+}

@@ -1,0 +1,78 @@
+package io.tocsin.monitor.query;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.why.Explanation;
+import io.tocsin.evaluate.why.WhyNot;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.Life;
+import io.tocsin.model.RuleInfo;
+import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.oncall.Recipients;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A request to explain why a rule does not fire, with a snapshot of everything that the answer needs. Immutable, so
+ * that the answer is worked out on another thread than the lane's.
+ *
+ * @param drl the rule in DRL; for a row of a limit table the rules that it stands for
+ * @param ruleHash hash of the rule set in force
+ * @param cluster name of the monitored cluster
+ * @param node name of the node to explain the rule for; null for any
+ * @param at the time of the snapshot
+ * @param facts the facts of the types that the rule matches, at most {@value #MAX_FACTS}
+ * @param nodes names of the nodes that ever reported
+ * @param lives the open alerts, by key
+ * @param muted keys that were resolved by hand and do not open again yet
+ * @param fault why the rule is quarantined; null if it is not
+ * @param recipients the receivers behind the names that rules use
+ * @param ttl how long a reading without a time to live of its own is fresh
+ */
+record WhyNotRequest(
+        RuleInfo rule,
+        String drl,
+        String ruleHash,
+        String cluster,
+        String node,
+        Instant at,
+        List<Object> facts,
+        List<String> nodes,
+        Map<AlertKey, Life> lives,
+        Set<AlertKey> muted,
+        String fault,
+        Recipients recipients,
+        Duration ttl) {
+    static final int MAX_FACTS = 200_000;
+
+    static WhyNotRequest of(RuleInfo rule, WhyNot whyNot, String node, ClusterMonitor monitor, RuleSet rules) {
+        String name = rule.ref().name();
+        boolean quarantined = monitor.session().quarantined().contains(name);
+        return new WhyNotRequest(
+                rule,
+                rules.drl(name),
+                rules.hash(),
+                monitor.cluster(),
+                node,
+                monitor.now(),
+                monitor.session().lookup().facts(whyNot.factTypes(), MAX_FACTS),
+                monitor.session().nodes(),
+                monitor.registry().byKey(),
+                monitor.registry().mutedKeys(),
+                quarantined ? monitor.counters().faults().getOrDefault(name, "it failed") : null,
+                monitor.recipients(),
+                monitor.settings().session().defaultTtl());
+    }
+
+    /** Whether the explanation covers all facts. */
+    boolean complete(Explanation explanation) {
+        return explanation.complete() && facts.size() < MAX_FACTS;
+    }
+
+    /** Whether the node has ever reported; also true if the request is for any node. */
+    boolean nodeKnown() {
+        return node == null || nodes.contains(node);
+    }
+}

@@ -1,0 +1,109 @@
+package io.tocsin.monitor.scenario;
+
+import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Topology;
+import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.silence.MaintenanceSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The content of a scenario file.
+ *
+ * @param file its path as shown
+ * @param description one line; may be empty
+ * @param cases its cases, each of which starts without telemetry and alerts
+ */
+public record Scenario(String file, String description, List<Case> cases) {
+    public Scenario {
+        cases = List.copyOf(cases);
+    }
+
+    /** The same with other cases. */
+    public Scenario with(List<Case> some) {
+        return new Scenario(file, description, some);
+    }
+
+    /**
+     * One test.
+     *
+     * @param name what it shows
+     * @param line where it is written
+     * @param clusters the declared topologies, by monitored cluster
+     * @param maintenance the declared maintenance windows
+     * @param onCall the declared people and rotas
+     * @param pagerDuty the receivers that keep incidents, as PagerDuty does
+     * @param timeline the actions, by time and then as written
+     */
+    public record Case(
+            String name,
+            int line,
+            Map<String, Topology> clusters,
+            List<MaintenanceSettings> maintenance,
+            OnCallSettings onCall,
+            Set<String> pagerDuty,
+            List<TimedAction> timeline) {
+        /** The time from its beginning to its last action. */
+        Duration length() {
+            return timeline.isEmpty()
+                    ? Duration.ZERO
+                    : timeline.get(timeline.size() - 1).at();
+        }
+    }
+
+    /**
+     * An action at its time.
+     *
+     * @param at after the beginning of the case
+     * @param line where it is written
+     */
+    public record TimedAction(Duration at, int line, Action action) {}
+
+    /** What an entry of a timeline does. */
+    public sealed interface Action {}
+
+    /** Sends telemetry. */
+    record Send(List<ScenarioMessage> messages) implements Action {}
+
+    /**
+     * Acknowledges the only open alert that matches.
+     *
+     * @param match fields of the alert
+     * @param lasts until the acknowledgement expires; null for no end
+     */
+    record Acknowledge(Map<String, Object> match, String by, String message, Duration lasts) implements Action {}
+
+    /** Resolves the only open alert that matches. */
+    record Resolve(Map<String, Object> match, String by) implements Action {}
+
+    /**
+     * Silences alerts.
+     *
+     * @param lasts how long
+     */
+    record AddSilence(List<LabelMatcher> matchers, Duration lasts, String by, String comment) implements Action {}
+
+    /** Puts a table of routes in force, in place of all others. */
+    record UseRoutes(RouteFiles table) implements Action {}
+
+    /**
+     * Puts a person on call.
+     *
+     * @param lasts how long
+     */
+    record TakeOver(String rota, String person, Duration lasts) implements Action {}
+
+    /** Kills the appliance and restores it from the store. */
+    record Restart() implements Action {}
+
+    /** Compares what happened since the last expectation. A null list is not compared; an empty one means none. */
+    public record Expect(
+            List<Map<String, Object>> alerts,
+            List<Map<String, Object>> notifications,
+            List<Map<String, Object>> escalations,
+            List<Map<String, Object>> recoveries)
+            implements Action {}
+}

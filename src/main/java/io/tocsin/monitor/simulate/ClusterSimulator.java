@@ -1,0 +1,101 @@
+package io.tocsin.monitor.simulate;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.model.Life;
+import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.monitor.MonitorSettings;
+import io.tocsin.monitor.Step;
+import io.tocsin.store.ClusterSnapshot;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Runs the monitor of one cluster off line, on the caller's time. Its steps are committed to a {@link SimulatedStore}, from
+ * which the monitor can be opened again, as after a crash. For one thread.
+ */
+public final class ClusterSimulator implements AutoCloseable {
+    private RuleSet rules;
+    private final SimulatedStore store = new SimulatedStore();
+    private final Map<String, String> earlierFaults = new TreeMap<>();
+    private final Map<String, Long> firedEarlier = new TreeMap<>();
+    private ClusterMonitor monitor;
+
+    /** With an empty store and no monitor yet. */
+    public ClusterSimulator(RuleSet rules) {
+        this.rules = rules;
+    }
+
+    /** Replaces what is stored; the monitor sees it when it is opened next. */
+    public void restore(ClusterSnapshot stored) {
+        store.restore(stored);
+    }
+
+    /** Opens the monitor from what is stored, under the rules that stored it; see the other {@code open}. */
+    public void open(MonitorSettings settings, Instant at) {
+        open(settings, life -> false, at);
+    }
+
+    /**
+     * Opens the monitor from what is stored, in place of the present one. What it decides at once is its first step.
+     *
+     * @param rulesChanged whether a rule that an alert is based on has changed or is gone
+     */
+    public void open(MonitorSettings settings, Predicate<Life> rulesChanged, Instant at) {
+        close();
+        monitor = new ClusterMonitor(rules, settings, store.snapshot(), rulesChanged, at);
+    }
+
+    /** Goes on under other rules, also after the monitor is opened again. */
+    public void reload(RuleSet others, Instant at) {
+        rules = others;
+        monitor.reload(others, at);
+    }
+
+    /** The monitor; null while it is closed. */
+    public ClusterMonitor monitor() {
+        return monitor;
+    }
+
+    /** Commits what the monitor decided since the last call. */
+    public Step commit() {
+        Step step = monitor.drain();
+        if (!step.transaction().isEmpty()) {
+            store.commit(step.transaction());
+        }
+        return step;
+    }
+
+    /** Rules that failed under any of its monitors, each with the reason. */
+    public Map<String, String> faults() {
+        Map<String, String> faults = new TreeMap<>(earlierFaults);
+        if (monitor != null) {
+            faults.putAll(monitor.counters().faults());
+        }
+        return faults;
+    }
+
+    /** How often each rule fired under all of its monitors. */
+    public Map<String, Long> fired() {
+        Map<String, Long> fired = new TreeMap<>(firedEarlier);
+        if (monitor != null) {
+            monitor.session()
+                    .conclusions()
+                    .firingCounts()
+                    .forEach((rule, times) -> fired.merge(rule, times[0], Long::sum));
+        }
+        return fired;
+    }
+
+    /** Ends the monitor, as a crash does: what it has not committed is lost. */
+    @Override
+    public void close() {
+        if (monitor != null) {
+            earlierFaults.putAll(faults());
+            firedEarlier.putAll(fired());
+            monitor.close();
+            monitor = null;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.tocsin.monitor.simulate;
+
+import io.tocsin.evaluate.AlertConclusions;
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesLimit;
+import io.tocsin.evaluate.SessionSettings;
+import io.tocsin.evaluate.routes.RouteRow;
+import io.tocsin.evaluate.routes.RowCondition;
+import io.tocsin.model.Alert;
+import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.Head;
+import io.tocsin.model.Severity;
+import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.monitor.MonitorSettings;
+import io.tocsin.oncall.Recipients;
+import io.tocsin.store.ClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds out whether other rules or receivers leave critical alerts unheard. It tries a critical alert without labels, and one like each of some
+ * open ones. A rota counts as reached if any of its people is; the log is nobody.
+ *
+ * @param zone in which rules ask for the time of day
+ * @param open critical alerts that are open
+ */
+public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
+    private static final Duration TTL = Duration.ofHours(1);
+
+    /**
+     * Receivers, and the names that lead to them.
+     *
+     * @param logs the names of the receivers that only write to the log
+     */
+    public record Receivers(Recipients recipients, Set<String> logs) {
+        private boolean reachSomebody(Set<String> names) {
+            return !logs.containsAll(recipients.possibleReceivers(null, names));
+        }
+    }
+
+    /** Whether somebody hears of a critical alert under some receivers, and nobody under others. */
+    public boolean leavesNobody(RuleSet rules, Receivers before, Receivers after) {
+        // the names in rules tell of the alerts that are not tried
+        if (before.reachSomebody(rules.routedReceivers()) && !after.reachSomebody(rules.routedReceivers())) {
+            return true;
+        }
+        return samples().anyMatch(sample -> !isHeard(sample, rules, after) && isHeard(sample, rules, before));
+    }
+
+    /** Whether any critical alert may notify somebody. In doubt it may, as when a rule names a receiver for some alerts. */
+    public boolean notifiesAnybody(RuleSet rules, Receivers receivers) {
+        boolean allMuted = false;
+        for (RouteRow row : rules.routes().rows()) {
+            if (row.condition().severities().contains(Severity.CRITICAL)) {
+                if (receivers.reachSomebody(row.target().names())) {
+                    return true;
+                }
+                if (endsEverySearch(row)) {
+                    allMuted = row.target().receivers().isEmpty();
+                    break;
+                }
+            }
+        }
+        // rules may also compute their receivers, or only escalate
+        return receivers.reachSomebody(rules.receiversOfRules(!allMuted))
+                || !receivers.logs.containsAll(receivers.recipients.receivers())
+                        && samples().anyMatch(sample -> isHeard(sample, rules, receivers));
+    }
+
+    private static boolean endsEverySearch(RouteRow row) {
+        RowCondition condition = row.condition();
+        return !row.continues()
+                && condition.matchers().matchesAll()
+                && condition.exceptions().isEmpty()
+                && condition.hours().isAlways();
+    }
+
+    private Stream<ExternalAlert> samples() {
+        return Stream.concat(
+                        Stream.of(sample(Head.DEFAULT_CLUSTER, "node", "any", Map.of())),
+                        open.stream().map(one -> sample(one.cluster(), one.node(), one.alertType(), one.labels())))
+                .distinct();
+    }
+
+    private ExternalAlert sample(String cluster, String node, String type, Map<String, String> labels) {
+        Head head = Head.of(cluster, node == null ? "node" : node, now, TTL).labelled(labels);
+        return new ExternalAlert(head, type, Severity.CRITICAL, "a sample", Map.of());
+    }
+
+    private boolean isHeard(ExternalAlert sample, RuleSet rules, Receivers receivers) {
+        SessionSettings session = new SessionSettings(sample.cluster(), null, TTL, TTL, new SeriesLimit(100), zone);
+        MonitorSettings settings =
+                new MonitorSettings(session, receivers.recipients().receivers());
+        ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
+        try (ClusterMonitor monitor = new ClusterMonitor(rules, settings, empty, now)) {
+            monitor.useRecipients(receivers.recipients());
+            monitor.put(List.of(sample), now);
+            AlertConclusions concluded = monitor.session().concluded();
+            Set<String> names = new HashSet<>();
+            for (Alert alert : monitor.openAlerts()) {
+                names.addAll(concluded.routes(alert.id()));
+                concluded.escalations(alert.id()).forEach(level -> names.addAll(level.to()));
+                monitor.registry().nextEscalations(alert.id(), now).keySet().forEach(level -> names.addAll(level.to()));
+            }
+            return receivers.reachSomebody(names);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.tocsin.monitor.simulate;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Life;
+import io.tocsin.model.SeenSource;
+import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.store.Transaction;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Keeps in memory what a monitor of one cluster needs to be restored, and nothing else of its transactions. */
+public final class SimulatedStore {
+
+    private final Map<String, Life> open = new HashMap<>();
+    private final Map<String, Life> muted = new HashMap<>();
+    private final Map<String, Life> unreported = new HashMap<>();
+    private final Map<String, Life> recovered = new LinkedHashMap<>();
+    private final Map<AlertKey, Long> lives = new HashMap<>();
+    private final Map<String, SeenSource> sources = new TreeMap<>();
+    private final Deque<Alert> resolved = new ArrayDeque<>();
+    private List<ClusterSnapshot.Fired> firedBefore = List.of();
+    private long lifeFloor;
+    private long epoch = 1;
+
+    /** Replaces all that it holds. */
+    public void restore(ClusterSnapshot from) {
+        open.clear();
+        muted.clear();
+        unreported.clear();
+        recovered.clear();
+        lives.clear();
+        sources.clear();
+        resolved.clear();
+        from.open().forEach(life -> open.put(life.alert().id(), life));
+        from.muted().forEach(life -> muted.put(life.alert().id(), life));
+        from.unreported().forEach(life -> unreported.put(life.alert().id(), life));
+        from.recovered().forEach(life -> recovered.put(life.alert().id(), life));
+        lives.putAll(from.lives());
+        from.sources().forEach(source -> sources.put(source.name(), source));
+        firedBefore = from.fired();
+        lifeFloor = from.lifeFloor();
+        epoch = from.epoch();
+    }
+
+    /** Applies a transaction, whatever its epoch. */
+    public void commit(Transaction transaction) {
+        transaction.changes().forEach(this::commit);
+        if (transaction.lifeFloor() > 0) {
+            lifeFloor = transaction.lifeFloor();
+            lives.values().removeIf(life -> life <= lifeFloor);
+        }
+        transaction.sources().forEach(source -> sources.put(source.name(), source));
+        transaction.gone().forEach(sources::remove);
+        for (String node : transaction.forgotten()) {
+            resolved.removeIf(alert -> node.equals(alert.node()));
+            firedBefore =
+                    firedBefore.stream().filter(one -> !node.equals(one.node())).toList();
+        }
+    }
+
+    private void commit(Transaction.Change change) {
+        Life life = change.life();
+        Alert alert = life.alert();
+        if (!change.discarded() && alert.open()) {
+            open.put(alert.id(), life);
+        } else {
+            open.remove(alert.id());
+        }
+        if (!change.discarded() && life.mutes()) {
+            muted.put(alert.id(), life);
+        } else {
+            muted.remove(alert.id());
+        }
+        if (life.unreported()) {
+            unreported.put(alert.id(), life);
+        } else {
+            unreported.remove(alert.id());
+        }
+        if (!change.discarded() && alert.state() != AlertState.PENDING) {
+            lives.merge(alert.key(), life.tracking().life(), Math::max);
+        }
+        // without transitions, an alert that has ended before is stored once more
+        if (alert.resolution() != null
+                && alert.firedAt() != null
+                && !change.transitions().isEmpty()) {
+            resolved.addLast(alert);
+            Instant oldest = alert.resolution().at().minus(ClusterSnapshot.RECENT);
+            while (!resolved.peekFirst().resolution().at().isAfter(oldest)) {
+                resolved.removeFirst();
+            }
+            recovered.values().removeIf(one -> !one.alert().resolution().at().isAfter(oldest));
+            if (!life.tracking().recovery().attempts().isEmpty()) {
+                recovered.put(alert.id(), life);
+            }
+        }
+    }
+
+    /** What a monitor is restored from, as after a crash. */
+    public ClusterSnapshot snapshot() {
+        Stream<ClusterSnapshot.Fired> firedSince = resolved.stream()
+                .map(alert -> new ClusterSnapshot.Fired(
+                        alert.key(),
+                        alert.node(),
+                        alert.firedAt(),
+                        alert.severity(),
+                        alert.resolution().at()));
+        return new ClusterSnapshot(
+                epoch,
+                open.values().stream().sorted(Life.OLDEST_FIRST).toList(),
+                lives,
+                List.copyOf(sources.values()),
+                Stream.concat(firedBefore.stream(), firedSince)
+                        .sorted(Comparator.comparing(ClusterSnapshot.Fired::at))
+                        .toList(),
+                muted.values().stream()
+                        .sorted(Comparator.comparing(
+                                        (Life life) -> life.tracking().life())
+                                .thenComparing(life -> life.alert().id()))
+                        .toList(),
+                List.copyOf(recovered.values()),
+                lifeFloor,
+                unreported.values().stream().sorted(Life.OLDEST_FIRST).toList());
+    }
+}

@@ -1,0 +1,191 @@
+package io.tocsin.oncall;
+
+import io.tocsin.model.DidYouMean;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Text;
+import io.tocsin.model.WayKind;
+import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.oncall.OnCallSettings.Hours;
+import io.tocsin.oncall.OnCallSettings.Layer;
+import io.tocsin.oncall.OnCallSettings.Rota;
+import io.tocsin.oncall.PersonSettings.Defaults;
+import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.ProblemCollector;
+import io.tocsin.platform.settings.SettingProblem;
+import io.tocsin.platform.settings.YamlNode;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Reads {@code oncall}: people with their receivers, and rotas. */
+public final class OnCallReader {
+    @Limit("layers of a rota")
+    private static final int MAX_LAYERS = 100;
+
+    @Limit("people of a layer of a rota")
+    private static final int MAX_PEOPLE = 100;
+
+    @Limit("hours in `restrict` of a layer of a rota")
+    private static final int MAX_HOURS = 100;
+
+    private final Map<String, String> routedLike;
+    private final Set<String> receivers;
+    private final Map<String, List<Contact>> people = new LinkedHashMap<>();
+    private final Map<String, PersonSettings> personSettings = new LinkedHashMap<>();
+    private final Set<WayKind> ways;
+    private final Map<String, ZoneId> receiverZones = new LinkedHashMap<>();
+
+    /**
+     * For a configuration.
+     *
+     * @param receivers the names of the configured receivers
+     * @param ways the ways whose service is configured
+     */
+    public OnCallReader(Map<String, String> routedLike, Set<String> receivers, Set<WayKind> ways) {
+        this.ways = ways;
+        this.routedLike = routedLike;
+        this.receivers = receivers;
+    }
+
+    /** The people and rotas below the key {@code oncall} of another file; their default zone is UTC. */
+    public static OnCallSettings read(YamlNode.Mapping keys, Consumer<SettingProblem> problems) {
+        ProblemCollector report = new ProblemCollector();
+        OnCallSettings settings = new OnCallReader(Map.of(), Set.of(), Set.of(WayKind.values()))
+                .read(new ConfigSection(keys, report), ZoneOffset.UTC, ZoneOffset.UTC);
+        report.problems().forEach(problems);
+        return settings;
+    }
+
+    /** @param readerZone the time zone of people, unless the section or their entry names one */
+    public OnCallSettings read(ConfigSection root, ZoneId defaultZone, ZoneId readerZone) {
+        try (ConfigSection section = root.section("oncall")) {
+            ZoneId zone = section.byDefault("zone", defaultZone).value("zone");
+            Defaults defaults = defaults(section);
+            section.section("people")
+                    .entries()
+                    .forEach((name, entry) -> person(name, entry, section.has("zone") ? zone : readerZone, defaults));
+            Map<String, Rota> rotas = new LinkedHashMap<>();
+            section.entries("rotas", entry -> rota(entry, zone)).forEach(rota -> rotas.put(rota.name(), rota));
+            if (section.has("zone")) {
+                rotas.values().forEach(this::addReceiverZones);
+            }
+            return new OnCallSettings(
+                    routedLike, people, rotas, personSettings, countryCodes(section), section.value("shift_notices"));
+        }
+    }
+
+    private static Defaults defaults(ConfigSection section) {
+        Severity calls = Severity.ofWord(section.text("calls_for")).orElseThrow();
+        return new Defaults(calls == Severity.INFO ? null : calls, PersonReader.quietHours(section, ZoneOffset.UTC));
+    }
+
+    /** Null if the key is not set. */
+    private static List<String> countryCodes(ConfigSection section) {
+        if (!section.has("country_codes")) {
+            return null;
+        }
+        return section.list("country_codes").stream()
+                .map(text -> section.parsed("country_codes", text, OnCallReader::countryCode))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private static String countryCode(String text) {
+        if (!isCountryCode(text)) {
+            throw new IllegalArgumentException(Text.quoted(text, 40)
+                    + " is not a country code; write + and up to 6 digits with which numbers begin, such as \"+43\"");
+        }
+        return text.startsWith("+") ? text : "+" + text;
+    }
+
+    /** Whether an item of {@code country_codes} is written as it should; YAML takes the + of a number for its sign. */
+    public static boolean isCountryCode(String text) {
+        return text != null && text.matches("\\+?[1-9][0-9]{0,5}");
+    }
+
+    /** By receiver, the time zone of its person, else that of a rota that notifies it; only zones that {@link #read} has found. */
+    public Map<String, ZoneId> receiverZones() {
+        return receiverZones;
+    }
+
+    private void addReceiverZones(Rota rota) {
+        for (Layer layer : rota.layers()) {
+            for (String name : layer.people()) {
+                people.getOrDefault(name, List.of(new Contact(name, Duration.ZERO)))
+                        .forEach(contact -> receiverZones.putIfAbsent(contact.receiver(), rota.zone()));
+            }
+        }
+    }
+
+    private void person(String name, ConfigSection entry, ZoneId usualZone, Defaults defaults) {
+        PersonReader reader = new PersonReader(name, entry, ways, defaults);
+        PersonSettings person = reader.read(receivers, usualZone);
+        personSettings.put(name, person);
+        people.put(name, reader.expected());
+        if (entry.has("time_zone")) {
+            person.contacts().forEach(contact -> receiverZones.putIfAbsent(contact.receiver(), person.zone()));
+        }
+        if (person.contacts().stream().noneMatch(contact -> contact.receiver().equals(name))) {
+            warnIfReceiverName(name, entry);
+        }
+    }
+
+    private void warnIfReceiverName(String name, ConfigSection entry) {
+        if (receivers.contains(name)) {
+            entry.warning("is also the name of a receiver, which takes precedence in rules; choose another name");
+        }
+    }
+
+    /** Null, after reporting why, if it has no valid layer. */
+    private Rota rota(ConfigSection entry, ZoneId zone) {
+        warnIfReceiverName(entry.name(), entry);
+        if (people.containsKey(entry.name())) {
+            entry.problem("has the name of a person; choose another one");
+        }
+        List<Layer> layers = new ArrayList<>();
+        for (ConfigSection layer :
+                entry.has("layers") ? within(MAX_LAYERS, entry, "layers", entry.items("layers")) : List.of(entry)) {
+            try (layer) {
+                layer(layer).ifPresent(layers::add);
+            }
+        }
+        return layers.isEmpty() ? null : new Rota(entry.name(), zone, layers);
+    }
+
+    private Optional<Layer> layer(ConfigSection entry) {
+        List<String> names = within(MAX_PEOPLE, entry, "people", entry.list("people"));
+        for (String name : names) {
+            if (!people.containsKey(name) && !receivers.contains(name)) {
+                entry.warning(
+                        "people",
+                        "names " + name + ", who is not under oncall.people and is not notified"
+                                + DidYouMean.question(name, people.keySet()));
+            }
+        }
+        Optional<HandoverReader.Handovers> handovers = new HandoverReader(entry).read();
+        List<Hours> hours = within(MAX_HOURS, entry, "restrict", entry.list("restrict")).stream()
+                .map(text -> entry.parsed("restrict", text, Hours::parse))
+                .filter(Objects::nonNull)
+                .toList();
+        return handovers
+                .filter(any -> !names.isEmpty())
+                .map(at -> new Layer(names, at.first(), at.every(), entry.has("from"), hours, Order.Counted.BY_TURNS));
+    }
+
+    /** The list of a key; an empty one, after reporting it, if it is too long. */
+    private static <T> List<T> within(int most, ConfigSection entry, String key, List<T> list) {
+        if (list.size() > most) {
+            entry.problem(key, "has " + list.size() + " entries; at most " + most + " are allowed");
+        }
+        return list.size() > most ? List.of() : list;
+    }
+}

@@ -1,0 +1,170 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.bus.Failure;
+import io.tocsin.membership.IdPrefix;
+import io.tocsin.model.Limit;
+import io.tocsin.oncall.ICalendar;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.Shift;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.store.DocumentStore;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The calendars of rotas, and their feeds: secret addresses for programs that cannot log in. Only the hash of a feed's token
+ * comes here; the API makes the token and shows it once.
+ */
+final class Calendars {
+    @Limit("secret addresses of calendars")
+    private static final int MAX_FEEDS = 1000;
+
+    private static final int MONTHS = 6;
+    private static final long STORE_SECONDS = 3;
+    private static final String FEEDS = "feeds";
+    private static final String EVENTS = "events of ";
+    private static final String HASH = "token_sha256";
+
+    private final OnCall onCall;
+    private final DocumentStore store;
+    private final Context context;
+
+    /** By rota, the events as they were last stored or read here. */
+    private final Map<String, String> published = new ConcurrentHashMap<>();
+
+    private volatile List<JsonObject> feeds = List.of();
+
+    Calendars(OnCall onCall, DocumentStore store, Context context) {
+        this.onCall = onCall;
+        this.store = store;
+        this.context = context;
+    }
+
+    /** Reads the feeds. Blocks. */
+    void refresh() {
+        feeds = feeds(store.read(FEEDS));
+    }
+
+    private static List<JsonObject> feeds(String document) {
+        return document == null
+                ? List.of()
+                : new JsonArray(document).stream().map(JsonObject.class::cast).toList();
+    }
+
+    /** The feeds as the API lists them. */
+    JsonArray list() {
+        return new JsonArray(feeds.stream().map(Calendars::shown).toList());
+    }
+
+    private static JsonObject shown(JsonObject feed) {
+        JsonObject shown = feed.copy();
+        shown.remove(HASH);
+        return shown;
+    }
+
+    /** Whether a rota has a feed with the hash of a token. */
+    boolean opens(String rota, String hash) {
+        return feeds.stream()
+                .anyMatch(feed -> feed.getString("rota").equals(rota)
+                        && feed.getString(HASH).equals(hash));
+    }
+
+    /** Stores a feed and returns it as the API lists it. */
+    Future<JsonObject> add(String rota, String hash, String createdBy, Instant now) {
+        JsonObject feed = new JsonObject()
+                .put("id", UUID.randomUUID().toString())
+                .put("rota", rota)
+                .put("created_by", createdBy)
+                .put("created_at", now.truncatedTo(ChronoUnit.SECONDS).toString())
+                .put(HASH, hash);
+        return change(all -> {
+                    if (all.size() < MAX_FEEDS && !all.contains(feed)) {
+                        all.add(feed);
+                    }
+                })
+                .compose(all -> all.contains(feed)
+                        ? Future.succeededFuture(shown(feed))
+                        : Refusals.failed(
+                                Failure.CONFLICT, "there are " + MAX_FEEDS + " calendar feeds already; revoke some"));
+    }
+
+    /** Removes the feed whose id begins with a text, and returns it. */
+    Future<JsonObject> revoke(String id) {
+        return IdPrefix.find(feeds, feed -> feed.getString("id"), id, "calendar feed")
+                .compose(feed -> change(all -> all.remove(feed)).map(shown(feed)));
+    }
+
+    private Future<List<JsonObject>> change(Consumer<List<JsonObject>> change) {
+        return Future.fromCompletionStage(
+                        store.update(FEEDS, document -> {
+                            List<JsonObject> all = new ArrayList<>(feeds(document));
+                            change.accept(all);
+                            return new JsonArray(all).encode();
+                        }),
+                        context)
+                // in order with a refresh, which may have read the former feeds
+                .compose(document -> context.executeBlocking(() -> {
+                    feeds = feeds(document);
+                    return feeds;
+                }));
+    }
+
+    /**
+     * The calendar of a rota in force. Its events are stored before they are published.
+     *
+     * @param stored whether the store is available; without it, the calendar that was last published here is returned
+     */
+    Future<String> text(String rota, boolean stored, Instant now) {
+        Future<String> events = stored
+                ? revised(rota, now).onSuccess(document -> published.put(rota, document))
+                : Refusals.failed(Failure.BUSY, "the store is unavailable; try again later");
+        return events.recover(
+                        away -> published.containsKey(rota) ? Future.succeededFuture(published.get(rota)) : events)
+                .compose(document ->
+                        context.executeBlocking(() -> ICalendar.of(rota, new CalendarEvents(document).present())));
+    }
+
+    private Future<String> revised(String rota, Instant now) {
+        record Draft(List<Shift> shifts, String stored, boolean current) {}
+        return context.executeBlocking(() -> {
+                    List<Shift> shifts = shifts(rota, now);
+                    String stored = store.read(EVENTS + rota);
+                    String revised =
+                            new CalendarEvents(stored).revise(shifts, now).document();
+                    return new Draft(shifts, stored, revised.equals(stored));
+                })
+                .compose(draft -> draft.current()
+                        ? Future.succeededFuture(draft.stored())
+                        : Future.fromCompletionStage(
+                                        store.update(
+                                                EVENTS + rota,
+                                                stored -> new CalendarEvents(stored)
+                                                        .revise(draft.shifts(), now)
+                                                        .document()),
+                                        context)
+                                .timeout(STORE_SECONDS, TimeUnit.SECONDS));
+    }
+
+    /** Whole months, so that an event that goes beyond them changes once a month only. */
+    private List<Shift> shifts(String rota, Instant now) {
+        ZoneId zone = onCall.settings().rotas().get(rota).zone();
+        LocalDate month = now.atZone(zone).toLocalDate().withDayOfMonth(1);
+        return onCall.withPast(rota)
+                .between(
+                        month.minusMonths(1).atStartOfDay(zone).toInstant(),
+                        month.plusMonths(MONTHS).atStartOfDay(zone).toInstant());
+    }
+}

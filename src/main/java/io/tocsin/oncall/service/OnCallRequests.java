@@ -1,0 +1,41 @@
+package io.tocsin.oncall.service;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+
+/**
+ * Tells who is on call, and creates and ends takeovers and feeds of calendars. A change returns what it has changed, which is in
+ * force on all members that answer by then. An id may be shortened to its unique beginning.
+ */
+public interface OnCallRequests {
+    /** {@code {rotas, people, feeds, takeovers}}, with the shifts of the time ahead. */
+    Future<JsonObject> list(Duration ahead);
+
+    /**
+     * Creates a takeover.
+     *
+     * @param request unchecked: {@code created_by} and the keys of {@link io.tocsin.bus.CommandKeys#TAKEOVER}
+     */
+    Future<JsonObject> takeOver(JsonObject request);
+
+    /** Ends a takeover. */
+    Future<JsonObject> endTakeover(String id);
+
+    /**
+     * A rota in the format iCalendar.
+     *
+     * @param tokenHash SHA-256 of the token of a feed; null if the caller has checked an account instead
+     */
+    Future<String> calendar(String rota, String tokenHash);
+
+    /**
+     * Creates a feed.
+     *
+     * @param rota null for the only or the usual one
+     */
+    Future<JsonObject> addFeed(String rota, String tokenHash, String by);
+
+    /** Ends a feed. */
+    Future<JsonObject> revokeFeed(String id);
+}

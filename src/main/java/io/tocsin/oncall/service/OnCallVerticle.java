@@ -1,0 +1,245 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.bus.Address;
+import io.tocsin.bus.Failure;
+import io.tocsin.membership.Feature;
+import io.tocsin.membership.IdPrefix;
+import io.tocsin.membership.MemberRefresh;
+import io.tocsin.membership.Ownership;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Takeover;
+import io.tocsin.model.Text;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.oncall.OnCallSettings.Rota;
+import io.tocsin.oncall.Recipients;
+import io.tocsin.oncall.Schedule;
+import io.tocsin.oncall.Shift;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.store.DocumentStore;
+import io.tocsin.store.OlderMembers;
+import io.tocsin.store.RecordStore;
+import io.tocsin.store.RotaLookup;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Answers the API's queries about who is on call, and creates and ends takeovers and feeds of calendars. A change is stored,
+ * then put in force on all members, then answered. Also serves the ports about the ways of people.
+ */
+public final class OnCallVerticle extends VerticleBase implements OnCallRequests {
+    @Limit("takeovers that have not ended")
+    private static final int MAX_TAKEOVERS = 1000;
+
+    /** How far a change of the person is looked for. */
+    private static final Duration HORIZON = Duration.ofDays(92);
+
+    private final OnCall onCall;
+    private final RecordStore<Takeover> store;
+    private final DocumentStore documents;
+    private final Ownership ownership;
+    private final Supplier<Instant> clock;
+    private final OnCallPorts ports;
+    private final Duration patience;
+    private OlderMembers older = OlderMembers.NONE;
+    private MemberRefresh members;
+    private Calendars calendars;
+
+    public OnCallVerticle(
+            OnCall onCall,
+            RecordStore<Takeover> store,
+            DocumentStore documents,
+            Ownership ownership,
+            Supplier<Instant> clock,
+            OnCallPorts ports) {
+        this(onCall, store, documents, ownership, clock, ports, MemberRefresh.PATIENCE);
+    }
+
+    /** @param patience how long a change waits for members that do not answer */
+    OnCallVerticle(
+            OnCall onCall,
+            RecordStore<Takeover> store,
+            DocumentStore documents,
+            Ownership ownership,
+            Supplier<Instant> clock,
+            OnCallPorts ports,
+            Duration patience) {
+        this.onCall = onCall;
+        this.store = store;
+        this.documents = documents;
+        this.ownership = ownership;
+        this.clock = clock;
+        this.ports = ports;
+        this.patience = patience;
+    }
+
+    /** Has it refuse what these members cannot honour. Call it before the deployment. */
+    public OnCallVerticle beside(OlderMembers others) {
+        older = others;
+        return this;
+    }
+
+    @Override
+    public Future<?> start() {
+        calendars = new Calendars(onCall, documents, context);
+        ports.requests().serve(context, this);
+        members = new MemberRefresh(vertx, ownership, Address.MEMBER_ONCALL, this::read, patience);
+        members.start();
+        PersonStore people = new PersonStore(onCall, documents, context, members);
+        TestMessages messages = ports.testMessages().caller(SendResult.LONGEST);
+        ports.ways().serve(context, new WayReports(onCall, people, messages));
+        ports.wayRequests().serve(context, new WayChanges(onCall, people, messages, clock, older));
+        // the others follow the rotas that this member has stored; its start does not wait for them
+        members.others();
+        return latest();
+    }
+
+    /** Reads takeovers, rotas, ways and feeds, which puts them in force on this member. Blocks. */
+    private void read() {
+        onCall.replace(store.all(), clock.get());
+        onCall.replace(new StoredRotas(documents.read(RotaLookup.ROTAS)).rotas());
+        PersonStore.load(onCall, documents);
+        calendars.refresh();
+    }
+
+    /** Has this member and the others read the rotas that a reload has stored. Any thread; returns at once. */
+    public void rotasChanged() {
+        context.runOnContext(turn -> latest().onComplete(read -> members.others()));
+    }
+
+    /** Refreshes this member, unless the store is unavailable: then those that are known here stay in force. */
+    private Future<Void> latest() {
+        return members.here().otherwiseEmpty();
+    }
+
+    @Override
+    public Future<JsonObject> takeOver(JsonObject request) {
+        Takeover takeover = new TakeoverRequest(request, onCall.settings(), onCall.get(), clock.get()).read();
+        return onCall.takeovers().size() >= MAX_TAKEOVERS
+                ? failed(Failure.CONFLICT, "there are " + MAX_TAKEOVERS + " takeovers already; end some")
+                : older.require(List.of(Feature.OVERRIDES))
+                        .compose(supported -> save(takeover))
+                        .map(saved -> encode(takeover));
+    }
+
+    @Override
+    public Future<JsonObject> endTakeover(String id) {
+        // another member may have created it a moment ago
+        return members.here()
+                .compose(fresh -> IdPrefix.find(onCall.takeovers(), Takeover::id, id, "takeover"))
+                .map(found -> found.endedAt(clock.get()))
+                .compose(ended -> save(ended).map(saved -> encode(ended)));
+    }
+
+    /** Stores a takeover and puts it in force here, also if it cannot be read again, and on all members that answer. */
+    private Future<Void> save(Takeover takeover) {
+        return members.everywhere(store.save(takeover), () -> onCall.put(takeover, clock.get()));
+    }
+
+    @Override
+    public Future<JsonObject> list(Duration ahead) {
+        return latest().compose(fresh -> vertx.executeBlocking(() -> describe(ahead)));
+    }
+
+    private JsonObject describe(Duration ahead) {
+        Instant now = clock.get();
+        Recipients recipients = onCall.get();
+        JsonArray rotas = new JsonArray();
+        onCall.settings().rotas().forEach((name, rota) -> rotas.add(encode(rota, recipients, now, ahead)));
+        JsonArray people = new JsonArray();
+        for (String person : recipients.people()) {
+            people.add(new JsonObject().put("name", person).put("receivers", receivers(recipients.contacts(person))));
+        }
+        return new JsonObject()
+                .put("rotas", rotas)
+                .put("people", people)
+                .put("feeds", calendars.list())
+                .put(
+                        "takeovers",
+                        new JsonArray(onCall.takeovers().stream()
+                                .map(OnCallVerticle::encode)
+                                .toList()));
+    }
+
+    private static JsonArray receivers(List<Contact> contacts) {
+        return new JsonArray(contacts.stream()
+                .map(one -> new JsonObject()
+                        .put("receiver", one.receiver())
+                        .put("after_ms", one.after().toMillis())
+                        .put("min_severity", PersonJson.wire(one.least())))
+                .toList());
+    }
+
+    private static JsonObject encode(Rota rota, Recipients recipients, Instant now, Duration ahead) {
+        Schedule schedule = recipients.schedules().get(rota.name());
+        Instant horizon = now.plus(HORIZON);
+        List<Shift> coming = schedule.between(now, horizon);
+        JsonArray shifts = new JsonArray();
+        schedule.between(now, now.plus(ahead)).forEach(shift -> shifts.add(encode(shift, now, now.plus(ahead))));
+        return new JsonObject()
+                .put("name", rota.name())
+                .put("zone", rota.zone().getId())
+                .put("now", encode(coming.get(0), now, horizon))
+                .put("next", coming.size() == 1 ? null : encode(coming.get(1), now, horizon))
+                .put("shifts", shifts);
+    }
+
+    /** A shift; its ends are null where only the time that was looked at ends. */
+    private static JsonObject encode(Shift shift, Instant from, Instant to) {
+        return new JsonObject()
+                .put("person", shift.person())
+                .put(
+                        "starts_at",
+                        shift.from().equals(from) ? null : shift.from().toString())
+                .put("ends_at", shift.to().equals(to) ? null : shift.to().toString());
+    }
+
+    private static JsonObject encode(Takeover takeover) {
+        return new JsonObject()
+                .put("id", takeover.id())
+                .put("rota", takeover.rota())
+                .put("person", takeover.person())
+                .put("starts_at", takeover.startsAt().toString())
+                .put("ends_at", takeover.endsAt().toString())
+                .put("created_by", takeover.createdBy());
+    }
+
+    @Override
+    public Future<JsonObject> addFeed(String rota, String tokenHash, String by) {
+        var known = TakeoverRequest.rota(onCall.settings(), rota);
+        return older.require(List.of(Feature.CALENDAR_FEEDS))
+                .compose(supported -> calendars.add(known, tokenHash, by, clock.get()))
+                .compose(feed -> members.others().map(feed));
+    }
+
+    @Override
+    public Future<JsonObject> revokeFeed(String id) {
+        return members.here()
+                .compose(fresh -> calendars.revoke(id))
+                .compose(revoked -> members.others().map(revoked));
+    }
+
+    @Override
+    public Future<String> calendar(String name, String hash) {
+        BooleanSupplier open =
+                () -> onCall.settings().rotas().containsKey(name) && (hash == null || calendars.opens(name, hash));
+        Future<String> none = failed(Failure.NOT_FOUND, "there is no rota " + name);
+        // a wrong token does not reach the store; a right one may just have been revoked on another member
+        return open.getAsBoolean()
+                ? members.here()
+                        .transform(read ->
+                                open.getAsBoolean() ? calendars.text(name, read.succeeded(), clock.get()) : none)
+                : none;
+    }
+
+    private static <T> Future<T> failed(int code, String reason) {
+        return Refusals.failed(code, Text.clean(reason));
+    }
+}

@@ -1,0 +1,101 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.bus.Failure;
+import io.tocsin.membership.MemberRefresh;
+import io.tocsin.model.DidYouMean;
+import io.tocsin.model.Text;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.PersonWays;
+import io.tocsin.oncall.StoredWays;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.store.DocumentStore;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Reads and changes what is stored about people. A change is stored, then put in force on all members that answer. */
+public final class PersonStore {
+    private final OnCall onCall;
+    private final DocumentStore documents;
+    private final Context context;
+    private final MemberRefresh members;
+
+    PersonStore(OnCall onCall, DocumentStore documents, Context context, MemberRefresh members) {
+        this.onCall = onCall;
+        this.documents = documents;
+        this.context = context;
+        this.members = members;
+    }
+
+    /** Puts the stored ways of all people in force on this member. Blocks. */
+    public static void load(OnCall onCall, DocumentStore documents) {
+        Map<String, StoredWays> stored = new HashMap<>();
+        documents.all().forEach((name, text) -> {
+            if (name.startsWith(PersonDocument.PREFIX)) {
+                stored.put(name.substring(PersonDocument.PREFIX.length()), new PersonDocument(text).ways());
+            }
+        });
+        onCall.replaceWays(stored);
+    }
+
+    /** How a person is reached, as this member knows it; fails for a name that is not under {@code oncall.people}. */
+    Future<PersonWays> find(String person) {
+        return onCall.ways(person)
+                .map(Future::succeededFuture)
+                .orElseGet(() -> Refusals.failed(
+                        Failure.NOT_FOUND,
+                        Text.clean(Text.cut(person, 80)) + " is not under oncall.people in the configuration"
+                                + DidYouMean.question(
+                                        person,
+                                        onCall.settings().personSettings().keySet())));
+    }
+
+    /** A person with all that is stored; with what this member knows if the store is unavailable. */
+    Future<JsonObject> describe(String person, Instant now) {
+        return find(person)
+                .compose(known -> context.executeBlocking(() -> {
+                            PersonDocument document =
+                                    new PersonDocument(documents.read(PersonDocument.PREFIX + person));
+                            return PersonJson.of(
+                                    new PersonWays(person, known.configured(), document.ways()), document, now);
+                        })
+                        .otherwise(unreadable -> PersonJson.of(known, new PersonDocument(null), now)));
+    }
+
+    /** Changes the {@link StoredWays} of a person. */
+    Future<Void> changeWays(String person, UnaryOperator<StoredWays> change) {
+        return change(person, document -> {
+            document.set(change.apply(document.ways()));
+            return null;
+        });
+    }
+
+    /**
+     * Changes the document of a person.
+     *
+     * @param change quick, and may be called several times; its last result is returned
+     */
+    <T> Future<T> change(String person, Function<PersonDocument, T> change) {
+        AtomicReference<T> result = new AtomicReference<>();
+        return Future.fromCompletionStage(
+                        documents.update(PersonDocument.PREFIX + person, text -> {
+                            PersonDocument document = new PersonDocument(text);
+                            result.set(change.apply(document));
+                            return document.text();
+                        }),
+                        context)
+                // in turn with a refresh, which may have read the document before
+                .compose(text -> context.executeBlocking(() -> {
+                    onCall.put(person, new PersonDocument(text).ways());
+                    return null;
+                }))
+                .compose(inForce -> members.others())
+                .map(everywhere -> result.get());
+    }
+}

@@ -1,0 +1,26 @@
+package io.tocsin.oncall.service;
+
+/**
+ * A message to a person that is about no alert. It passes by the outbox, and is sent once.
+ *
+ * @param purpose why it is sent
+ * @param text one or two sentences, fit to be read or spoken; a secret if it has a code
+ * @param number where an SMS or call goes, in the format E.164; not yet the person's if the text has a code. Null for other receivers
+ */
+public record PlainText(Purpose purpose, String text, String number) {
+    /** Why a text is sent. */
+    public enum Purpose {
+        /** It has the code that confirms a number. */
+        CODE,
+        /** A test of the way was asked for. */
+        TEST,
+        /** It says something about another way of the person. */
+        NOTICE
+    }
+
+    /** Without the text and the number. */
+    @Override
+    public String toString() {
+        return "PlainText[" + purpose + "]";
+    }
+}

@@ -1,0 +1,143 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Headline;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Silence;
+import io.tocsin.model.Takeover;
+import io.tocsin.model.Text;
+import io.tocsin.model.TimeText;
+import io.tocsin.oncall.Duty;
+import io.tocsin.oncall.KnownDuties.News;
+import io.tocsin.oncall.KnownDuties.Plan;
+import io.tocsin.store.History;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Words the news about a person's duties. Times and counts come before details, because an SMS is cut. */
+final class ShiftNoticeText {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
+    private static final int MOST_NAMED = 3;
+    private static final int MAX_DETAIL = 100;
+
+    private final Plan plan;
+    private final ZoneId zone;
+    private final Instant now;
+
+    ShiftNoticeText(Plan plan, Instant now) {
+        this.plan = plan;
+        this.zone = plan.night().zone();
+        this.now = now;
+    }
+
+    /** Reads the open alerts if a shift begins. Blocks. */
+    String of(News news, History history, List<Silence> silences) {
+        List<String> sentences = new ArrayList<>();
+        // a duty that has just been given is named once
+        List<Duty> usual = news.beginning().stream()
+                .filter(one -> news.gained().stream()
+                        .noneMatch(given -> given.overlaps(one) && given.to().equals(one.to())))
+                .toList();
+        if (!news.gained().isEmpty()) {
+            sentences.add("You are now on call " + first(news.gained(), this::changed));
+        }
+        if (!news.lost().isEmpty()) {
+            sentences.add("You are no longer on call " + first(news.lost(), this::changed));
+        }
+        if (!usual.isEmpty()) {
+            sentences.add("You are on call " + first(usual, this::span));
+        }
+        if (!news.beginning().isEmpty()) {
+            sentences.addAll(situation(history, during(news.beginning(), silences)));
+        }
+        return Text.clean(String.join(". ", sentences) + ".");
+    }
+
+    private List<Silence> during(List<Duty> duties, List<Silence> silences) {
+        Instant end =
+                duties.stream().map(Duty::to).max(Comparator.naturalOrder()).orElseThrow();
+        return silences.stream()
+                .filter(one -> one.endsAt().isAfter(now) && one.startsAt().isBefore(end))
+                .sorted(Comparator.comparing(Silence::endsAt))
+                .toList();
+    }
+
+    private List<String> situation(History history, List<Silence> silences) {
+        History.Query critical = open(Set.of(Severity.CRITICAL));
+        History.Query lesser = open(Set.of(Severity.WARNING, Severity.INFO));
+        long criticals = history.count(critical);
+        long all = criticals + history.count(lesser);
+        List<Alert> named = Stream.of(critical, lesser)
+                .flatMap(query -> history.alerts(query).alerts().stream())
+                .toList();
+        List<String> sentences = new ArrayList<>();
+        sentences.add((all == 0 ? "No open alerts" : Text.counted(all, "open alert"))
+                + (criticals == 0 ? "" : " (" + criticals + " critical)") + ", "
+                + (silences.isEmpty() ? "no silences" : Text.counted(silences.size(), "silence")));
+        if (!named.isEmpty()) {
+            sentences.add("Open: " + first(named, all, this::alert));
+        }
+        if (!silences.isEmpty()) {
+            sentences.add("Silenced: " + first(silences, this::silence));
+        }
+        return sentences;
+    }
+
+    private static History.Query open(Set<Severity> severities) {
+        return new History.Query(
+                Set.of(AlertState.FIRING, AlertState.ACKNOWLEDGED), severities, null, null, null, null, MOST_NAMED);
+    }
+
+    private String alert(Alert alert) {
+        return Text.cut(TimeText.in(Headline.of(alert), zone, now), MAX_DETAIL)
+                + (alert.acknowledged() ? " (acknowledged)" : "");
+    }
+
+    private String silence(Silence silence) {
+        return Text.cut(silence.matchersText(), MAX_DETAIL)
+                + (silence.startsAt().isAfter(now) ? " from " + time(silence.startsAt()) : "")
+                + " until " + time(silence.endsAt());
+    }
+
+    private String changed(Duty duty) {
+        return span(duty)
+                + plan.takeovers().stream()
+                        .filter(one -> Duty.of(one).overlaps(duty))
+                        .max(Comparator.comparing(Takeover::updatedAt))
+                        .map(one -> " (override"
+                                + (one.person().equals(plan.person())
+                                                || one.person().equals(one.createdBy())
+                                        ? ""
+                                        : " for " + one.person())
+                                + " by " + one.createdBy() + ")")
+                        .orElse("");
+    }
+
+    private String span(Duty duty) {
+        return "for " + duty.rota() + " from " + (duty.from().isAfter(now) ? time(duty.from()) : "now")
+                + (duty.to().isBefore(plan.until()) ? " until " + time(duty.to()) : " on");
+    }
+
+    private String time(Instant at) {
+        return TIME.format(at.atZone(zone));
+    }
+
+    private static <T> String first(List<T> items, Function<T, String> text) {
+        return first(items, items.size(), text);
+    }
+
+    private static <T> String first(List<T> items, long count, Function<T, String> text) {
+        return items.stream().limit(MOST_NAMED).map(text).collect(Collectors.joining("; "))
+                + (count > MOST_NAMED ? "; and " + (count - MOST_NAMED) + " more" : "");
+    }
+}

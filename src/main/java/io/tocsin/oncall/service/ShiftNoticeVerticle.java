@@ -1,0 +1,284 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.bus.LogFamily;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Silence;
+import io.tocsin.model.Takeover;
+import io.tocsin.model.Text;
+import io.tocsin.model.WayKind;
+import io.tocsin.oncall.Duty;
+import io.tocsin.oncall.KnownDuties;
+import io.tocsin.oncall.KnownDuties.News;
+import io.tocsin.oncall.KnownDuties.Plan;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.oncall.OnCallSettings.Rota;
+import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.oncall.PersonWays;
+import io.tocsin.platform.call.Port;
+import io.tocsin.store.DocumentStore;
+import io.tocsin.store.History;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells people of their shifts and of changes to them, never by a call. A notice is noted in the store before it is sent, so no other
+ * member and no restart sends it again; it is lost if the member ends in between.
+ */
+public final class ShiftNoticeVerticle extends VerticleBase {
+    private static final Logger LOG = LoggerFactory.getLogger(ShiftNoticeVerticle.class);
+    private static final Duration PERIOD = Duration.ofSeconds(30);
+    private static final Duration AHEAD = Duration.ofDays(92);
+    private static final Duration RETRY_AFTER = Duration.ofMinutes(15);
+    private static final int MAX_ATTEMPTS = 3;
+
+    /** The night of a person without quiet hours. */
+    private static final LocalTime EVENING = LocalTime.of(22, 0);
+
+    private static final LocalTime MORNING = LocalTime.of(7, 0);
+
+    private final OnCall onCall;
+    private final DocumentStore documents;
+    private final History history;
+    private final Supplier<List<Silence>> silences;
+    private final BooleanSupplier inCharge;
+    private final Supplier<Instant> clock;
+    private final BiConsumer<Duration, Runnable> every;
+    private final TestMessages messages;
+
+    private volatile Set<String> incidentReceivers = Set.of();
+    private boolean looking;
+    private boolean failing;
+
+    /** Whether the document is known to be removed, as notices are off; when they are switched on, nothing earlier is news. */
+    private boolean cleared;
+
+    private Outlook outlook;
+
+    /** The duties of all people from the beginning of a day on, and what they follow from. */
+    private record Outlook(
+            Map<String, Rota> rotas, List<Takeover> takeovers, Instant until, Map<String, List<Duty>> duties) {}
+
+    /** @param before what the person knew without it */
+    private record Notice(String person, String text, KnownDuties before, int failures) {}
+
+    /** The document as it was read and as it is to be, each null for none, and what may be sent once that is stored. */
+    private record Step(String read, String next, List<Notice> notices) {}
+
+    /**
+     * For one member.
+     *
+     * @param inCharge whether this member sends the notices at present; members may differ in their view for a moment
+     * @param every repeats an action at an interval of that clock, until the verticle ends
+     */
+    public ShiftNoticeVerticle(
+            OnCall onCall,
+            DocumentStore documents,
+            History history,
+            Supplier<List<Silence>> silences,
+            BooleanSupplier inCharge,
+            Supplier<Instant> clock,
+            BiConsumer<Duration, Runnable> every,
+            Port<TestMessages> testMessages) {
+        this.onCall = onCall;
+        this.documents = documents;
+        this.history = history;
+        this.silences = silences;
+        this.inCharge = inCharge;
+        this.clock = clock;
+        this.every = every;
+        this.messages = testMessages.caller(SendResult.LONGEST);
+    }
+
+    /** Leaves out these receivers from now on: a notice would open an incident there, which may ring a phone. Any thread. */
+    public void avoid(Set<String> keepingIncidents) {
+        incidentReceivers = Set.copyOf(keepingIncidents);
+    }
+
+    @Override
+    public Future<?> start() {
+        every.accept(PERIOD, this::look);
+        look();
+        return Future.succeededFuture();
+    }
+
+    private void look() {
+        OnCallSettings settings = onCall.settings();
+        if (looking || !inCharge.getAsBoolean() || cleared && !settings.shiftNotices()) {
+            return;
+        }
+        looking = true;
+        context.executeBlocking(() -> step(settings, clock.get()))
+                .compose(this::commit)
+                .onComplete(done -> {
+                    looking = false;
+                    cleared = done.succeeded() && !settings.shiftNotices();
+                    if (done.succeeded()) {
+                        done.result().forEach(this::send);
+                    } else if (!failing && settings.shiftNotices()) {
+                        LOG.warn(
+                                LogFamily.FAILURE,
+                                "⚠️ notices about shifts are delayed: {}",
+                                Text.clean(String.valueOf(done.cause().getMessage())));
+                    }
+                    failing = done.failed();
+                });
+    }
+
+    /** Blocks. */
+    private Step step(OnCallSettings settings, Instant now) {
+        String read = documents.read(ShiftNoticeDocument.NAME);
+        if (!settings.shiftNotices()) {
+            return new Step(read, null, List.of());
+        }
+        updateOutlook(settings.rotas(), now);
+        ShiftNoticeDocument former = new ShiftNoticeDocument(read);
+        ShiftNoticeDocument next = new ShiftNoticeDocument(read);
+        next.lookedUntil(outlook.until);
+        Set<String> people = new TreeSet<>(former.people());
+        people.addAll(outlook.duties.keySet());
+        people.removeIf(person -> former.awaitsRetry(person, now));
+        List<Notice> notices = new ArrayList<>();
+        for (String person : people) {
+            Plan plan = new Plan(
+                    person,
+                    outlook.duties.getOrDefault(person, List.of()),
+                    outlook.until,
+                    outlook.takeovers,
+                    night(person));
+            KnownDuties known = read == null ? KnownDuties.of(plan, now) : former.known(person);
+            News news = known.news(plan, now);
+            next.set(person, news.known());
+            if (!news.isEmpty()) {
+                String text = new ShiftNoticeText(plan, now).of(news, history, silences.get());
+                notices.add(new Notice(person, text, known, former.failures(person)));
+            }
+        }
+        if (!notices.isEmpty()) {
+            next.sign(UUID.randomUUID().toString());
+        }
+        return new Step(read, next.text(), notices);
+    }
+
+    private void updateOutlook(Map<String, Rota> rotas, Instant now) {
+        Instant today = now.truncatedTo(ChronoUnit.DAYS);
+        Instant until = today.plus(AHEAD);
+        List<Takeover> takeovers = onCall.takeovers();
+        if (outlook == null
+                || !outlook.until.equals(until)
+                || !outlook.rotas.equals(rotas)
+                || !outlook.takeovers.equals(takeovers)) {
+            outlook = new Outlook(rotas, takeovers, until, Duty.byPerson(rotas.values(), takeovers, today, until));
+        }
+    }
+
+    /** A person who is only a receiver has the time zone of a rota. */
+    private QuietHours night(String person) {
+        Optional<PersonWays> ways = onCall.ways(person);
+        ZoneId zone = ways.map(PersonWays::zone)
+                .or(() -> outlook.rotas.values().stream().findFirst().map(Rota::zone))
+                .orElse(ZoneOffset.UTC);
+        return ways.map(one -> new PersonWays(
+                        person, one.configured(), one.configured().completed(one.stored())))
+                .map(PersonWays::quietHours)
+                .orElseGet(() -> new QuietHours(EVENING, MORNING, zone));
+    }
+
+    /** The notices of a step; none if another member has changed the document since it was read. */
+    private Future<List<Notice>> commit(Step step) {
+        if (Objects.equals(step.read, step.next)) {
+            return Future.succeededFuture(List.of());
+        }
+        return Future.fromCompletionStage(
+                        documents.update(
+                                ShiftNoticeDocument.NAME,
+                                present -> Objects.equals(present, step.read) ? step.next : present),
+                        context)
+                .map(stored -> Objects.equals(stored, step.next) ? step.notices : List.of());
+    }
+
+    private void send(Notice notice) {
+        // what the person keeps for critical alerts comes last, after that only what the person has not chosen
+        Stream<String> chosen = onCall.get().contacts(notice.person).stream()
+                .sorted(Comparator.comparing(contact -> !contact.takes(Severity.WARNING)))
+                .map(Contact::receiver);
+        Stream<String> others = onCall.ways(notice.person).stream()
+                .flatMap(ways ->
+                        ways.offered().stream().filter(one -> ways.problem(one).isEmpty()));
+        List<String> receivers = Stream.concat(chosen, others)
+                .distinct()
+                .filter(one -> !one.equals(WayKind.CALL.receiver(notice.person)) && !incidentReceivers.contains(one))
+                .toList();
+        send(notice, receivers);
+    }
+
+    /** Sends it to the first receiver that accepts it. */
+    private void send(Notice notice, List<String> receivers) {
+        if (receivers.isEmpty()) {
+            undelivered(notice);
+            return;
+        }
+        String receiver = receivers.get(0);
+        PlainText text = onCall.ways(notice.person)
+                .map(ways -> WayReports.text(ways, receiver, PlainText.Purpose.NOTICE, notice.text))
+                .orElseGet(() -> new PlainText(PlainText.Purpose.NOTICE, notice.text, null));
+        SendResult.of(messages, receiver, text).onSuccess(result -> {
+            if (result.state() == SendResult.State.FAILED) {
+                send(notice, receivers.subList(1, receivers.size()));
+            } else {
+                LOG.info(LogFamily.ACTION, "📅 {} was told of shifts by {}", notice.person, receiver);
+            }
+        });
+    }
+
+    private void undelivered(Notice notice) {
+        int failures = notice.failures + 1;
+        boolean again = failures < MAX_ATTEMPTS;
+        LOG.warn(
+                LogFamily.FAILURE,
+                "⚠️ {} could not be told of shifts, as no contact method other than a call accepted the notice; {}",
+                notice.person,
+                again ? "trying again in " + Text.duration(RETRY_AFTER) : "giving up");
+        if (again) {
+            Instant retryAt = clock.get().plus(RETRY_AFTER);
+            documents
+                    .update(ShiftNoticeDocument.NAME, text -> {
+                        if (text == null) {
+                            return null;
+                        }
+                        ShiftNoticeDocument document = new ShiftNoticeDocument(text);
+                        document.setUndelivered(notice.person, notice.before, failures, retryAt);
+                        return document.text();
+                    })
+                    .exceptionally(unstored -> {
+                        LOG.warn(
+                                LogFamily.FAILURE,
+                                "⚠️ the notice to {} is given up, as the store is unavailable",
+                                notice.person);
+                        return null;
+                    });
+        }
+    }
+}

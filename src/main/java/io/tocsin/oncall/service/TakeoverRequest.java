@@ -1,0 +1,134 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.bus.CommandKeys;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Takeover;
+import io.tocsin.model.Text;
+import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.Recipients;
+import io.tocsin.platform.call.RequestFields;
+import io.vertx.core.json.JsonObject;
+import java.text.Normalizer;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/** Reads and checks the request to take over. Errors are {@link IllegalArgumentException}s for its sender. */
+record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients recipients, Instant now) {
+    private static final int MAX_NAME = 256;
+
+    @Limit("days of a takeover")
+    private static final int LONGEST_DAYS = 366;
+
+    /** The rota that the shipped rules name. */
+    private static final String USUAL = "oncall";
+
+    Takeover read() {
+        String createdBy = RequestFields.text(body, "created_by", MAX_NAME, true);
+        String rota = rota(settings, RequestFields.text(body, "rota", MAX_NAME, false));
+        Instant present = now.truncatedTo(ChronoUnit.SECONDS);
+        Instant startsAt = body.getValue(key("from")) == null ? present : time(key("from"), rota, present);
+        startsAt = startsAt.isBefore(present) ? present : startsAt;
+        Instant endsAt = end(rota, startsAt);
+        if (!endsAt.isAfter(startsAt) || endsAt.isAfter(startsAt.plus(Duration.ofDays(LONGEST_DAYS)))) {
+            throw new IllegalArgumentException(
+                    key("until") + ": " + endsAt + " is not within a year after " + startsAt);
+        }
+        return new Takeover(UUID.randomUUID().toString(), rota, person(createdBy), startsAt, endsAt, createdBy, now);
+    }
+
+    /** The rota that a request names, or means if the name is null or empty. */
+    static String rota(OnCallSettings settings, String name) {
+        Set<String> rotas = settings.rotas().keySet();
+        if (rotas.isEmpty()) {
+            throw new IllegalArgumentException("there is no rota; add one below oncall.rotas in the configuration");
+        }
+        String rota = name == null ? "" : name;
+        if (rota.isEmpty() && (rotas.size() == 1 || rotas.contains(USUAL))) {
+            return rotas.size() == 1 ? rotas.iterator().next() : USUAL;
+        }
+        if (!rotas.contains(rota)) {
+            throw new IllegalArgumentException("rota: " + found(rota) + "; there are " + String.join(", ", rotas));
+        }
+        return rota;
+    }
+
+    /** The person named, else the sender: the account or the user before {@code @host}. */
+    private String person(String createdBy) {
+        String given = RequestFields.text(body, "person", MAX_NAME, false);
+        String name = given.isEmpty() ? createdBy.replaceFirst("@.*", "") : given;
+        List<String> allowed =
+                recipients.people().stream().filter(recipients::reaches).toList();
+        return allowed.stream()
+                .filter(person -> composed(person).equalsIgnoreCase(composed(name)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "person: " + refusal(name, given.isEmpty()) + "; allowed: " + String.join(", ", allowed)));
+    }
+
+    private String refusal(String name, boolean sender) {
+        boolean known =
+                recipients.people().stream().anyMatch(person -> composed(person).equalsIgnoreCase(composed(name)));
+        return (sender ? "is missing, and the sender " : "")
+                + Text.quoted(name, 60)
+                + (known ? " has no receiver" : " is not in oncall.people");
+    }
+
+    /** An accented letter can be typed as one character or as two. */
+    private static String composed(String name) {
+        return Normalizer.normalize(name, Normalizer.Form.NFC);
+    }
+
+    /** A key under the name that the request uses. */
+    private String key(String name) {
+        return CommandKeys.TAKEOVER.written(body, name);
+    }
+
+    private Instant end(String rota, Instant startsAt) {
+        Object span = body.getValue("for");
+        if ((span == null) == (body.getValue(key("until")) == null)) {
+            throw new IllegalArgumentException("for: " + (span == null ? "is missing" : "cannot be combined with until")
+                    + "; set either for, such as 6h, or until, such as 18:00");
+        }
+        if (span == null) {
+            return time(key("until"), rota, startsAt);
+        }
+        try {
+            return startsAt.plus(Text.duration(span.toString()));
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException invalid) {
+            throw new IllegalArgumentException("for: " + invalid.getMessage(), invalid);
+        }
+    }
+
+    /** A time, or the next time of day after another in the zone of the rota. */
+    private Instant time(String field, String rota, Instant after) {
+        String text = body.getValue(field).toString();
+        try {
+            if (!text.matches("\\d{1,2}:\\d\\d")) {
+                return RequestFields.time(text).truncatedTo(ChronoUnit.SECONDS);
+            }
+            ZoneId zone = settings.rotas().get(rota).zone();
+            ZonedDateTime day = after.atZone(zone);
+            LocalTime time = LocalTime.parse(text.length() == 4 ? "0" + text : text);
+            Instant today = day.toLocalDate().atTime(time).atZone(zone).toInstant();
+            return today.isAfter(after)
+                    ? today
+                    : day.toLocalDate().plusDays(1).atTime(time).atZone(zone).toInstant();
+        } catch (DateTimeException invalid) {
+            throw new IllegalArgumentException(
+                    field + ": " + found(text) + "; allowed: times such as 18:00 or 2026-03-01T18:00:00+01:00",
+                    invalid);
+        }
+    }
+
+    private static String found(String text) {
+        return text.isEmpty() ? "is missing" : "found " + Text.quoted(text, 40);
+    }
+}

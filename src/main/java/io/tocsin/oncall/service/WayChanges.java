@@ -1,0 +1,318 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.bus.Failure;
+import io.tocsin.bus.LogFamily;
+import io.tocsin.membership.Feature;
+import io.tocsin.model.DidYouMean;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Text;
+import io.tocsin.model.WayKind;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.oncall.PersonSettings;
+import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.oncall.PersonWays;
+import io.tocsin.oncall.StoredWays.Choice;
+import io.tocsin.oncall.service.PlainText.Purpose;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.store.OlderMembers;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.json.JsonObject;
+import java.security.SecureRandom;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks and stores what people choose, confirms their numbers, and tests their ways. Codes, tries and tests are counted in the
+ * store, so their limits hold for all members together and across restarts.
+ */
+final class WayChanges implements WayRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(WayChanges.class);
+
+    @Limit("codes that are sent to confirm the phone number of a person, in 24 hours")
+    private static final int MAX_CODES = 10;
+
+    @Limit("tests of the ways of a person, in an hour")
+    private static final int MAX_TESTS = 6;
+
+    /** A test whose results are missing for longer, perhaps as its member has stopped, does not prevent the next one. */
+    private static final Duration USUAL_TEST = Duration.ofMinutes(2);
+
+    private final SecureRandom random = new SecureRandom();
+    private final OnCall onCall;
+    private final PersonStore store;
+    private final TestMessages messages;
+    private final Supplier<Instant> clock;
+    private final OlderMembers older;
+
+    WayChanges(OnCall onCall, PersonStore store, TestMessages messages, Supplier<Instant> clock, OlderMembers older) {
+        this.older = older;
+        this.onCall = onCall;
+        this.store = store;
+        this.messages = messages;
+        this.clock = clock;
+    }
+
+    @Override
+    public Future<JsonObject> show(String person) {
+        return store.describe(person, clock.get());
+    }
+
+    /** Runs a change for a configured person, and returns the person. */
+    private Future<JsonObject> then(String person, Function<PersonWays, Future<?>> change) {
+        return older.require(List.of(Feature.CONTACT_METHODS))
+                .compose(supported -> store.find(person))
+                .compose(ways -> change.apply(ways).mapEmpty())
+                .compose(done -> show(person));
+    }
+
+    /** Changes the document of a person; the change returns why it refuses, or null. */
+    private Future<Void> unlessRefused(String person, Function<PersonDocument, ReplyException> change) {
+        return store.change(person, change)
+                .compose(refusal -> refusal == null ? Future.succeededFuture() : Future.failedFuture(refusal));
+    }
+
+    /** The value of a field; the reason of an {@link IllegalArgumentException} becomes a refusal that names the field. */
+    private static <T> T field(String name, Supplier<T> value) {
+        try {
+            return value.get();
+        } catch (IllegalArgumentException invalid) {
+            throw Refusals.of(Failure.INVALID, name + ": " + Text.clean(invalid.getMessage()));
+        }
+    }
+
+    @Override
+    public Future<JsonObject> choose(String person, List<String> ways, String quietHours, String zone) {
+        return then(person, known -> {
+            ZoneId where = zone == null ? known.zone() : field("time_zone", () -> zone(zone));
+            boolean neverQuiet = QuietHours.NONE.equals(quietHours);
+            Choice choice = new Choice(
+                    field("ways", () -> contacts(known, ways)),
+                    quietHours == null || neverQuiet
+                            ? null
+                            : field("quiet_hours", () -> QuietHours.parse(quietHours, where)),
+                    where,
+                    neverQuiet);
+            boolean conditions = neverQuiet || choice.contacts().stream().anyMatch(one -> one.least() != null);
+            return older.require(conditions ? List.of(Feature.CONTACT_CONDITIONS) : List.of())
+                    .compose(supported -> store.changeWays(person, stored -> stored.with(choice)));
+        });
+    }
+
+    private static ZoneId zone(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException unknown) {
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" is not a time zone; allowed: UTC, Europe/Vienna, +02:00, …", unknown);
+        }
+    }
+
+    private static List<Contact> contacts(PersonWays person, List<String> texts) {
+        List<String> offered = person.offered();
+        List<Contact> contacts = new ArrayList<>();
+        for (String text : texts) {
+            Contact written = Contact.parse(text, "way");
+            String name = written.receiver();
+            String receiver = offered.contains(name) ? name : person.name() + "/" + name;
+            if (!offered.contains(receiver)) {
+                List<String> allowed = offered.stream()
+                        .map(one -> WayKind.of(one).map(WayKind::wire).orElse(one))
+                        .toList();
+                throw new IllegalArgumentException(
+                        name + " is not set up for " + person.name() + DidYouMean.hint(name, allowed));
+            }
+            if (contacts.stream().anyMatch(one -> one.receiver().equals(receiver))) {
+                throw new IllegalArgumentException("lists " + name + " more than once; every 10m repeats a way");
+            }
+            contacts.add(written.to(receiver));
+        }
+        return contacts;
+    }
+
+    @Override
+    public Future<JsonObject> resetWays(String person) {
+        return then(person, known -> store.changeWays(person, stored -> stored.with(null)));
+    }
+
+    @Override
+    public Future<JsonObject> sendCode(String person, String written, WayKind asked) {
+        return then(person, known -> {
+            String number = field("phone", () -> PersonSettings.number(written));
+            ReplyException foreign = unlessAllowed(number);
+            if (foreign != null) {
+                throw foreign;
+            }
+            WayKind way = (asked == null ? Stream.of(WayKind.SMS, WayKind.CALL) : Stream.of(asked))
+                    .filter(known.configured().ways()::contains)
+                    .findFirst()
+                    .orElseThrow(() -> Refusals.of(
+                            Failure.CONFLICT,
+                            "the code cannot be sent: the section phone of the configuration does not set that up"));
+            Instant now = clock.get();
+            String code = String.format(Locale.ROOT, "%06d", random.nextInt(1_000_000));
+            PendingNumber pending = new PendingNumber(
+                    number, PendingNumber.hash(code, now), now, 0, SendResult.sending(way.receiver(person)));
+            return unlessRefused(person, document -> {
+                        Instant next = document.count("codes", MAX_CODES, Duration.ofHours(24), now);
+                        if (next != null) {
+                            return tooMany(MAX_CODES + " codes were sent in 24 hours", next, now);
+                        }
+                        document.set(pending);
+                        return null;
+                    })
+                    .onSuccess(stored ->
+                            send(person, pending, way == WayKind.CALL ? String.join(" ", code.split("")) : code));
+        });
+    }
+
+    /** The refusal of a number that {@code oncall.country_codes} does not allow; else null. */
+    private ReplyException unlessAllowed(String number) {
+        List<String> codes = onCall.settings().countryCodes();
+        if (codes == null || codes.stream().anyMatch(number::startsWith)) {
+            return null;
+        }
+        return Refusals.of(
+                Failure.INVALID,
+                "phone: has a country code that is not in oncall.country_codes; allowed: "
+                        + (codes.isEmpty() ? "none" : String.join(", ", codes)));
+    }
+
+    private void send(String person, PendingNumber pending, String code) {
+        PlainText text = new PlainText(Purpose.CODE, "Your code for Tocsin is " + code + ".", pending.number());
+        SendResult.of(messages, pending.result().receiver(), text)
+                .compose(result -> store.change(person, document -> {
+                    PendingNumber present = document.pending();
+                    if (present != null && present.codeHash().equals(pending.codeHash())) {
+                        document.set(present.with(result));
+                    }
+                    return null;
+                }))
+                .onFailure(fault -> unrecorded(person, fault));
+    }
+
+    private static ReplyException tooMany(String what, Instant next, Instant now) {
+        Duration wait =
+                Duration.ofMinutes(Duration.between(now, next).plusSeconds(59).toMinutes());
+        return Refusals.of(Failure.CONFLICT, what + "; try again in " + Text.duration(wait));
+    }
+
+    @Override
+    public Future<JsonObject> confirm(String person, String code) {
+        Instant now = clock.get();
+        return then(person, known -> unlessRefused(person, document -> confirm(document, code.replace(" ", ""), now)));
+    }
+
+    private ReplyException confirm(PersonDocument document, String code, Instant now) {
+        PendingNumber pending = document.pending();
+        if (pending == null || !pending.isOpen(now)) {
+            return Refusals.of(Failure.CONFLICT, "no code is valid any more; have a new one sent");
+        }
+        // the list may have changed since the code was sent
+        ReplyException foreign = unlessAllowed(pending.number());
+        if (foreign != null) {
+            return foreign;
+        }
+        if (!PendingNumber.hash(code, pending.sentAt()).equals(pending.codeHash())) {
+            document.set(pending.afterWrongTry());
+            int left = PendingNumber.MAX_TRIES - pending.wrongTries() - 1;
+            return Refusals.of(
+                    Failure.INVALID,
+                    "code: is wrong; "
+                            + (left == 0
+                                    ? "have a new one sent"
+                                    : left == 1 ? "1 try is left" : left + " tries are left"));
+        }
+        document.set((PendingNumber) null);
+        document.set(document.ways()
+                .withPhone(pending.number())
+                .with(WayKind.SMS, null)
+                .with(WayKind.CALL, null));
+        return null;
+    }
+
+    @Override
+    public Future<JsonObject> removeNumber(String person) {
+        return then(
+                person,
+                known -> store.change(person, document -> {
+                    document.set((PendingNumber) null);
+                    document.set(document.ways().withPhone(null));
+                    return null;
+                }));
+    }
+
+    @Override
+    public Future<JsonObject> test(String person) {
+        return then(person, known -> {
+            Instant now = clock.get();
+            WayTestResults test = new WayTestResults(
+                    now,
+                    known.contacts().stream()
+                            .map(Contact::receiver)
+                            .distinct()
+                            .map(one -> begun(known, one))
+                            .toList());
+            return unlessRefused(person, document -> begin(document, test, now))
+                    .onSuccess(stored -> test.results().stream()
+                            .filter(one -> one.state() == SendResult.State.SENDING)
+                            .forEach(one -> test(known, one.receiver(), now)));
+        });
+    }
+
+    /** What has reported a failure is tried again; what is not set up cannot be tried. */
+    private static SendResult begun(PersonWays person, String receiver) {
+        boolean failing = person.failing().keySet().stream()
+                .anyMatch(one -> one.receiver().equals(receiver));
+        return person.problem(receiver)
+                .filter(problem -> !failing || problem.equals(PersonWays.NO_DEVICE))
+                .map(problem -> SendResult.failed(receiver, problem))
+                .orElse(SendResult.sending(receiver));
+    }
+
+    private static ReplyException begin(PersonDocument document, WayTestResults test, Instant now) {
+        WayTestResults last = document.test();
+        if (last != null
+                && last.at().plus(USUAL_TEST).isAfter(now)
+                && last.results().stream().anyMatch(one -> one.state() == SendResult.State.SENDING)) {
+            return Refusals.of(Failure.CONFLICT, "a test is under way; wait for its results");
+        }
+        Instant next = document.count("tests", MAX_TESTS, Duration.ofHours(1), now);
+        if (next != null) {
+            return tooMany("there were " + MAX_TESTS + " tests in an hour", next, now);
+        }
+        document.set(test);
+        return null;
+    }
+
+    private void test(PersonWays person, String receiver, Instant begun) {
+        String text = "This is a test of how Tocsin reaches " + person.name() + ". Nothing is wrong.";
+        SendResult.of(messages, receiver, WayReports.text(person, receiver, Purpose.TEST, text))
+                .compose(result -> store.change(person.name(), document -> {
+                    if (document.test().at().equals(begun)) {
+                        document.set(document.test().with(result));
+                    }
+                    return null;
+                }))
+                .onFailure(fault -> unrecorded(person.name(), fault));
+    }
+
+    private static void unrecorded(String person, Throwable fault) {
+        LOG.warn(
+                LogFamily.FAILURE,
+                "❌ the result of a message to {} could not be stored: {}",
+                person,
+                Text.clean(String.valueOf(fault.getMessage())));
+    }
+}

@@ -1,0 +1,21 @@
+package io.tocsin.oncall.service;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A test of all ways of a person.
+ *
+ * @param at when it began
+ * @param results in the order of the ways
+ */
+record WayTestResults(Instant at, List<SendResult> results) {
+    /** The same with the result of one way. */
+    WayTestResults with(SendResult result) {
+        return new WayTestResults(
+                at,
+                results.stream()
+                        .map(one -> one.receiver().equals(result.receiver()) ? result : one)
+                        .toList());
+    }
+}

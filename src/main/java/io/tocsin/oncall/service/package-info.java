@@ -1,0 +1,4 @@
+/**
+ * Stores and serves what people change while Tocsin runs: overrides, contact methods and calendar feeds.
+ */
+package io.tocsin.oncall.service;

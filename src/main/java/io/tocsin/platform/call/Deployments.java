@@ -1,0 +1,116 @@
+package io.tocsin.platform.call;
+
+import io.tocsin.bus.LogFamily;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deploys verticles one after the other and undeploys them in the reverse order. */
+public final class Deployments implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Deployments.class);
+    private static final long START_SECONDS = 60;
+    private static final long END_SECONDS = 3;
+
+    private final Deque<String> deployed = new ArrayDeque<>();
+    private final Map<String, Kept> kept = new HashMap<>();
+    private Vertx vertx;
+
+    /** A deployed verticle, and what it was made of. */
+    private record Kept(Object settings, String id) {}
+
+    public void on(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
+    public void deploy(Deployable verticle) throws StartFailure {
+        deployed.push(await(vertx.deployVerticle(verticle), name(verticle)));
+    }
+
+    /**
+     * Has a verticle run under a key, in the place of one that was made of other settings; one with equal settings is not
+     * touched. These verticles are undeployed first, all at the same time.
+     *
+     * @param settings all that the verticle is made of; null for no verticle
+     */
+    public void keep(String key, Object settings, Supplier<? extends Deployable> verticle) throws StartFailure {
+        Kept former = kept.get(key);
+        if (Objects.equals(settings, former == null ? null : former.settings())) {
+            return;
+        }
+        remove(key);
+        if (settings != null) {
+            Deployable next = verticle.get();
+            kept.put(key, new Kept(settings, await(vertx.deployVerticle(next), name(next))));
+        }
+    }
+
+    /** Undeploys the verticle of a key, if there is one. */
+    public void remove(String key) {
+        Kept former = kept.remove(key);
+        if (former != null) {
+            undeploy(List.of(former.id()));
+        }
+    }
+
+    private static String name(Deployable verticle) {
+        return "part " + verticle.getClass().getSimpleName().replace("Verticle", "");
+    }
+
+    public static <T> T await(Future<T> future) throws StartFailure {
+        return await(future, "answer");
+    }
+
+    /**
+     * Waits for a minute at most.
+     *
+     * @param what what is waited for, named if a minute is not enough
+     */
+    public static <T> T await(Future<T> future, String what) throws StartFailure {
+        try {
+            return future.toCompletionStage().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException fault) {
+            throw new StartFailure(reason(fault.getCause()), fault.getCause());
+        } catch (TimeoutException fault) {
+            throw new StartFailure(what + ": not ready within " + START_SECONDS + " s", fault);
+        } catch (InterruptedException fault) {
+            Thread.currentThread().interrupt();
+            throw new StartFailure("interrupted", fault);
+        }
+    }
+
+    public static String reason(Throwable fault) {
+        return fault.getMessage() == null ? fault.getClass().getSimpleName() : fault.getMessage();
+    }
+
+    @Override
+    public void close() {
+        undeploy(kept.values().stream().map(Kept::id).toList());
+        kept.clear();
+        while (!deployed.isEmpty()) {
+            undeploy(List.of(deployed.pop()));
+        }
+    }
+
+    private void undeploy(List<String> ids) {
+        Future<?> gone = Future.join(ids.stream().map(id -> vertx.undeploy(id)).toList());
+        try {
+            gone.toCompletionStage().toCompletableFuture().get(END_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException fault) {
+            LOG.warn(LogFamily.FAILURE, "❌ a part did not stop in time: {}", reason(fault));
+        } catch (InterruptedException fault) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

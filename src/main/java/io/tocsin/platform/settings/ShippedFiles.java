@@ -1,0 +1,57 @@
+package io.tocsin.platform.settings;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The files that come with Tocsin and are meant to be edited: rules with their scenarios, runbooks, configuration. */
+public final class ShippedFiles {
+    private static final String ROOT = "/io/tocsin/shipped";
+
+    private ShippedFiles() {}
+
+    /**
+     * The shipped files below a folder, by their path with slashes.
+     *
+     * @param below {@code rules}, or empty for all
+     * @throws IOException if the program's own file cannot be read
+     */
+    public static synchronized Map<String, byte[]> read(String below) throws IOException {
+        URL place = ShippedFiles.class.getResource(ROOT);
+        if (place == null) {
+            throw new IOException("this build of Tocsin contains no rules; build it with Maven");
+        }
+        try {
+            URI root = place.toURI();
+            if (!"jar".equals(root.getScheme())) {
+                return read(Path.of(root), below);
+            }
+            try (FileSystem jar = FileSystems.newFileSystem(root, Map.of())) {
+                return read(jar.getPath(ROOT), below);
+            }
+        } catch (URISyntaxException impossible) {
+            throw new IOException(impossible);
+        }
+    }
+
+    private static Map<String, byte[]> read(Path root, String below) throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
+        List<Path> found;
+        try (Stream<Path> all = Files.walk(root.resolve(below))) {
+            found = all.filter(Files::isRegularFile).toList();
+        }
+        for (Path file : found) {
+            files.put(root.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+        }
+        return files;
+    }
+}

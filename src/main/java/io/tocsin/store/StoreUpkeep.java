@@ -1,0 +1,50 @@
+package io.tocsin.store;
+
+import io.tocsin.bus.LogFamily;
+import io.tocsin.model.Text;
+import io.tocsin.platform.call.Deployments;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes what is past its retention, and converts the alerts that an earlier version stored, while the store is in use. */
+public final class StoreUpkeep {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreUpkeep.class);
+    private static final Duration PURGE_EVERY = Duration.ofHours(1);
+    private static final Duration TRIM_EVERY = Duration.ofMinutes(1);
+
+    private final Vertx vertx;
+    private final Store store;
+    private final Clock clock;
+
+    public StoreUpkeep(Vertx vertx, Store store, Clock clock) {
+        this.vertx = vertx;
+        this.store = store;
+        this.clock = clock;
+    }
+
+    public void start() {
+        long soon = TRIM_EVERY.toMillis();
+        vertx.setPeriodic(soon, soon, any -> repeated(store::trimDiagnostics));
+        vertx.setPeriodic(soon, soon, any -> repeated(store::packOldAlerts));
+        vertx.setPeriodic(soon, PURGE_EVERY.toMillis(), any -> purge());
+    }
+
+    /** The next attempt follows within a minute, and the hourly one logs a failure that lasts. */
+    private void repeated(Callable<Integer> work) {
+        vertx.executeBlocking(work)
+                .onFailure(fault -> LOG.debug("repeated in a minute: {}", Deployments.reason(fault)));
+    }
+
+    Future<Integer> purge() {
+        return vertx.executeBlocking(() -> store.purge(clock.instant()))
+                .onFailure(fault -> LOG.warn(
+                        LogFamily.FAILURE,
+                        "❌ expired rows were not deleted, repeated in an hour: {}",
+                        Text.clean(Deployments.reason(fault))));
+    }
+}

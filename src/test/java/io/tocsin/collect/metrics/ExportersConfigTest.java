@@ -1,0 +1,146 @@
+package io.tocsin.collect.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.tocsin.collect.metrics.ExporterSettings.Computed;
+import io.tocsin.collect.metrics.ExporterSettings.Term;
+import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.ConfigOrigin;
+import io.tocsin.config.ConfigProblem;
+import io.tocsin.config.ConfigProblems;
+import io.tocsin.config.LoadedConfig;
+import io.tocsin.config.Overrides;
+import io.tocsin.config.Settings;
+import io.tocsin.model.LabelMatcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExportersConfigTest {
+    @TempDir
+    Path folder;
+
+    private Path exporter;
+
+    @BeforeEach
+    void project() throws IOException {
+        Files.writeString(folder.resolve("tocsin.yaml"), "rehearse: false\n");
+        exporter = Files.createDirectories(folder.resolve("exporters")).resolve("shop.yaml");
+    }
+
+    private ExporterSettings load() throws ConfigProblems {
+        return ConfigLoader.load(folder.resolve("tocsin.yaml"), Map.of(), Map.of(), new Overrides(null, null))
+                .settings()
+                .sources()
+                .exporters();
+    }
+
+    @Test
+    void filesBesideTheConfigurationReplaceTheShippedOnes() throws Exception {
+        Files.writeString(exporter, """
+                drop: [shop_debug_*]
+                metric:
+                  shop_cache_percent:
+                    used: max(shop_a{tier="a,b", kind!~"x|y"} + shop_b?, shop_c - shop_d)
+                    total: shop_limit
+                """);
+        ExporterSettings read = load();
+        assertThat(read.drop()).containsExactly("shop_debug_*");
+        Computed percent = read.computed().get(0);
+        assertThat(percent.used())
+                .isEqualTo(List.of(
+                        List.of(
+                                new Term(
+                                        "shop_a",
+                                        List.of(
+                                                LabelMatcher.equal("tier", "a,b"),
+                                                new LabelMatcher("kind", "x|y", true, false)),
+                                        false,
+                                        false),
+                                new Term("shop_b", List.of(), false, true)),
+                        List.of(
+                                new Term("shop_c", List.of(), false, false),
+                                new Term("shop_d", List.of(), true, false))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dorp: [a]                                 | :1:1: exporters.shop.dorp: unknown key; did you mean drop?
+            resource_usage: {gpu: {used: a}}          | is not a resource; allowed: cpu, memory, disk, network
+            resource_usage: {cpu: {used: a}}          | exporters.shop.resource_usage.cpu: needs two of used, free and total
+            metric: {a: {value: 'b c'}}               | found "c"; allowed: names of metrics
+            metric: {a: {value: 'b{c}'}}              | found "c"; allowed: name=value
+            resource_usage: {disk: {used: a, free: b, datasets: c=d}} | has datasets and needs labels and one_per
+            metric: {a: {value: 'max()'}}             | found ""; allowed: names of metrics
+            metric: {a: {value: 'max(b,)'}}           | found ""; allowed: names of metrics
+            metric: {a: {value: 'b{c=~"("}'}}         | is not a regular expression
+            health_check: {a: {labels: {b: c}}}       | exporters.shop.health_check.a: needs value
+            """)
+    void mistakesNameTheirFile(String text, String problem) throws IOException {
+        Files.writeString(exporter, text);
+        ConfigProblems problems = catchThrowableOfType(ConfigProblems.class, this::load);
+        assertThat(problems.problems())
+                .singleElement()
+                .satisfies(found -> assertThat(found.toString())
+                        .startsWith(exporter + ":1:")
+                        .contains(problem));
+    }
+
+    @Test
+    void fileWithAnotherEndingIsNamed() throws Exception {
+        Path ignored = Files.writeString(exporter.resolveSibling("shop.yml"), "drop: [a]");
+        LoadedConfig read =
+                ConfigLoader.load(folder.resolve("tocsin.yaml"), Map.of(), Map.of(), new Overrides(null, null));
+        assertThat(read.warnings())
+                .extracting(ConfigProblem::toString)
+                .contains(ignored + ":1:1: exporters: this file is ignored; rename it to end with .yaml");
+    }
+
+    /** A restart, as after a crash, goes on without the reading or the file that has a mistake. */
+    @Test
+    void restartLeavesMistakesOut() throws Exception {
+        Files.writeString(exporter, "metric: {a: {value: b}, c: {value: d, except: ['!']}}");
+        Files.writeString(exporter.resolveSibling("torn.yaml"), "metric: {");
+        Settings settings = ConfigLoader.loadValidParts(
+                        folder.resolve("tocsin.yaml"), Map.of(), Map.of(), new Overrides(null, null))
+                .settings();
+        assertThat(settings.sources().exporters().computed())
+                .extracting(Computed::name)
+                .containsExactly("a");
+        assertThat(settings.mistakes())
+                .anySatisfy(line -> assertThat(line).contains("torn.yaml"))
+                .contains("ignored until a reload without these errors: exporters.shop.metric.c")
+                .allMatch(line -> line.contains(": exporters."));
+    }
+
+    @Test
+    void filesAreReadAgainForAReload() throws Exception {
+        Files.writeString(exporter, "drop: [a]");
+        ConfigOrigin origin = ConfigLoader.load(folder.resolve("tocsin.yaml"), Map.of(), Map.of(), Overrides.NONE)
+                .settings()
+                .origin();
+        Files.writeString(exporter, "drop: [b]");
+        assertThat(origin.reload().settings().sources().exporters()).isEqualTo(load());
+        assertThat(origin.reload().differences()).map(Object::toString).containsExactly("exporters.shop: changed");
+        Files.writeString(exporter, "drop: [a");
+        ConfigProblems problems = catchThrowableOfType(ConfigProblems.class, origin::reload);
+        assertThat(problems).hasMessageContaining("shop.yaml:1:");
+    }
+
+    @Test
+    void theProgramContainsAllShippedFiles() throws Exception {
+        try (Stream<Path> files = Files.list(Path.of("config/exporters"))) {
+            assertThat(files.map(file -> file.getFileName().toString().replace(".yaml", "")))
+                    .containsExactlyInAnyOrderElementsOf(ExportersReader.SHIPPED);
+        }
+    }
+}

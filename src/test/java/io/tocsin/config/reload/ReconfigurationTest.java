@@ -1,0 +1,153 @@
+package io.tocsin.config.reload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.Overrides;
+import io.tocsin.config.Settings;
+import io.tocsin.membership.Ownership;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.OnCallSettings.Rota;
+import io.tocsin.oncall.service.StoredRotas;
+import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.store.Store;
+import io.tocsin.store.StoreException;
+import io.tocsin.store.TestStores;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A configuration is in force as a whole or not at all. */
+class ReconfigurationTest {
+    private static final String FORMER = """
+            receivers:
+              ann: {type: log}
+              bob: {type: log}
+              pagerduty: {routing_key: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}
+            oncall: {rotas: {oncall: {people: [ann, bob], every: 1w, handover: "mon 09:00"}}}
+            """;
+
+    @TempDir
+    Path folder;
+
+    private final ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
+    private final List<String> stopped = new ArrayList<>();
+    private Store store;
+    private Settings former;
+    private OnCall onCall;
+    private Reconfiguration reconfiguration;
+    private Settings atFirstPart;
+
+    @BeforeEach
+    void start() throws Exception {
+        store = TestStores.sqlite(folder.resolve("data"));
+        former = settings(FORMER);
+        onCall = new OnCall(Reconfiguration.names(former.receivers(), any -> true), former.onCall());
+        StoredRotas.adopt(onCall, store.onCall(), clock.instant())
+                .toCompletableFuture()
+                .join();
+        reconfiguration = new Reconfiguration(former, onCall, store, stopped::add, null, clock);
+        reconfiguration.add(next -> atFirstPart = next);
+    }
+
+    @AfterEach
+    void end() {
+        reconfiguration.close();
+        store.close();
+    }
+
+    private Settings settings(String yaml) throws Exception {
+        Path file = Files.writeString(folder.resolve("tocsin.yaml"), yaml);
+        return ConfigLoader.load(file, Map.of(), Map.of(), new Overrides(null, folder.resolve("data")))
+                .settings();
+    }
+
+    /** Who is on call in each of the next weeks, by the rotas in the store. */
+    private List<String> shifts() {
+        Map<String, Rota> stored = StoredRotas.store(List.of(), onCall.get(), store.onCall(), clock.instant())
+                .toCompletableFuture()
+                .join();
+        onCall.replace(stored);
+        return List.of(0, 7, 14, 21, 28).stream()
+                .map(days -> onCall.get()
+                        .schedules()
+                        .get("oncall")
+                        .at(clock.instant().plus(Duration.ofDays(days))))
+                .toList();
+    }
+
+    @Test
+    void partThatFailsLeavesAllPartsAndTheRotasAsTheyWere() throws Exception {
+        List<String> shifts = shifts();
+        Settings next = settings(FORMER.replace("  bob:", "  cat: {type: log}\n  bob:")
+                .replace("[ann, bob]", shifts.get(0).equals("ann") ? "[ann, cat]" : "[bob, cat]"));
+        reconfiguration.add(given -> {
+            if (given == next) {
+                throw new IllegalStateException("cannot be deployed");
+            }
+        });
+        reconfiguration.started();
+
+        assertThatThrownBy(reconfiguration.apply(next).toCompletableFuture()::join)
+                .hasMessageContaining("cannot be deployed");
+        assertThat(atFirstPart).isSameAs(former);
+        assertThat(reconfiguration.inForce()).isSameAs(former);
+        assertThat(stopped).containsExactly("cat");
+        assertThat(shifts()).isEqualTo(shifts);
+    }
+
+    @Test
+    void databaseThatHangsDelaysNeitherAReloadNorAStop() throws Exception {
+        AtomicBoolean hangs = new AtomicBoolean();
+        CompletableFuture<Void> answers = new CompletableFuture<>();
+        AtomicInteger waiting = new AtomicInteger();
+        Store hanging = (Store) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Store.class}, (self, method, arguments) -> {
+                    if (hangs.get()) {
+                        waiting.incrementAndGet();
+                        answers.join();
+                        throw new StoreException("no answer", null);
+                    }
+                    return method.invoke(store, arguments);
+                });
+        reconfiguration.follow(
+                new FormerReceivers(hanging, Ownership.alone(null), null), (name, with, shared) -> {}, clock.instant());
+        reconfiguration.started();
+        hangs.set(true);
+        try {
+            clock.advance(Duration.ofSeconds(30));
+            await().until(() -> waiting.get() > 0);
+            Settings next = settings(FORMER.replace("  bob:", "  cat: {type: log}\n  bob:"));
+            await().until(reconfiguration.apply(next).toCompletableFuture()::isDone);
+            assertThat(reconfiguration.inForce()).isSameAs(next);
+            await().until(CompletableFuture.runAsync(reconfiguration::close)::isDone);
+            assertThat(waiting).as("reviews do not pile up").hasValue(1);
+        } finally {
+            answers.complete(null);
+        }
+    }
+
+    @Test
+    void anotherRoutingKeyUnderTheSameNameIsWarnedOf() throws Exception {
+        assertThat(reconfiguration.warnings(settings(FORMER.replace("aaaa", "bbbb"))))
+                .singleElement()
+                .asString()
+                .startsWith("receivers.pagerduty: incidents that are open");
+        assertThat(reconfiguration.warnings(settings(FORMER.replace("aaaa}", "aaaa, link: none}"))))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,218 @@
+package io.tocsin.monitor.owner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.bus.Address;
+import io.tocsin.bus.Failure;
+import io.tocsin.membership.Ownership;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Silence;
+import io.tocsin.monitor.lane.ClusterDirectory;
+import io.tocsin.monitor.lane.FixedOwnership;
+import io.tocsin.monitor.port.SilenceRequests;
+import io.tocsin.platform.call.TestPorts;
+import io.tocsin.silence.Silences;
+import io.tocsin.store.MemoryRecords;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Silences while no lane answers how many alerts they match. */
+@ExtendWith(VertxExtension.class)
+class SilenceVerticleTest {
+    private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
+
+    private final TestPorts ports = TestPorts.create();
+    private final SilenceRequests silences = ports.silences.caller();
+    private final MemoryRecords<Silence> store = new MemoryRecords<>(Silence::id);
+
+    private volatile int otherSchema = Integer.MAX_VALUE;
+
+    @BeforeEach
+    void deploy(Vertx vertx) {
+        deploy(vertx, Ownership.alone(null), ports);
+    }
+
+    /** Starts a member, and returns the silences that are in force there. */
+    private Silences deploy(Vertx vertx, Ownership ownership, TestPorts served) {
+        Silences inForce = new Silences(List.of());
+        ClusterDirectory directory = new ClusterDirectory(1, Set.of());
+        directory.replaceKnown(List.of("default"));
+        SilenceVerticle verticle = new SilenceVerticle(
+                inForce,
+                store,
+                directory,
+                ownership,
+                () -> NOW,
+                new SimpleMeterRegistry(),
+                served.silences,
+                served.queries);
+        vertx.deployVerticle(
+                        verticle.beside(feature -> feature.schema() > otherSchema ? List.of("old:5701") : List.of()))
+                .await();
+        return inForce;
+    }
+
+    private JsonObject add() {
+        return add("for", "1h");
+    }
+
+    private JsonObject add(String end, String value) {
+        return silences.add(new JsonObject()
+                        .put("matchers", JsonArray.of("node=n1"))
+                        .put(end, value)
+                        .put("created_by", "ann"))
+                .await();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            7  ; 13 ; node=n1                  ; silences
+            13 ; 21 ; __alert_id__=~a-1|b-1    ; silences of selected alerts
+            13 ; 21 ; "disk name"=sda          ; matchers with a quoted name
+            21 ; 22 ; sent.severity=page       ; matchers on sent.NAME
+            21 ; 22 ; id=~a{8}b{4}c{4}d{4}e{12} ; expressions with so many repetitions
+            """)
+    void silenceThatAnOlderMemberCannotHonourIsRefusedUntilItsUpgrade(
+            int older, int upgraded, String matcher, String what) {
+        JsonObject request = JsonObject.of("matchers", JsonArray.of(matcher), "for", "1h", "created_by", "ann");
+        otherSchema = older;
+        assertThatThrownBy(() -> silences.add(request).await())
+                .hasMessageStartingWith("the member old:5701 runs an earlier release, which does not support " + what);
+        assertThat(store.stored()).isEmpty();
+
+        otherSchema = upgraded;
+        silences.add(request).await();
+        assertThat(store.stored()).hasSize(1);
+    }
+
+    @Test
+    void storedSilenceIsAnsweredWithoutItsNumberOfAlerts() {
+        JsonObject silence = add();
+
+        assertThat(silence.getString("state")).isEqualTo("active");
+        assertThat(silence.containsKey("alerts")).isFalse();
+        assertThat(store.stored()).extracting(Silence::id).containsExactly(silence.getString("id"));
+    }
+
+    @Test
+    void storedSilenceIsInForceAndAnsweredThoughItCannotBeReadAgain() {
+        store.unreadable = true;
+
+        String id = add().getString("id");
+
+        assertThat(store.stored()).extracting(Silence::id).containsExactly(id);
+        assertThat(silences.list().await().getJsonArray("silences"))
+                .extracting(one -> ((JsonObject) one).getString("id"))
+                .containsExactly(id);
+    }
+
+    /** The command line, the page, both HTTP APIs and the bus all ask here. */
+    @Test
+    void silenceOfAllThatLackALabelNeedsAConfirmation() {
+        JsonObject request = new JsonObject()
+                .put("matchers", JsonArray.of("instance="))
+                .put("for", "1h")
+                .put("created_by", "ann");
+        assertThatThrownBy(() -> silences.add(request).await())
+                .hasMessageContaining("lacks a label; confirm this with --all");
+        assertThat(store.stored()).isEmpty();
+
+        silences.add(request.put("all", true)).await();
+        assertThat(store.stored()).hasSize(1);
+    }
+
+    @Test
+    void endThatCannotBeStoredIsRefused() {
+        assertThat(add("ends_at", "9999-12-31T23:59:59Z").getString("ends_at")).isEqualTo("9999-12-31T23:59:59Z");
+        assertThatThrownBy(() -> add("ends_at", "+999999999-12-31T23:59:59Z"))
+                .isInstanceOfSatisfying(
+                        ReplyException.class,
+                        refusal -> assertThat(refusal.failureCode()).isEqualTo(Failure.INVALID))
+                .hasMessageStartingWith("ends_at: found \"+999999999-12-31T23:59:59Z\"; allowed: times such as 2026-");
+    }
+
+    @Test
+    void silencesInForceAreListedWhileTheStoreIsUnavailable() {
+        String id = add().getString("id");
+        store.unreadable = true;
+
+        JsonArray listed = silences.list().await().getJsonArray("silences");
+
+        assertThat(listed).singleElement().satisfies(one -> {
+            assertThat(((JsonObject) one).getString("id")).isEqualTo(id);
+            assertThat(((JsonObject) one).containsKey("alerts")).isFalse();
+        });
+    }
+
+    private static JsonObject request() {
+        return JsonObject.of("matchers", JsonArray.of("node=n1"), "for", "1h", "created_by", "ann");
+    }
+
+    private void storeSilence(String id) {
+        store.save(new Silence(id, List.of(LabelMatcher.equal("node", id)), NOW, NOW.plusSeconds(60), "ann", "", NOW));
+    }
+
+    @Test
+    void changeReachesAllMembersWithoutReadingTheOtherSilences(Vertx vertx) {
+        FixedOwnership ownership = new FixedOwnership();
+        TestPorts first = TestPorts.create();
+        deploy(vertx, ownership.of("a"), first);
+        Silences second = deploy(vertx, ownership.of("b"), TestPorts.create());
+        store.listable = false;
+
+        String id = first.silences.caller().add(request()).await().getString("id");
+        assertThat(second.get().isInForce(id, NOW)).isTrue();
+        first.silences.caller().expire(id).await();
+        assertThat(second.get().isInForce(id, NOW)).isFalse();
+    }
+
+    @Test
+    void olderMemberThatNamesNoSilenceHasAllOfThemRead(Vertx vertx) {
+        Silences inForce = deploy(vertx, new FixedOwnership().of("a"), TestPorts.create());
+        storeSilence("of-older-member");
+
+        vertx.eventBus().request(Address.MEMBER_SILENCES + "a", "").await();
+
+        assertThat(inForce.get().isInForce("of-older-member", NOW)).isTrue();
+    }
+
+    @Test
+    void silenceThatThisMemberHasNotSeenIsEndedByTheBeginningOfItsId() {
+        storeSilence("0123456789abcdef");
+
+        assertThat(silences.expire("01234567").await().getString("state")).isEqualTo("expired");
+    }
+
+    @Test
+    void concurrentClientsDoNotGetPastTheLimit() {
+        for (int i = 0; i < 9997; i++) {
+            storeSilence("s" + i);
+        }
+
+        List<Future<JsonObject>> answers =
+                Stream.generate(() -> silences.add(request())).limit(8).toList();
+        Future.join(answers).otherwiseEmpty().await();
+
+        assertThat(store.stored()).hasSize(10_000);
+        assertThat(answers)
+                .filteredOn(Future::failed)
+                .hasSize(5)
+                .allSatisfy(answer ->
+                        assertThat(answer.cause()).hasMessageStartingWith("there are 10000 silences already"));
+    }
+}

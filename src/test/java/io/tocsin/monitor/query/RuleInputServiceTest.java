@@ -1,0 +1,81 @@
+package io.tocsin.monitor.query;
+
+import static io.tocsin.monitor.MonitorFixture.START;
+import static io.tocsin.monitor.MonitorFixture.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.model.Head;
+import io.tocsin.model.Metric;
+import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.store.ClusterSnapshot;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(VertxExtension.class)
+class RuleInputServiceTest {
+    private static final int DAY = 86_400;
+
+    @Test
+    void trendIsSeenOnceItIsWarmAndUntilItsSeriesIsForgotten(Vertx vertx) throws Exception {
+        RuleInputService service = new RuleInputService(vertx, START);
+        try (RuleSet rules = MonitorFixture.rules("""
+                        rule "grows" when $t : Trend(metric == "orders", slopePerMinute > 5)
+                        then insertLogical(Finding.of("grows", $t).warning("m")); end
+                        """);
+                MonitorFixture fixture = new MonitorFixture(rules)) {
+            send(fixture, 0, 300);
+            assertThat(input(ask(service, fixture.monitor(), rules)).getMap())
+                    .containsEntry("seen", false)
+                    .containsEntry("series", 1);
+
+            send(fixture, 310, 1000);
+            assertThat(input(ask(service, fixture.monitor(), rules)).getMap())
+                    .containsEntry("seen", true)
+                    .containsEntry("fresh", true);
+
+            fixture.monitor().advance(at(2000));
+            assertThat(input(ask(service, fixture.monitor(), rules)).getMap())
+                    .containsEntry("seen", true)
+                    .containsEntry("fresh", false)
+                    .containsEntry("last_seen", at(1000).toString());
+
+            fixture.monitor().advance(at(2 * DAY));
+            JsonObject forgotten = ask(service, fixture.monitor(), rules);
+            assertThat(input(forgotten).getBoolean("seen")).isFalse();
+            assertThat(forgotten.getInstant("since")).isEqualTo(at(DAY));
+
+            Instant takeover = at(2 * DAY + 10);
+            try (ClusterMonitor next = new ClusterMonitor(
+                    rules, fixture.monitor().settings(), ClusterSnapshot.of(2, List.of()), takeover)) {
+                assertThat(ask(service, next, rules).getInstant("since")).isEqualTo(takeover);
+            }
+        }
+    }
+
+    private static void send(MonitorFixture fixture, int from, int to) {
+        for (int second = from; second <= to; second += 10) {
+            Head head = Head.of(fixture.monitor().cluster(), "n1", at(second), Duration.ofMinutes(1));
+            fixture.put(second, new Metric(head, "orders", 1));
+        }
+    }
+
+    private static JsonObject ask(RuleInputService service, ClusterMonitor monitor, RuleSet rules) {
+        return (JsonObject)
+                service.answer(List.of(monitor), rules, monitor.now()).await();
+    }
+
+    private static JsonObject input(JsonObject answer) {
+        return answer.getJsonObject("by_rule")
+                .getJsonObject("grows")
+                .getJsonArray("inputs")
+                .getJsonObject(0);
+    }
+}

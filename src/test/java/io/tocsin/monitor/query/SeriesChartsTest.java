@@ -1,0 +1,85 @@
+package io.tocsin.monitor.query;
+
+import static io.tocsin.monitor.SampleTelemetry.memory;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.model.Head;
+import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.SharedRulesFixture;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The order and completeness of pages of charts. */
+class SeriesChartsTest extends SharedRulesFixture {
+    private SeriesCharts charts;
+
+    @Override
+    public RuleSet rules() throws Exception {
+        return shipped();
+    }
+
+    @BeforeEach
+    void emptyCharts() {
+        charts = new SeriesCharts(new ChartLimit(1000));
+    }
+
+    @Test
+    void seriesAtFaultAreOnTheFirstPage() {
+        for (int i = 0; i < 60; i++) {
+            fixture.put(i, memory("n" + i, i, i % 20 == 7 ? 97 : 20));
+        }
+        charts.sample(fixture.monitor(), MonitorFixture.at(60));
+
+        List<String> nodes = new ArrayList<>();
+        String cursor = "";
+        while (cursor != null) {
+            JsonObject page = page(cursor);
+            page.getJsonArray("series").forEach(one -> nodes.add(((JsonObject) one).getString("node")));
+            cursor = page.getString("next_cursor");
+        }
+        assertThat(nodes.subList(0, 3)).containsExactlyInAnyOrder("n7", "n27", "n47");
+        assertThat(nodes).hasSize(60).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void readingsThatArriveLateAreDrawnAtTheirTime() {
+        fixture.put(0, memory("n1", 0, 10));
+        charts.sample(fixture.monitor(), MonitorFixture.at(0));
+        charts.sample(fixture.monitor(), MonitorFixture.at(1800));
+        for (int minute = -5; minute < 30; minute++) {
+            double received = 1801 + minute / 100.0;
+            Head head = new Head(
+                    "default",
+                    "n1",
+                    MonitorFixture.at(minute * 60),
+                    MonitorFixture.at(received),
+                    Map.of(),
+                    null,
+                    true,
+                    null);
+            fixture.monitor().put(List.of(memory("n1", 0, 50 + minute).with(head)), MonitorFixture.at(received));
+        }
+        fixture.monitor().put(List.of(memory("n1", 1802, 10)), MonitorFixture.at(1802));
+        charts.addPast(fixture.monitor().drainPast());
+        charts.sample(fixture.monitor(), MonitorFixture.at(1815));
+
+        JsonArray points = page("").getJsonArray("series").getJsonObject(0).getJsonArray("points");
+        assertThat(points.getJsonArray(0))
+                .isEqualTo(new JsonArray()
+                        .add(MonitorFixture.at(-300).toEpochMilli())
+                        .add(45.0));
+        assertThat(points.getJsonArray(points.size() - 1).getDouble(1)).isEqualTo(10);
+    }
+
+    private JsonObject page(String after) {
+        JsonObject query =
+                new JsonObject().put("since_ms", 3_600_000L).put("limit", 3).put("after", after);
+        return charts.page(query, MonitorFixture.at(60)).get();
+    }
+}

@@ -1,0 +1,65 @@
+package io.tocsin.platform.clock;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** Time that runs as the real one does, except that a test may skip some; for a whole appliance, which has many timers. */
+public final class RunningClock implements AutoCloseable {
+    private static final long TICK_MS = 10;
+    private static final Duration STEP = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(40);
+
+    private final ManualClock clock = new ManualClock(Instant.now());
+    private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "running-clock");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private long lastTick = System.nanoTime();
+
+    public RunningClock() {
+        ticker.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void tick() {
+        long now = System.nanoTime();
+        Duration passed = Duration.ofNanos(now - lastTick);
+        lastTick = now;
+        try {
+            clock.advance(passed);
+        } catch (RuntimeException ofATimer) {
+            // the executor would hide it, and stop the clock
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, ofATimer);
+        }
+    }
+
+    /** The clock to start the appliance with. */
+    public TimerClock clock() {
+        return clock;
+    }
+
+    /**
+     * A wait that skips time between its looks, in steps, as one timer sets the next. A skip also brings the time limits
+     * of calls nearer, so it skips no more than the appliance is known to wait.
+     */
+    public ConditionFactory skipping(Duration most) {
+        AtomicLong steps = new AtomicLong(most.dividedBy(STEP));
+        return Awaitility.await().pollInterval(POLL).conditionEvaluationListener(look -> {
+            if (!look.isSatisfied() && steps.getAndDecrement() > 0) {
+                clock.advance(STEP);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        ticker.shutdownNow();
+    }
+}
