@@ -1,5 +1,6 @@
 package io.tocsin.cli;
 
+import io.tocsin.config.Kinds;
 import io.tocsin.platform.settings.ConfigReference;
 import io.tocsin.platform.settings.ConfigSchema;
 import picocli.CommandLine.Command;
@@ -20,7 +21,9 @@ final class ConfigCommand extends CommandGroup {
     static final class Reference extends Subcommand {
         @Override
         int run() {
-            reply.print(ConfigSchema::document, () -> terminal.out().print(ConfigReference.text()));
+            reply.print(
+                    () -> ConfigSchema.document(Kinds.KEYS),
+                    () -> terminal.out().print(ConfigReference.text(Kinds.KEYS)));
             return 0;
         }
     }
@@ -36,7 +39,7 @@ final class ConfigCommand extends CommandGroup {
     static final class Schema extends Subcommand {
         @Override
         int run() {
-            terminal.out().println(Json.pretty(ConfigSchema.document()));
+            terminal.out().println(Json.pretty(ConfigSchema.document(Kinds.KEYS)));
             return 0;
         }
     }

@@ -252,7 +252,7 @@ public final class ConfigLoader {
     }
 
     private static Settings settings(ConfigSource source, YamlNode.Mapping tree, ProblemCollector report) {
-        try (ConfigSection root = new ConfigSection(tree, report)) {
+        try (ConfigSection root = new ConfigSection(Kinds.KEYS, tree, report)) {
             return new ConfigLoader(report, source.overrides(), root).settings();
         }
     }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 final class FaultyParts {
     private static final List<String> OPTIONAL =
-            Key.ROOT.paths(Key.Attribute.SKIPPABLE).toList();
+            Kinds.KEYS.paths(Key.Attribute.SKIPPABLE).toList();
 
     /**
      * Keys that must be right wherever they stand. Below a wrong key they are unknown; without them the API would be open to
@@ -32,7 +32,7 @@ final class FaultyParts {
 
     /** Their entries have names that users choose. */
     private static final List<String> NAMED =
-            Key.ROOT.paths(Key.Attribute.ENTRY).toList();
+            Kinds.KEYS.paths(Key.Attribute.ENTRY).toList();
 
     /** Their entries are left out as a whole, except for {@link #PROBE_DEFAULTS}. */
     private static final Set<String> PROBES = Set.of("collect.checkins", "collect.probes", "collect.scrape");

@@ -14,7 +14,7 @@ final class ReloadableKeys {
     private ReloadableKeys() {}
 
     private static List<List<String>> paths(Key.Attribute attribute) {
-        return Key.ROOT.paths(attribute).map(key -> List.of(key.split("\\."))).toList();
+        return Kinds.KEYS.paths(attribute).map(key -> List.of(key.split("\\."))).toList();
     }
 
     /** The paths of the sections. */

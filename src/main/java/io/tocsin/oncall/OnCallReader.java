@@ -11,6 +11,7 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.Defaults;
 import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingProblem;
 import io.tocsin.platform.settings.YamlNode;
@@ -60,7 +61,7 @@ public final class OnCallReader {
     public static OnCallSettings read(YamlNode.Mapping keys, Consumer<SettingProblem> problems) {
         ProblemCollector report = new ProblemCollector();
         OnCallSettings settings = new OnCallReader(Map.of(), Set.of(), Set.of(WayKind.values()))
-                .read(new ConfigSection(keys, report), ZoneOffset.UTC, ZoneOffset.UTC);
+                .read(new ConfigSection(Key.COMMON, keys, report), ZoneOffset.UTC, ZoneOffset.UTC);
         report.problems().forEach(problems);
         return settings;
     }

@@ -1,6 +1,7 @@
 package io.tocsin.silence;
 
 import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingProblem;
 import io.tocsin.platform.settings.YamlNode;
@@ -17,7 +18,7 @@ public final class MaintenanceReader {
     /** The windows below the key {@code maintenance} of another file; their default zone is UTC. */
     public static List<MaintenanceSettings> read(YamlNode.Mapping keys, Consumer<SettingProblem> problems) {
         ProblemCollector report = new ProblemCollector();
-        ConfigSection root = new ConfigSection(keys, report);
+        ConfigSection root = new ConfigSection(Key.COMMON, keys, report);
         List<MaintenanceSettings> windows = read(root, ZoneOffset.UTC);
         root.section("maintenance").close();
         report.problems().forEach(problems);

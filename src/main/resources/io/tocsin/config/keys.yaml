@@ -1,5 +1,6 @@
-# Declares every key of the configuration. Reading, errors, the reference config/tocsin.yaml and the JSON schema
-# config/tocsin.schema.json follow from this file; checks across keys are in the readers of the package config.
+# Declares the keys of the configuration, except those that a kind brings in a file of its own (see below). Reading, errors,
+# the reference config/tocsin.yaml and the JSON schema config/tocsin.schema.json follow from these files; checks across keys
+# are in the readers of the features.
 # After a change, write both files anew with ./tocsin config reference and ./tocsin config schema.
 #
 # A key has these attributes, all optional but about:
@@ -30,6 +31,13 @@
 #   names      personal: such names can have letters of any script; any: they are not checked
 #   internal   true: Tocsin adds the section itself, so reference and schema leave it out
 #   kinds      further keys of an entry, by the value of its key type
+#
+# A kind, such as a type of receiver, has a file in its own resource folder and is listed in io.tocsin.config.Kinds. The file has:
+#   section    the dotted key of the section that it adds to; default: the top level
+#   kinds      what it adds to the kinds of that section; or
+#   keys       what it adds to the keys of that section, and the first of them is the name of the kind
+#   before     the key of the section before which these keys stand in the reference; default: at the end
+# In the about of such a section or of one of its keys, {kinds or} and {kinds and} stand for the names of the kinds: a, b or c.
 
 shared:
   headers:
@@ -412,99 +420,9 @@ configuration:
     entry: ops
     names: personal
     keys:
-      type: {example: log, otherwise: the name, about: "log, mail, slack, pagerduty or webhook"}
+      type: {example: log, otherwise: the name, about: "{kinds or}"}
       routed_like: {example: slack, about: "it also gets what rules route to this name, even without such a receiver"}
       like: {example: mail, about: "takes the keys that are not set here from this receiver, except routed_like"}
-    kinds:
-      log: {about: the log of the process}
-      mail:
-        about: by SMTP
-        include: [plain_http, message]
-        keys:
-          server:
-            {type: host_port, example: "smtp.example.org:587", about: "host:port",
-             required: "write host:port of the mail server, such as smtp.example.org:587",
-             invalid: "is not host:port; write the port too, such as smtp.example.org:587"}
-          encryption:
-            {one_of: [starttls, tls, none], example: starttls, otherwise: "tls for port 465, none on loopback, else starttls",
-             invalid: "unknown value {value}; allowed: {allowed}", about: none on loopback only}
-          ca: {type: pem, example: secrets/mail-ca.pem, otherwise: those that Java trusts, about: authorities of the server}
-          user: {example: tocsin, about: account at the server}
-          password: {secret: true, about: of user}
-          oauth:
-            about: instead of password, for Microsoft 365 and Google
-            keys:
-              tenant:
-                {example: example.onmicrosoft.com, pattern: '[A-Za-z0-9][A-Za-z0-9.-]*', about: "Microsoft 365: the id or a domain
-                 of the directory",
-                 invalid: "is not a tenant; write the Directory (tenant) ID, or a domain such as example.onmicrosoft.com"}
-              client_id: {required: write the id of the application, field: id, about: "without service_account: the application"}
-              client_secret: {secret: true, required: write the secret of the application, field: secret, about: with client_id}
-              refresh_token: {secret: true, about: "a Google account, with client_id"}
-              service_account: {secret: true, about: "Google Workspace: the JSON key, instead of the keys above"}
-              token_url: {type: receiver_url, example: "https://login.example.org/token", otherwise: that of Microsoft or Google, about: gives tokens}
-              scope: {otherwise: that for SMTP at Microsoft or Google, about: what tokens are for}
-          from: {example: Tocsin <tocsin@example.org>, required: write the sender's address, about: the sender}
-          to:
-            {list: true, example: [oncall@example.org], about: the recipients,
-             required: "write a list of addresses, such as [oncall@example.org]"}
-      slack:
-        about: by an incoming webhook or an app
-        include: [plain_http, message]
-        keys:
-          url:
-            {type: receiver_url, secret: true, example: "https://hooks.slack.com/services/…", about: "without token: the incoming webhook",
-             required: write the incoming webhook's address}
-          token: {secret: true, example: xoxb-…, required: write the app's bot token, about: "without url: the bot token of an app"}
-          channel:
-            {example: C0123456789, pattern: '[A-Z][A-Z0-9]{2,30}|#\S{1,80}',
-             about: "the id of the channel, or \"#name\"; optional with url, where only legacy webhooks follow it",
-             required: "write the id that Slack shows in the details of the channel, such as C0123456789",
-             invalid: "is not a channel; write \"#name\", or the id that Slack shows in the details of the channel, such as C0123456789"}
-          api: {type: receiver_url, default: "https://slack.com/api", about: "with token: Slack's Web API"}
-          app_token:
-            {secret: true, example: xapp-…, pattern: 'xapp-[\s\S]*', about: "with token: buttons to answer, by Socket Mode",
-             invalid: "is not an app-level token; those begin with xapp-, bot tokens with xoxb-"}
-          signing_secret: {secret: true, about: "the same, if Slack reaches POST /api/v1/slack/actions"}
-          accounts:
-            {type: map, example: {U012ABC: ann}, pattern: '[UWuw][A-Za-z0-9]{2,30}', about: accounts of people by their id at Slack,
-             invalid: "is not the id of a member of Slack, such as U012ABC"}
-      pagerduty:
-        about: by the Events API
-        include: [plain_http, message]
-        keys:
-          routing_key:
-            {secret: true, pattern: '[\s\S]{32}', required: write the integration's key, about: "the integration's key, 32 characters",
-             invalid: "has {length} characters; allowed: exactly 32"}
-          url: {type: receiver_url, default: "https://events.pagerduty.com/v2/enqueue", about: takes the events}
-          webhook_secret: {secret: true, about: "with it, answers in PagerDuty count here"}
-          api_key: {secret: true, about: "a read-only REST key, to find the alerts of any incident"}
-          api: {type: receiver_url, default: "https://api.pagerduty.com", about: "the REST API; by default that of the EU if url is"}
-          accounts:
-            {type: map, example: {PABC123: ann}, pattern: '[A-Za-z0-9]{4,30}', about: accounts of people by their id at PagerDuty,
-             invalid: "is not the id of a user of PagerDuty, such as PABC123"}
-      webhook:
-        about: any service that takes HTTP requests, see docs/notifications.md#phones-and-chat-services
-        include: [headers, plain_http, message]
-        keys:
-          preset:
-            {one_of: [alertmanager, apprise, discord, google-chat, gotify, matrix, mattermost, ntfy, opsgenie, pushover, teams, telegram],
-             example: ntfy, about: "the service, if it needs no body"}
-          url:
-            {type: receiver_url, secret: true, example: "https://ntfy.sh/…", required: write the address that takes the messages,
-             about: takes the messages}
-          method: {one_of: [POST, PUT, PATCH], default: POST, about: of the request}
-          body: {type: template, example: '{"text": "{{title}}"}', otherwise: that of the preset, about: "a template, as headers are"}
-          format: {one_of: [plain, markdown, html], example: plain, about: how the service reads texts}
-          fields:
-            {type: map, secret: true, example: {team: storage}, about: "further texts for templates, {{fields.team}}; team_file
-             reads one from a file"}
-          messages_per_minute:
-            {type: number, min: 1, max: 60000, example: 12, otherwise: that of the preset, field: perMinute, about: rate limit}
-          messages_per_day:
-            {type: number, min: 0, max: 10000000, example: 250, otherwise: "250 at ntfy.sh, else 0", field: perDay,
-             about: "0 for no limit, else 10 or more"}
-          signing_key: {secret: true, about: "signs each message, at least 24 random characters"}
 
   oncall:
     about: Who is on call when; see docs/alerts.md. Rules name rotas and people as they name receivers; the shipped ones escalate
@@ -547,59 +465,6 @@ configuration:
             include: [layer]
             example: [{people: [ann, bob]}]
             about: "instead of the following keys: a list of entries with them; a later one wins while it applies"
-
-  phone:
-    about: Calls and SMS to the people under oncall.people.
-    skippable: true
-    reload: true
-    keys:
-      provider: {one_of: [twilio], default: twilio, example: twilio, about: the service}
-      account_sid:
-        {pattern: 'AC[0-9a-fA-F]{32}', example: AC00000000000000000000000000000000, about: of the account at Twilio,
-         required: write the Account SID of Twilio's console, invalid: "is no Account SID; write AC and 32 hexadecimal digits"}
-      auth_token:
-        {secret: true, about: "logs in, and proves Twilio's callbacks; required unless there is an API key and callback_url is none"}
-      api_key_sid:
-        {pattern: 'SK[0-9a-fA-F]{32}', example: SK00000000000000000000000000000000, about: logs in instead of auth_token,
-         invalid: "is no SID of an API key; write SK and 32 hexadecimal digits"}
-      api_key_secret: {secret: true, about: of api_key_sid}
-      from:
-        {type: phone, pattern: '\+[1-9][0-9]{6,14}', example: "+15551234567", about: "a number of the account; required for calls, and for SMS
-         that have no sender of their own",
-         invalid: '{value} is no phone number; write + and the digits from the country code on, such as "+15551234567"'}
-      sms_from:
-        {type: phone, pattern: '\+[1-9][0-9]{6,14}|(?=.*[A-Za-z])[A-Za-z0-9 &_+-]{1,11}', example: Tocsin, otherwise: from,
-         about: "the sender of SMS: a number of the account, or a name, which takes no replies",
-         invalid: '{value} is no sender; write a number such as "+15551234567", or a name of at most 11 letters a to z, digits and blanks'}
-      messaging_service_sid:
-        {pattern: 'MG[0-9a-fA-F]{32}', example: MG00000000000000000000000000000000, about: "sends the SMS, and chooses their sender
-         unless sms_from is set", invalid: "is no SID of a messaging service; write MG and 32 hexadecimal digits"}
-      link:
-        {example: "https://tocsin.example.org", otherwise: the address of http, about: "where phones reach Tocsin; none: an SMS has
-         no link"}
-      callback_url:
-        {example: "https://hooks.example.org", otherwise: link, about: "where the provider reaches Tocsin; none: keys and replies do
-         not work"}
-      calls_per_hour:
-        {type: number, default: 6, min: 1, max: 200, example: 10, about: "to one person; beyond it, only critical alerts call"}
-      sms_per_hour:
-        {type: number, default: 20, min: 1, max: 200, example: 30, about: "to one person; the first SMS about a critical alert is
-         never held back"}
-      api: {type: url, default: "https://api.twilio.com", example: "https://api.dublin.ie1.twilio.com", about: of the provider}
-
-  push:
-    about: Notifications on the devices of the people under oncall; see docs/notifications.md#push-from-tocsin.
-    skippable: true
-    reload: true
-    keys:
-      enabled: {type: flag, default: true, about: whether people can switch them on and get them}
-      contact:
-        {example: "mailto:ops@example.org", otherwise: the https address of the page, pattern: 'mailto:[^\s@]+@\S+|https://\S+',
-         invalid: "{value} is not a contact; write mailto:ops@example.org or https://example.org",
-         about: at which the operators of push services reach you}
-      services:
-        {type: url, list: true, example: ["https://push.example.org"],
-         about: "hosts that may be called beside those of Google, Apple, Mozilla and Microsoft"}
 
   maintenance:
     about: Recurring times in which receivers are not notified of some alerts; see docs/alerts.md#silences-and-maintenance.

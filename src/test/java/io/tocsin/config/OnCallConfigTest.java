@@ -256,7 +256,7 @@ class OnCallConfigTest {
 
     @Test
     void settingsForAllApplyWhereAPersonSaysNothing() throws Exception {
-        Map<String, PersonSettings> people = load(PHONE + ConfigReference.initialSettings() + """
+        Map<String, PersonSettings> people = load(PHONE + ConfigReference.initialSettings(Kinds.KEYS) + """
                           people:
                             ann: {time_zone: Asia/Tokyo, ways: [sms if warning, call after 5m every 10m]}
                             eve: {quiet_hours: none, ways: [call if info], receivers: [ann-mail after 1m if critical]}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
+import io.tocsin.config.Kinds;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
 import io.tocsin.notify.ReceiverSettings;
@@ -124,7 +125,7 @@ class ContainerConfigTest {
                         .settings()
                         .onCall());
 
-        Map<String, Map<String, Object>> initial = new Yaml().load(ConfigReference.initialSettings());
+        Map<String, Map<String, Object>> initial = new Yaml().load(ConfigReference.initialSettings(Kinds.KEYS));
         initial.get("oncall").forEach((key, value) -> {
             String variable = "TOCSIN__ONCALL__" + key.toUpperCase(Locale.ROOT);
             assertThat(Compose.read().services("tocsin-").values())

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
 import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.Kinds;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.platform.clock.ManualClock;
@@ -126,7 +127,7 @@ class WarningsAtNightTest {
 
     @Test
     void inANewInstallationWarningsNeverCallAndOnlyThoseOfUnknownImpactComeAtNight() throws Exception {
-        start(ConfigReference.initialSettings(), "ways: [sms, call after 5m]");
+        start(ConfigReference.initialSettings(Kinds.KEYS), "ways: [sms, call after 5m]");
         post("cert", "warning", "prom:9090");
         post("down", "critical", "prom:9090");
         post("odd", "sev-high", "prom:9090");
@@ -141,7 +142,7 @@ class WarningsAtNightTest {
 
         // a monitoring system is known as one after a restart too
         tocsin.close();
-        start(ConfigReference.initialSettings(), "ways: [sms, call after 5m]");
+        start(ConfigReference.initialSettings(Kinds.KEYS), "ways: [sms, call after 5m]");
         assertThat(planned("n1")).containsExactly("ann/sms at " + MORNING);
         assertThat(planned("beating:9090")).containsExactly("ann/sms now");
         assertThat(planned("prom:9090")).containsExactly("ann/sms now");
@@ -156,7 +157,7 @@ class WarningsAtNightTest {
 
     @Test
     void choiceKeepsTheSettingsForAllUnlessItSaysOtherwise() throws Exception {
-        start(ConfigReference.initialSettings() + "  country_codes: [\"+43\"]\n", "ways: [sms]");
+        start(ConfigReference.initialSettings(Kinds.KEYS) + "  country_codes: [\"+43\"]\n", "ways: [sms]");
         JsonObject shown = http.post(ANN + "/ways", JsonObject.of("ways", JsonArray.of("sms", "call")))
                 .json();
         assertThat(shown.getString("quiet_hours")).isEqualTo("22:00-07:00");

@@ -1,5 +1,6 @@
 package io.tocsin.cli.importer;
 
+import io.tocsin.config.Kinds;
 import io.tocsin.evaluate.rules.RouteFiles;
 import io.tocsin.model.Text;
 import io.tocsin.platform.settings.ConfigReference;
@@ -76,7 +77,7 @@ public final class AlertmanagerImport {
                 "# The receivers of Alertmanager. config/tocsin.yaml of tocsin init lists all other keys.\n"
                         + receivers.configuration(
                                 folder.toAbsolutePath().normalize().resolve(SECRETS))
-                        + ConfigReference.initialSettings());
+                        + ConfigReference.initialSettings(Kinds.KEYS));
         files.put(
                 "config/trial.yaml",
                 "# For running beside Alertmanager: every receiver only writes to the log.\n"

@@ -42,17 +42,17 @@ public final class ConfigReference {
 
     private ConfigReference() {}
 
-    /** The text of the file. */
-    public static String text() {
+    /** The text of the file, for the declaration of the top level. */
+    public static String text(Key root) {
         ConfigReference reference = new ConfigReference();
-        reference.keys(Key.ROOT.documented().toList(), "", "");
+        reference.keys(root.documented().toList(), "", "");
         return reference.out.toString();
     }
 
     /** The sections with the keys that a new installation sets to something else than their default, as YAML. */
-    public static String initialSettings() {
+    public static String initialSettings(Key root) {
         StringBuilder text = new StringBuilder();
-        Key.ROOT.documented().forEach(section -> {
+        root.documented().forEach(section -> {
             String keys = section.documented()
                     .filter(key -> key.has(INITIAL))
                     .map(key -> "  " + key.name() + ": " + flow(key.attributes().get(INITIAL)) + "\n")

@@ -24,12 +24,12 @@ public final class ConfigSchema {
 
     private ConfigSchema() {}
 
-    /** The schema, in draft 7, which editors support best. */
-    public static ObjectNode document() {
+    /** The schema for the declaration of the top level, in draft 7, which editors support best. */
+    public static ObjectNode document(Key root) {
         return JSON.createObjectNode()
                 .put("$schema", "http://json-schema.org/draft-07/schema#")
                 .put("title", "Tocsin's configuration")
-                .setAll(section(Key.ROOT.documented()));
+                .setAll(section(root.documented()));
     }
 
     private static ObjectNode section(Stream<Key> keys) {

@@ -41,9 +41,13 @@ public final class ConfigSection implements AutoCloseable {
     private final Map<String, Function<String, ?>> parsers = new HashMap<>();
     private final Key declaration;
 
-    /** The top level. */
-    public ConfigSection(YamlNode.Mapping written, ProblemCollector report) {
-        this("", "", Key.ROOT, written, report);
+    /**
+     * The top level.
+     *
+     * @param root its declaration; {@link Key#COMMON} is enough for sections to which no kind adds keys
+     */
+    public ConfigSection(Key root, YamlNode.Mapping written, ProblemCollector report) {
+        this("", "", root, written, report);
     }
 
     /** @param path the dotted key */

@@ -3,6 +3,7 @@ package io.tocsin.platform.settings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -23,10 +24,10 @@ public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, 
     /** Follows the name of a key whose value is in a file. */
     public static final String FILE = "_file";
 
-    private static final YamlNode.Mapping DECLARATIONS = declarations();
+    private static final YamlNode.Mapping DECLARATIONS = read(Key.class.getResource("/io/tocsin/config/keys.yaml"));
 
-    /** The top level of the configuration. */
-    public static final Key ROOT = new Key("", Map.of(), keys(DECLARATIONS.get("configuration")), Map.of());
+    /** The top level of the configuration, without the keys that kinds bring; {@link KindKeys} adds those. */
+    public static final Key COMMON = new Key("", Map.of(), keys(DECLARATIONS.get("configuration")), Map.of());
 
     /** What is declared of a key; the head of {@code keys.yaml} explains each. */
     public enum Attribute {
@@ -58,17 +59,20 @@ public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, 
         KINDS
     }
 
-    private static YamlNode.Mapping declarations() {
-        try (InputStream file = Key.class.getResourceAsStream("/io/tocsin/config/keys.yaml")) {
-            return (YamlNode.Mapping) YamlReader.read("keys.yaml", file.readAllBytes(), (place, path, what, hint) -> {
-                throw new IllegalStateException(place.text() + ": " + what);
-            });
+    /** The content of a resource that declares keys. */
+    static YamlNode.Mapping read(URL resource) {
+        try (InputStream file = resource.openStream()) {
+            return (YamlNode.Mapping)
+                    YamlReader.read(resource.getPath(), file.readAllBytes(), (place, path, what, hint) -> {
+                        throw new IllegalStateException(place.text() + ": " + what);
+                    });
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
     }
 
-    private static Map<String, Key> keys(YamlNode declared) {
+    /** The keys that a mapping declares; none for null. */
+    static Map<String, Key> keys(YamlNode declared) {
         Map<String, Key> keys = new LinkedHashMap<>();
         if (declared instanceof YamlNode.Mapping all) {
             all.entries().forEach((name, entry) -> keys.put(name, of(name, (YamlNode.Mapping) entry.value())));

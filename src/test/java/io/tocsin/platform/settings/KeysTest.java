@@ -16,6 +16,7 @@ import io.tocsin.collect.push.PushSettings;
 import io.tocsin.collect.scrape.ScrapeProtocol;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
+import io.tocsin.config.Kinds;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
 import io.tocsin.monitor.TelemetrySettings;
@@ -51,12 +52,12 @@ class KeysTest {
         assertThat(REFERENCE)
                 .as("edit keys.yaml, then: ./tocsin config reference > new.yaml && mv new.yaml %s", REFERENCE)
                 .content(StandardCharsets.UTF_8)
-                .isEqualTo(ConfigReference.text())
+                .isEqualTo(ConfigReference.text(Kinds.KEYS))
                 .startsWith("# yaml-language-server: $schema=" + SCHEMA.getFileName() + "\n");
         assertThat(SCHEMA)
                 .as("edit keys.yaml, then: ./tocsin config schema > new.json && mv new.json %s", SCHEMA)
                 .content(StandardCharsets.UTF_8)
-                .isEqualTo(ConfigSchema.document().toPrettyString() + "\n");
+                .isEqualTo(ConfigSchema.document(Kinds.KEYS).toPrettyString() + "\n");
     }
 
     @Test
@@ -67,7 +68,7 @@ class KeysTest {
                 .orElseThrow();
         assertThat(row.substring(0, row.indexOf(" | at once; ")).split("[|`, ]+"))
                 .filteredOn(key -> !key.isEmpty())
-                .containsExactlyInAnyOrderElementsOf(Key.ROOT
+                .containsExactlyInAnyOrderElementsOf(Kinds.KEYS
                         .paths(Key.Attribute.RELOAD)
                         .filter(key -> !key.equals(ExportersReader.SECTION))
                         .toList());
@@ -75,7 +76,7 @@ class KeysTest {
 
     @Test
     void everyDeclaredKeyIsRead() throws Exception {
-        Map<String, Object> all = examples(Key.ROOT);
+        Map<String, Object> all = examples(Kinds.KEYS);
         Path file = Files.writeString(folder.resolve("all.yaml"), new JsonObject(all).encodePrettily());
         // examples that exclude one another are set together
         ConfigProblems found = catchThrowableOfType(
@@ -85,8 +86,8 @@ class KeysTest {
 
     @Test
     void everyKeyHasAMeaningAndValidExamples() {
-        assertThat(below(Key.ROOT).count()).isGreaterThan(200);
-        below(Key.ROOT).forEach(key -> {
+        assertThat(below(Kinds.KEYS).count()).isGreaterThan(200);
+        below(Kinds.KEYS).forEach(key -> {
             assertThat(key.get(ABOUT)).as(key.name()).isNotBlank();
             if (key.keys().isEmpty() && key.type() != ValueType.PEM && key.type() != ValueType.HEADERS) {
                 Stream.of(EXAMPLE, DEFAULT)
@@ -99,9 +100,9 @@ class KeysTest {
 
     @Test
     void declaredChoicesAreThoseThatTheFeaturesHave() {
-        Key job = Key.ROOT.keys().get("collect").keys().get("scrape");
+        Key job = Kinds.KEYS.keys().get("collect").keys().get("scrape");
         assertThat(job.keys().get("fallback_scrape_protocol").choices()).isEqualTo(ScrapeProtocol.names());
-        Key webhook = Key.ROOT.keys().get("receivers").kinds().get("webhook");
+        Key webhook = Kinds.KEYS.keys().get("receivers").kinds().get("webhook");
         assertThat(webhook.keys().get("preset").choices()).isEqualTo(WebhookSettings.presets());
     }
 
@@ -130,7 +131,7 @@ class KeysTest {
     @Test
     void schemaAcceptsTheReferenceAndAllExamples() throws Exception {
         assertThat(isValid(Files.readString(REFERENCE))).isTrue();
-        assertThat(isValid(new JsonObject(examples(Key.ROOT)).encode())).isTrue();
+        assertThat(isValid(new JsonObject(examples(Kinds.KEYS)).encode())).isTrue();
     }
 
     @ParameterizedTest
@@ -158,7 +159,9 @@ class KeysTest {
         JsonSchemaOptions options =
                 new JsonSchemaOptions().setDraft(Draft.DRAFT7).setBaseUri("urn:tocsin");
         return Validator.create(
-                        JsonSchema.of(new JsonObject(ConfigSchema.document().toString())), options)
+                        JsonSchema.of(
+                                new JsonObject(ConfigSchema.document(Kinds.KEYS).toString())),
+                        options)
                 .validate(new JsonObject(new JsonObject(file.plain()).encode()))
                 .getValid();
     }

@@ -1,0 +1,59 @@
+package io.tocsin.platform.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.io.IOException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A kind brings its keys in a file of its own. */
+class KindKeysTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void keysStandBeforeTheNamedOneOrAtTheEnd() throws IOException {
+        Key root = KindKeys.root(List.of(
+                file("last", "{section: collect.host, keys: {gpu: {about: a}}}"),
+                file("early", "{section: collect.host, before: every, keys: {fan: {about: b}, rpm: {about: c}}}")));
+        assertThat(root.keys().get("collect").keys().get("host").keys().keySet())
+                .containsExactly("enabled", "fan", "rpm", "every", "cluster", "node", "gpu");
+        assertThat(Key.COMMON.keys().get("collect").keys().get("host").keys()).doesNotContainKey("gpu");
+    }
+
+    @Test
+    void referenceListsTheKindsOfASection() throws IOException {
+        Key root = KindKeys.root(List.of(
+                file(
+                        "irc",
+                        "{section: receivers, kinds: {irc: {about: a chat, keys: {room: {example: ops, about: a}}}}}"),
+                file("fax", "{section: receivers, kinds: {fax: {about: paper}}}")));
+        assertThat(ConfigReference.text(root)).contains("# irc or fax", "room: ops");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {section: collect.hots, keys: {fan: {about: a}}}               | there is no section hots
+            {section: collect.host, before: evry, keys: {fan: {about: a}}} | there is no key evry
+            {section: collect.host, keys: {every: {about: a}}}             | every is declared already
+            {section: collect.host}                                        | declares nothing
+            """)
+    void mistakeNamesTheFile(String yaml, String what) throws IOException {
+        List<URL> files = List.of(file("wrong", yaml));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> KindKeys.root(files))
+                .withMessageContaining("wrong.yaml")
+                .withMessageContaining(what);
+    }
+
+    private URL file(String name, String yaml) throws IOException {
+        return Files.writeString(folder.resolve(name + ".yaml"), yaml).toUri().toURL();
+    }
+}
