@@ -207,7 +207,7 @@ collect:
     #   cluster: default        # monitored cluster                                         TOCSIN__COLLECT__CHECKINS__NAME__CLUSTER
     #   severity: warning       # of its alert: info, warning or critical; default:         TOCSIN__COLLECT__CHECKINS__NAME__SEVERITY
                                 # warning
-    #   labels: {team: db}      # of its alerts and its node, see docs/labels.md            TOCSIN__COLLECT__CHECKINS__NAME__LABELS__TEAM
+    #   labels: {team: db}      # of its alerts and its node, see docs/guides/labels.md     TOCSIN__COLLECT__CHECKINS__NAME__LABELS__TEAM
 
   # Periodic checks from this process, each with exactly one of http, tcp, dns, command and nagios. Each reports a
   # health_check with the name of the probe, and the health of its component: degraded after a failure, unhealthy from
@@ -221,7 +221,7 @@ collect:
     #   every: 10s              # interval; 1s or more                                      TOCSIN__COLLECT__PROBES__NAME__EVERY
     #   timeout: 2s             # up to every; 1ms or more; default: 2s, with nagios 10s,   TOCSIN__COLLECT__PROBES__NAME__TIMEOUT
                                 # or every if shorter
-    #   labels: {team: db}      # of its alerts and its node, see docs/labels.md            TOCSIN__COLLECT__PROBES__NAME__LABELS__TEAM
+    #   labels: {team: db}      # of its alerts and its node, see docs/guides/labels.md     TOCSIN__COLLECT__PROBES__NAME__LABELS__TEAM
     #   tcp: "n1:1113"          # host:port that must accept connections                    TOCSIN__COLLECT__PROBES__NAME__TCP
     #   dns: store.internal     # name that must resolve                                    TOCSIN__COLLECT__PROBES__NAME__DNS
     #   expect: 10.0.0.7        # with dns: address that must be in the answer              TOCSIN__COLLECT__PROBES__NAME__EXPECT

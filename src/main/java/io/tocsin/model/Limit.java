@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a constant as a limit of size, count or nesting that users of Tocsin can reach. {@code docs/limits.md} lists them all,
+ * Marks a constant as a limit of size, count or nesting that users of Tocsin can reach. {@code docs/reference/limits.md} lists them all,
  * and a test compares that table with the constants.
  */
 @Retention(RetentionPolicy.RUNTIME)

@@ -334,7 +334,7 @@ configuration:
           cluster: {example: default, about: monitored cluster}
           severity: {example: warning, otherwise: warning, about: "of its alert: info, warning or critical"}
           labels:
-            {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see docs/labels.md",
+            {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see docs/guides/labels.md",
              invalid: "is not a label name; allowed: letters, digits and _"}
       probes:
         about: "Periodic checks from this process, each with exactly one of http, tcp, dns, command and nagios. Each reports a
@@ -352,7 +352,7 @@ configuration:
           every: {type: duration, default: 10s, min: 1s, about: interval}
           timeout: {type: duration, min: 1ms, example: 2s, otherwise: "2s, with nagios 10s, or every if shorter", about: up to every}
           labels:
-            {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see docs/labels.md",
+            {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see docs/guides/labels.md",
              invalid: "is not a label name; allowed: letters, digits and _"}
           tcp: {type: host_port, example: "n1:1113", about: "host:port that must accept connections"}
           dns: {example: store.internal, about: name that must resolve}

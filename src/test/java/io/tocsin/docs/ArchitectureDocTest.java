@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/architecture.md} names files, packages and tests that exist, and every package of the product. */
+/** {@code docs/development/architecture.md} names files, packages and tests that exist, and every package of the product. */
 class ArchitectureDocTest {
-    private static final Path DOC = Path.of("docs/architecture.md");
+    private static final Path DOC = Path.of("docs/development/architecture.md");
     private static final Path SOURCES = Path.of("src/main/java/io/tocsin");
     private static final List<Path> ROOTS = List.of(Path.of(""), SOURCES, Path.of("src/main/resources/io/tocsin"));
     private static final Pattern PATH = Pattern.compile("`([\\w-]+(?:/[\\w.-]+)*(?:/|\\.(?:java|js|css|sql|md)))`");

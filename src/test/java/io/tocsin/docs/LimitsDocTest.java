@@ -21,9 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table in {@code docs/limits.md} has every constant with {@link Limit}, and the defaults of the keys that it names. */
+/** The table in {@code docs/reference/limits.md} has every constant with {@link Limit}, and the defaults of the keys that it names. */
 class LimitsDocTest {
-    private static final Path DOC = Path.of("docs/limits.md");
+    private static final Path DOC = Path.of("docs/reference/limits.md");
 
     /** {@code | characters of a name | 256 | … |}. */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\| ([\\d,]+(?: [KM]iB)?) \\| ([^|]+) \\|$");

@@ -101,14 +101,15 @@ class LinksTest {
     }
 
     @Test
-    void theReadmeLeadsToEveryPage() throws IOException {
-        String readme = CodeBlocks.read(Path.of("README.md"));
-        try (Stream<Path> pages = Files.list(Path.of("docs"))) {
-            assertThat(pages.filter(page -> page.toString().endsWith(".md")))
-                    .filteredOn(page -> !hasMoved(page))
-                    .isNotEmpty()
-                    .allSatisfy(page -> assertThat(readme).contains("(" + page + ")"));
-        }
+    void theIndexLeadsToEveryPage() {
+        Path index = Path.of("docs/README.md");
+        String text = CodeBlocks.read(index);
+        assertThat(CodeBlocks.read(Path.of("README.md"))).contains("(" + index + ")");
+        assertThat(below("docs", ".md"))
+                .filteredOn(page -> !page.equals(index) && !page.startsWith("docs/runbooks") && !hasMoved(page))
+                .hasSizeGreaterThan(20)
+                .allSatisfy(page ->
+                        assertThat(text).contains("(" + index.getParent().relativize(page) + ")"));
     }
 
     /** Whether the page is only the line that leads readers of an earlier version to the new place. */

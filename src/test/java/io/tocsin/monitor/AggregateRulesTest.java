@@ -194,7 +194,7 @@ class AggregateRulesTest {
     @Test
     void examplesOfTheManualLoadWithoutWarningsAndFire() throws IOException, RuleProblems {
         String examples = Pattern.compile("(?s)```drl\n(.*?)```")
-                .matcher(Files.readString(Path.of("docs/aggregates.md")))
+                .matcher(Files.readString(Path.of("docs/guides/aggregates.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

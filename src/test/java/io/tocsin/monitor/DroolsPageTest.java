@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The examples of docs/drools.md do what it says, and what it calls refused is among the refused rules. */
+/** The examples of docs/reference/drools.md do what it says, and what it calls refused is among the refused rules. */
 class DroolsPageTest {
-    private static final Path PAGE = Path.of("docs/drools.md");
+    private static final Path PAGE = Path.of("docs/reference/drools.md");
 
     private static Metric metric(double second, String node, String name, double value, Map<String, String> labels) {
         Instant at = MonitorFixture.at(second);

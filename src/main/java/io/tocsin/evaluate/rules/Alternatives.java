@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What to write instead of the parts of DRL that rules may not use. docs/drools.md gives the reasons. */
+/** What to write instead of the parts of DRL that rules may not use. docs/reference/drools.md gives the reasons. */
 public final class Alternatives {
     /** The operators that compare the times of events. */
     static final String TEMPORAL =
