@@ -14,7 +14,7 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.bus.TelemetryBatch;
-import io.tocsin.collect.CollectorStartup;
+import io.tocsin.collect.part.CollectPart;
 import io.tocsin.config.ConfiguredNodes;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.FormerReceivers;
@@ -115,6 +115,7 @@ public final class Appliance implements AutoCloseable {
     private ApiVerticle api;
     private Notifiers notifiers;
     private volatile Reconfiguration reconfiguration;
+    private CollectPart collectors;
     private Recorder recorder;
     private ClusterDirectory directory;
     private LaneSupervisor lanes;
@@ -429,19 +430,18 @@ public final class Appliance implements AutoCloseable {
     }
 
     private void startCollectors(Routes routes) throws StartFailure {
-        CollectorStartup collectors = new CollectorStartup(
-                PartSettings.collectors(settings),
-                vertx,
-                parts,
-                ports.targets(),
+        var services = new CollectPart.Services(
                 members.ownership(),
+                store.checkIns(),
+                store.scrapeJobs(),
+                ports.targets(),
                 capacity.forCollectors(),
-                clock,
-                registry);
-        collectors.startIntake(routes, store.checkIns());
+                problems::report);
+        collectors = new CollectPart(PartSettings.collectors(settings), vertx, services, clock, registry);
+        collectors.startIntake(routes);
         Deployments.await(api.open(), "http");
         vertx.eventBus().publish(Address.AUDIT, StartupBanner.auditEntry(rules), Address.LOCAL);
-        collectors.startSources(store.scrapeJobs(), problems::report);
+        collectors.start();
         reconfiguration.add(next -> collectors.apply(PartSettings.collectors(next)));
     }
 
@@ -455,8 +455,6 @@ public final class Appliance implements AutoCloseable {
     }
 
     private void scheduleUpkeep() {
-        IntakeRateLog rates = new IntakeRateLog(registry);
-        vertx.setPeriodic(IntakeRateLog.EVERY.toMillis(), any -> rates.check());
         vertx.setPeriodic(
                 STORE_EVERY.toMillis(),
                 any -> problems.report("store", store.problem().orElse(null)));
@@ -550,6 +548,9 @@ public final class Appliance implements AutoCloseable {
         }
         drain();
         http.close();
+        if (collectors != null) {
+            collectors.close();
+        }
         parts.close();
         if (notifiers != null) {
             notifiers.close();

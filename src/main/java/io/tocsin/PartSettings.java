@@ -1,7 +1,7 @@
 package io.tocsin;
 
 import io.tocsin.bus.Limits;
-import io.tocsin.collect.CollectSettings;
+import io.tocsin.collect.part.CollectSettings;
 import io.tocsin.config.Settings;
 import io.tocsin.membership.Membership;
 import io.tocsin.notify.NotifySettings;

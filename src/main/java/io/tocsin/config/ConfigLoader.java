@@ -2,11 +2,11 @@ package io.tocsin.config;
 
 import io.tocsin.api.HttpReader;
 import io.tocsin.api.HttpSettings;
-import io.tocsin.collect.SourcesReader;
 import io.tocsin.collect.bus.BusIntakeSettings;
 import io.tocsin.collect.host.HostSettings;
 import io.tocsin.collect.http.HttpIntakeSettings;
 import io.tocsin.collect.metrics.ExportersReader;
+import io.tocsin.collect.part.SourcesReader;
 import io.tocsin.collect.probe.ProbesReader;
 import io.tocsin.connect.ProxyReader;
 import io.tocsin.evaluate.RulesSettings;

@@ -1,10 +1,10 @@
 package io.tocsin.collect.probe;
 
+import io.tocsin.collect.TimeoutReader;
 import io.tocsin.collect.probe.ProbeSettings.Target;
 import io.tocsin.connect.ClientTlsReader;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
-import io.tocsin.model.Text;
 import io.tocsin.platform.settings.Addresses;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.YamlNode;
@@ -30,19 +30,8 @@ public final class ProbesReader {
         boolean plugin = entry.has("nagios");
         return entry.byDefault("component", plugin ? entry.name() : null)
                 .with("target", target(entry))
-                .with("timeout", timeout(entry, plugin ? PLUGIN_TIMEOUT : TIMEOUT))
+                .with("timeout", TimeoutReader.read(entry, plugin ? PLUGIN_TIMEOUT : TIMEOUT))
                 .build(ProbeSettings.class);
-    }
-
-    /** The key {@code timeout} of something periodic: at most its {@code every}, and by default the usual time. */
-    public static Duration timeout(ConfigSection entry, Duration usual) {
-        Duration every = entry.value("every");
-        Duration timeout = entry.byDefault("timeout", every.compareTo(usual) < 0 ? every : usual)
-                .value("timeout");
-        if (timeout.compareTo(every) > 0) {
-            entry.problem("timeout", "is longer than every; allowed: up to " + Text.duration(every));
-        }
-        return timeout;
     }
 
     /** The target of a probe; it is of no use, after reporting it, unless exactly one valid target is set. */

@@ -1,6 +1,6 @@
 package io.tocsin.collect.scrape;
 
-import io.tocsin.collect.probe.ProbesReader;
+import io.tocsin.collect.TimeoutReader;
 import io.tocsin.connect.ClientTlsReader;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
@@ -45,7 +45,7 @@ public final class ScrapeReader {
         ScrapeSettings job = request(entry)
                 .with("job", entry.name())
                 .with("httpSd", entry.has("http_sd") ? httpSd(entry.section("http_sd")) : HttpDiscoverySettings.NONE)
-                .with("timeout", ProbesReader.timeout(entry, TIMEOUT))
+                .with("timeout", TimeoutReader.read(entry, TIMEOUT))
                 .with("limits", limits(entry))
                 .build(ScrapeSettings.class);
         // the files may be written after the start

@@ -1,6 +1,7 @@
-package io.tocsin.collect;
+package io.tocsin.collect.part;
 
 import io.tocsin.bus.Limits;
+import io.tocsin.collect.SourceSettings;
 import io.tocsin.collect.bus.BusIntakeSettings;
 import io.tocsin.collect.host.HostSettings;
 import io.tocsin.collect.http.HttpIntakeSettings;

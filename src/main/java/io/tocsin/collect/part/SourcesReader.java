@@ -1,5 +1,6 @@
-package io.tocsin.collect;
+package io.tocsin.collect.part;
 
+import io.tocsin.collect.SourceSettings;
 import io.tocsin.collect.checkin.CheckInSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.scrape.ScrapeReader;
@@ -15,6 +16,11 @@ public final class SourcesReader {
 
     private SourcesReader() {}
 
+    /**
+     * Reads the sources. Mistakes are reported to the section.
+     *
+     * @param exporters the mappings of exporters, which are read from files of their own
+     */
     public static SourceSettings read(ConfigSection collect, ExporterSettings exporters) {
         Map<String, CheckInSettings> checkIns = new HashMap<>();
         collect.section("checkins").entries().forEach((name, entry) -> checkIns.put(name, checkIn(entry)));

@@ -1,4 +1,4 @@
-package io.tocsin;
+package io.tocsin.collect.part;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs the rate of collected readings, and again when it has doubled or halved. */
-public final class IntakeRateLog {
+final class IntakeRateLog {
     /** How often to call {@link #check()}. */
-    public static final Duration EVERY = Duration.ofMinutes(1);
+    static final Duration EVERY = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(IntakeRateLog.class);
 
@@ -19,11 +19,11 @@ public final class IntakeRateLog {
     private double total;
     private double logged = 1;
 
-    public IntakeRateLog(MeterRegistry registry) {
+    IntakeRateLog(MeterRegistry registry) {
         this.registry = registry;
     }
 
-    public void check() {
+    void check() {
         double now = registry.find("tocsin_collected_total").counters().stream()
                 .mapToDouble(Counter::count)
                 .sum();

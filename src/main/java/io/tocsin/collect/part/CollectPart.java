@@ -1,7 +1,11 @@
-package io.tocsin.collect;
+package io.tocsin.collect.part;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Limits;
+import io.tocsin.collect.CollectorContext;
+import io.tocsin.collect.IntakeVerticle;
+import io.tocsin.collect.Protocol;
+import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.alertmanager.AlertmanagerProtocol;
 import io.tocsin.collect.bus.BusIntakeVerticle;
 import io.tocsin.collect.capture.CaptureVerticle;
@@ -36,15 +40,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Deploys the verticles that collect telemetry, and gives them reloaded settings. */
-public final class CollectorStartup {
+/**
+ * Starts all sources of telemetry, applies changed settings to them and stops them. Its methods block, and are called by one
+ * thread at a time.
+ */
+public final class CollectPart implements AutoCloseable {
     private final CollectSettings settings;
     private final Vertx vertx;
-    private final Deployments parts;
-    private final Port<StatusReport> targets;
+    private final Services services;
+    private final Deployments verticles = new Deployments();
     private final Ownership ownership;
     private final TimerClock clock;
-    private final PrometheusMeterRegistry registry;
+    private final MeterRegistry registry;
     private final Limits limits;
     private final CollectorContext context;
     private final MetricsMapper metrics;
@@ -54,23 +61,36 @@ public final class CollectorStartup {
     private ScrapeVerticle scraper;
     private ProxySettings proxies;
     private Connector connector;
+    private Runnable stopRateLog = () -> {};
 
-    public CollectorStartup(
-            CollectSettings settings,
-            Vertx vertx,
-            Deployments parts,
-            Port<StatusReport> targets,
+    /**
+     * What the sources use of the rest of the appliance.
+     *
+     * @param ownership says which member watches check-ins, evaluates a cluster and scrapes a target
+     * @param checkIns stores the state of each job that checks in
+     * @param scrapeJobs stores the targets that each scrape job has found
+     * @param targets where the API asks for the list of scrape targets
+     * @param places bounds the series that the sources remember
+     * @param problems takes a subject such as {@code scrape job node} and its problem, or null if it has none
+     */
+    public record Services(
             Ownership ownership,
+            DocumentStore checkIns,
+            DocumentStore scrapeJobs,
+            Port<StatusReport> targets,
             SeriesPlaces places,
-            TimerClock clock,
-            PrometheusMeterRegistry registry) {
+            BiConsumer<String, String> problems) {}
+
+    /** Prepares the sources of the settings at the start; nothing runs yet. */
+    public CollectPart(
+            CollectSettings settings, Vertx vertx, Services services, TimerClock clock, MeterRegistry registry) {
         this.settings = settings;
         this.vertx = vertx;
-        this.parts = parts;
-        this.targets = targets;
-        this.ownership = ownership;
+        this.services = services;
+        this.ownership = services.ownership();
         this.clock = clock;
         this.registry = registry;
+        verticles.on(vertx);
         this.limits = settings.limits();
         this.context =
                 new CollectorContext(settings.host().cluster(), settings.host().node(), clock, registry);
@@ -80,24 +100,25 @@ public final class CollectorStartup {
                 settings.sources().exporters(),
                 limits.infoLabels(),
                 settings.maxSeries(),
-                places,
+                services.places(),
                 registry);
     }
 
-    /** Adds the routes that take telemetry; call it before the API opens. */
-    public void startIntake(Routes routes, DocumentStore checkIns) throws StartFailure {
+    /** Adds the routes that take telemetry. Call it before the API opens, and {@link #start} after that. */
+    public void startIntake(Routes routes) throws StartFailure {
+        DocumentStore checkIns = services.checkIns();
         checkInWatch = new CheckInVerticle(
                 settings.sources().checkIns(),
                 new CheckInVerticle.Documents(checkIns::update, checkIns::all),
                 routes,
                 context,
                 () -> ownership.owns(Membership.CLUSTER));
-        parts.deploy(checkInWatch);
+        verticles.deploy(checkInWatch);
         List<Protocol> protocols = new ArrayList<>();
         if (settings.httpIntake().enabled()) {
             TelemetryProtocol telemetry = new TelemetryProtocol(vertx, settings.httpIntake(), limits, context);
             if (ownership.self() != null) {
-                parts.deploy(telemetry.forwarder(ownership.self(), ownership::ownerOf));
+                verticles.deploy(telemetry.forwarder(ownership.self(), ownership::ownerOf));
             }
             protocols.add(telemetry.protocol());
         }
@@ -118,16 +139,17 @@ public final class CollectorStartup {
                     OtlpProtocol.of(vertx, push, series, settings.sources().mapping(), context));
         }
         for (Protocol protocol : protocols) {
-            parts.deploy(new IntakeVerticle(protocol, routes, clock));
+            verticles.deploy(new IntakeVerticle(protocol, routes, clock));
         }
     }
 
-    /** Starts what reads the event bus, probes, scrapes and samples this host. */
-    public void startSources(DocumentStore scrapeJobs, BiConsumer<String, String> problems) throws StartFailure {
+    /** Starts the sources that read the event bus, probe, scrape and sample this host. */
+    public void start() throws StartFailure {
+        DocumentStore scrapeJobs = services.scrapeJobs();
         if (settings.busIntake().enabled()) {
-            parts.deploy(new BusIntakeVerticle(limits, context));
+            verticles.deploy(new BusIntakeVerticle(limits, context));
         }
-        parts.deploy(new CaptureVerticle(context));
+        verticles.deploy(new CaptureVerticle(context));
         connect(settings.proxies());
         applyProbes(settings.probes());
         // placed as receivers are: each target has one member
@@ -136,14 +158,15 @@ public final class CollectorStartup {
                 .remembering(new TargetMemory(
                         settings.sources().scrape().isEmpty() ? Map.of() : scrapeJobs.all(),
                         (job, document) -> scrapeJobs.update(job, any -> document)))
-                .reporting(problems)
+                .reporting(services.problems())
                 .inCluster(ownership.self(), ownership::members, target -> ownership.deliversTo("scrape " + target))
-                .listedAt(targets);
+                .listedAt(services.targets());
         ownership.onChange(scraper::recheck);
-        parts.deploy(scraper);
+        verticles.deploy(scraper);
         if (settings.host().enabled()) {
-            parts.deploy(new HostVerticle(settings.host(), clock, registry));
+            verticles.deploy(new HostVerticle(settings.host(), clock, registry));
         }
+        stopRateLog = clock.every(IntakeRateLog.EVERY, new IntakeRateLog(registry)::check);
     }
 
     /** Puts the probes, scrape jobs, check-ins and mappings of exporters of a reloaded configuration in force. Blocks. */
@@ -153,6 +176,13 @@ public final class CollectorStartup {
         connect(next.proxies());
         applyProbes(next.probes());
         Deployments.await(scraper.replace(next.sources().scrape(), connector), "scrape jobs");
+    }
+
+    /** Stops the sources that have started, in the reverse order. */
+    @Override
+    public void close() {
+        stopRateLog.run();
+        verticles.close();
     }
 
     private void connect(ProxySettings through) {
@@ -166,14 +196,14 @@ public final class CollectorStartup {
         Map<String, ProbeVerticle> former = new HashMap<>(probes);
         for (ProbeSettings probe : configured) {
             Object madeOf = probe.target() instanceof ProbeSettings.Http ? List.of(probe, proxies) : probe;
-            parts.keep("probe " + probe.name(), madeOf, () -> {
+            verticles.keep("probe " + probe.name(), madeOf, () -> {
                 probes.put(probe.name(), new ProbeVerticle(probe, components, context, connector));
                 return probes.get(probe.name());
             });
         }
         former.forEach((name, verticle) -> {
             if (configured.stream().noneMatch(probe -> probe.name().equals(name))) {
-                parts.remove("probe " + name);
+                verticles.remove("probe " + name);
                 probes.remove(name);
             }
             if (probes.get(name) != verticle) {

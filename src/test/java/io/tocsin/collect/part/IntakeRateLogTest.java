@@ -1,4 +1,4 @@
-package io.tocsin;
+package io.tocsin.collect.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
