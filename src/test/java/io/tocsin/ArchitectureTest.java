@@ -11,6 +11,7 @@ import static com.tngtech.archunit.lang.conditions.ArchConditions.onlyDependOnCl
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.ArchConfiguration;
@@ -188,6 +189,24 @@ class ArchitectureTest {
                 .should(onlyDependOnClassesThat(
                         resideInAnyPackage(allowed.toArray(String[]::new)).or(primitives())))
                 .because(reason));
+    }
+
+    /**
+     * Two released records of {@code collect} cannot move apart: its sources use {@code MappingSettings}, and {@code SourceSettings}
+     * holds their settings. Only the latter may look into the packages of the sources.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"cli", "collect"})
+    void hasNoCycleWithThePackagesInsideIt(String area) {
+        holds(slices().matching("io.tocsin.(**)")
+                .that(DescribedPredicate.describe(
+                        "belong to " + area, slice -> (slice.getNamePart(1) + ".").startsWith(area + ".")))
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(
+                        JavaClass.Predicates.equivalentTo(io.tocsin.collect.SourceSettings.class),
+                        DescribedPredicate.alwaysTrue())
+                .because("a package in a cycle cannot be understood or changed without the others"));
     }
 
     private static JavaClasses classesBeside(Class<?> one, ImportOption which) {

@@ -2,7 +2,6 @@ package io.tocsin.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.cli.rules.RuleCheck;
 import io.tocsin.cli.test.TestRun;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;

@@ -1,2 +1,2 @@
-/** Checks, lists and creates rules for {@code tocsin check}, {@code rules} and {@code new rule}. Starts no appliance. */
+/** Creates a rule with its scenario from a template, for {@code tocsin new rule}. May not import {@code cli}, which calls it. */
 package io.tocsin.cli.rules;

@@ -3,6 +3,7 @@ package io.tocsin.cli.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.ProductServices;
+import io.tocsin.cli.RuleCheck;
 import io.tocsin.cli.Terminal;
 import io.tocsin.cli.test.TestRun;
 import io.tocsin.evaluate.RuleSet;

@@ -1,8 +1,7 @@
-package io.tocsin.cli.rules;
+package io.tocsin.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.cli.ProductServices;
 import io.tocsin.evaluate.RuleReview;
 import io.tocsin.evaluate.rules.ExternalReference;
 import java.io.IOException;

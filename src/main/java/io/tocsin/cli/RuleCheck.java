@@ -1,6 +1,5 @@
-package io.tocsin.cli.rules;
+package io.tocsin.cli;
 
-import io.tocsin.cli.ProductServices;
 import io.tocsin.evaluate.RuleReview;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.tocsin.cli.rules;
+package io.tocsin.cli;
 
 import io.tocsin.evaluate.rules.RightSide;
 import io.tocsin.evaluate.rules.RuleProblem;
