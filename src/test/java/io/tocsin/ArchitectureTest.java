@@ -134,12 +134,13 @@ class ArchitectureTest {
             model            |                                        | javax.crypto.. com.google.re2j..        | the model is a library for other applications: no I/O, no clock, no logging
             bus              | model                                  | io.vertx.core.. com.fasterxml.jackson.. | addresses and JSON are a library for other applications: no Drools, no SQL, no HTTP
             platform.clock   |                                        | io.vertx.core..                         | clock and timers are one argument, whatever they are for
+            platform.binary  |                                        |                                         | bytes are encoded alike wherever they are kept
             platform.files   |                                        |                                         | whole files are written alike everywhere, whatever they are for
             platform.execute |                                        |                                         | commands have the same limits whatever they are for
             silence          | model platform.settings                |                                         | what suppresses an alert is a pure function
             store.outbox     | model                                  |                                         | what a receiver is told is decided without SQL, threads and clock
             oncall           | model silence platform.settings        |                                         | who is notified at a time is a pure function
-            evaluate..       | model oncall silence                   | org.kie.. org.drools..                  | rules decide by facts alone: no bus, no store, no clock
+            evaluate..       | model oncall silence platform.binary   | org.kie.. org.drools..                  | rules decide by facts alone: no bus, no store, no clock
             evaluate.routes  | model oncall silence                   |                                         | which rows fit an alert at a time is a pure function
             monitor.alert    | model                                  |                                         | the lifecycle is a pure function
             monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
@@ -176,7 +177,7 @@ class ArchitectureTest {
             evaluate.rules  | evaluate.routes                            | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
             evaluate.engine | evaluate.rules                             | org.kie.. org.drools..               | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
             evaluate.why    | evaluate.rules evaluate.engine             | org.kie.api.. org.drools.model..     | explains a rule by its model
-            evaluate        | evaluate.routes evaluate.rules evaluate.engine evaluate.why | org.kie.api.. org.drools.model..    | runs sessions by the public API
+            evaluate        | evaluate.routes evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
             """)
     void evaluateIsLayered(String area, String ours, String drools, String reason) {
         List<String> allowed =

@@ -1,6 +1,7 @@
 package io.tocsin.record;
 
 import io.tocsin.model.Telemetry;
+import io.tocsin.platform.binary.BinaryWriter;
 
 /**
  * Encodes the entries of one file: each is its kind, the lane, the instant as a difference to the previous one, and the content of

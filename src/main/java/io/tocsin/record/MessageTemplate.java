@@ -14,6 +14,8 @@ import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;
+import io.tocsin.platform.binary.BinaryReader;
+import io.tocsin.platform.binary.BinaryWriter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

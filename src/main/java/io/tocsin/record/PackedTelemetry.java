@@ -1,6 +1,8 @@
 package io.tocsin.record;
 
 import io.tocsin.model.Telemetry;
+import io.tocsin.platform.binary.BinaryReader;
+import io.tocsin.platform.binary.BinaryWriter;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;

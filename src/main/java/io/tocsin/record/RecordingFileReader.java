@@ -3,6 +3,7 @@ package io.tocsin.record;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
+import io.tocsin.platform.binary.BinaryReader;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

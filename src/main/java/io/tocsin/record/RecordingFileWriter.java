@@ -1,5 +1,6 @@
 package io.tocsin.record;
 
+import io.tocsin.platform.binary.BinaryWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

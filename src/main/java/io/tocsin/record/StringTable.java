@@ -1,5 +1,7 @@
 package io.tocsin.record;
 
+import io.tocsin.platform.binary.BinaryReader;
+import io.tocsin.platform.binary.BinaryWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

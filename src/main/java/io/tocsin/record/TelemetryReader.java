@@ -24,6 +24,7 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Wire;
+import io.tocsin.platform.binary.BinaryReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -16,6 +16,7 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Timing;
 import io.tocsin.model.Wire;
+import io.tocsin.platform.binary.BinaryWriter;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

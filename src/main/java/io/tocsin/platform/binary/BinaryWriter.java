@@ -1,11 +1,11 @@
-package io.tocsin.record;
+package io.tocsin.platform.binary;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 
 /** A growing buffer with compact encodings of numbers, texts and instants. {@link BinaryReader} is the inverse. */
-final class BinaryWriter {
+public final class BinaryWriter {
     /** The lowest two bits of an encoded double: how the rest is encoded. */
     static final int RAW = 0;
 
@@ -24,29 +24,29 @@ final class BinaryWriter {
     private long lastNanos;
 
     /** The buffer; its first {@link #size} bytes are written. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
     /** Empties the buffer. Instants stay relative to the last one written. */
-    void clear() {
+    public void clear() {
         size = 0;
         if (bytes.length > MAX_KEPT_BYTES) {
             bytes = new byte[INITIAL_BYTES];
         }
     }
 
-    void writeByte(int value) {
+    public void writeByte(int value) {
         ensureRoom(1);
         bytes[size++] = (byte) value;
     }
 
     /** Writes an unsigned number; small ones take fewer bytes. */
-    void writeVarint(long value) {
+    public void writeVarint(long value) {
         ensureRoom(10);
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
@@ -57,7 +57,7 @@ final class BinaryWriter {
     }
 
     /** Writes a signed number; those near zero take fewer bytes. */
-    void writeSigned(long value) {
+    public void writeSigned(long value) {
         writeVarint(zigzag(value));
     }
 
@@ -65,12 +65,12 @@ final class BinaryWriter {
         return (value << 1) ^ (value >> 63);
     }
 
-    void writeOptional(Long value) {
+    public void writeOptional(Long value) {
         writeVarint(value == null ? 0 : zigzag(value) + 1);
     }
 
     /** Writes a double exactly. Integers and numbers with two decimals take fewer than eight bytes. */
-    void writeDouble(double value) {
+    public void writeDouble(double value) {
         double hundredfold = value * 100;
         boolean negativeZero = value == 0 && Double.doubleToRawLongBits(value) != 0;
         if (!negativeZero && value == Math.rint(value) && Math.abs(value) < MAX_SHORT_DOUBLE) {
@@ -83,7 +83,7 @@ final class BinaryWriter {
         }
     }
 
-    void writeOptional(Double value) {
+    public void writeOptional(Double value) {
         if (value == null) {
             writeByte(NO_DOUBLE);
         } else {
@@ -98,16 +98,21 @@ final class BinaryWriter {
         }
     }
 
-    void writeText(String text) {
+    public void writeText(String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        writeVarint(utf8.length);
-        ensureRoom(utf8.length);
-        System.arraycopy(utf8, 0, bytes, size, utf8.length);
-        size += utf8.length;
+        writeBytes(utf8, utf8.length);
+    }
+
+    /** Writes bytes with their number. */
+    public void writeBytes(byte[] some, int length) {
+        writeVarint(length);
+        ensureRoom(length);
+        System.arraycopy(some, 0, bytes, size, length);
+        size += length;
     }
 
     /** Writes an instant as the difference from the last one. */
-    void writeDeltaInstant(Instant at) {
+    public void writeDeltaInstant(Instant at) {
         long nanos = Math.addExact(Math.multiplyExact(at.getEpochSecond(), NANOS_PER_SECOND), at.getNano());
         long delta = nanos - lastNanos;
         lastNanos = nanos;
@@ -119,7 +124,7 @@ final class BinaryWriter {
     }
 
     /** Writes an instant in full; may be null. */
-    void writeOptionalInstant(Instant at) {
+    public void writeOptionalInstant(Instant at) {
         if (at == null) {
             writeByte(0);
         } else {

@@ -1,13 +1,14 @@
-package io.tocsin.record;
+package io.tocsin.platform.binary;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 
 /**
  * Reads what {@link BinaryWriter} wrote. Other bytes give an {@link IllegalStateException} or wrong values, but never an
  * endless loop.
  */
-final class BinaryReader {
+public final class BinaryReader {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -17,24 +18,24 @@ final class BinaryReader {
     private long lastNanos;
 
     /** Continues with other bytes. Instants stay relative to the last one read. */
-    void setBytes(byte[] next, int length) {
+    public void setBytes(byte[] next, int length) {
         bytes = next;
         end = length;
         position = 0;
     }
 
-    boolean hasMore() {
+    public boolean hasMore() {
         return position < end;
     }
 
-    int readByte() {
+    public int readByte() {
         if (position >= end) {
             throw new IllegalStateException("ends in the middle of an entry");
         }
         return bytes[position++] & 0xff;
     }
 
-    long readVarint() {
+    public long readVarint() {
         int first = readByte();
         if (first < 0x80) {
             return first;
@@ -51,7 +52,7 @@ final class BinaryReader {
     }
 
     /** The number of following elements, each of at least one byte; so never more than the bytes that are left. */
-    int readCount() {
+    public int readCount() {
         long count = readVarint();
         if (count < 0 || count > end - position) {
             throw new IllegalStateException("a length of " + count + " exceeds the frame");
@@ -59,7 +60,7 @@ final class BinaryReader {
         return (int) count;
     }
 
-    long readSigned() {
+    public long readSigned() {
         return unzigzag(readVarint());
     }
 
@@ -67,16 +68,16 @@ final class BinaryReader {
         return (value >>> 1) ^ -(value & 1);
     }
 
-    Long readOptionalLong() {
+    public Long readOptionalLong() {
         long value = readVarint();
         return value == 0 ? null : Long.valueOf(unzigzag(value - 1));
     }
 
-    double readDouble() {
+    public double readDouble() {
         return decodeDouble(readVarint());
     }
 
-    Double readOptionalDouble() {
+    public Double readOptionalDouble() {
         long value = readVarint();
         return value == BinaryWriter.NO_DOUBLE ? null : Double.valueOf(decodeDouble(value));
     }
@@ -101,21 +102,27 @@ final class BinaryReader {
         return value;
     }
 
-    String readText() {
+    public String readText() {
         int length = readCount();
         String text = new String(bytes, position, length, StandardCharsets.UTF_8);
         position += length;
         return text;
     }
 
-    Instant readDeltaInstant() {
+    public byte[] readBytes() {
+        int length = readCount();
+        position += length;
+        return Arrays.copyOfRange(bytes, position - length, position);
+    }
+
+    public Instant readDeltaInstant() {
         long value = readVarint();
         lastNanos += (value & 1) == 0 ? unzigzag(value >>> 1) * NANOS_PER_MILLI : unzigzag(value >>> 1);
         return Instant.ofEpochSecond(
                 Math.floorDiv(lastNanos, NANOS_PER_SECOND), Math.floorMod(lastNanos, NANOS_PER_SECOND));
     }
 
-    Instant readOptionalInstant() {
+    public Instant readOptionalInstant() {
         long nanos = readVarint();
         return nanos == 0 ? null : Instant.ofEpochSecond(readSigned(), nanos - 1);
     }
