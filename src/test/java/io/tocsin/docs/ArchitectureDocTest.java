@@ -48,7 +48,7 @@ class ArchitectureDocTest {
 
     @Test
     void everyFaultTestExists() {
-        assertThat(named(TEST))
+        assertThat(named(TEST, CodeBlocks.read(DOC.resolveSibling("tests.md"))))
                 .isNotEmpty()
                 .allSatisfy(test -> assertThat(Path.of("src/test/java/io/tocsin/it", test + ".java"))
                         .exists());

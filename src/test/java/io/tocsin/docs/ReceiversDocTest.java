@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/development/architecture.md} shows wiring for a receiver that fits the present code. */
+/** {@code docs/development/write-a-receiver.md} shows wiring for a receiver that fits the present code. */
 class ReceiversDocTest {
-    private static final Path DOC = Path.of("docs/development/architecture.md");
+    private static final Path DOC = Path.of("docs/development/write-a-receiver.md");
 
     private static List<String> blocks(String language) {
         return CodeBlocks.of(DOC).stream()
