@@ -61,6 +61,7 @@ import io.tocsin.record.Recorder;
 import io.tocsin.recover.RecoveryVerticle;
 import io.tocsin.serve.Routes;
 import io.tocsin.silence.Silences;
+import io.tocsin.store.DocumentKind;
 import io.tocsin.store.LeaseHolder;
 import io.tocsin.store.OlderMembers;
 import io.tocsin.store.SqlStore;
@@ -343,9 +344,11 @@ public final class Appliance implements AutoCloseable {
     }
 
     private void startLanes() throws StartFailure {
-        PersonStore.load(onCall, store.onCall());
+        PersonStore.load(onCall, store.documents(DocumentKind.ON_CALL));
         Deployments.await(
-                Future.fromCompletionStage(StoredRotas.adopt(onCall, store.onCall(), clock.instant())), "rotas");
+                Future.fromCompletionStage(
+                        StoredRotas.adopt(onCall, store.documents(DocumentKind.ON_CALL), clock.instant())),
+                "rotas");
         onCall.replace(store.takeovers().all(), clock.instant());
         LaneSettings shared = new LaneSettings(
                 rules,
@@ -399,7 +402,12 @@ public final class Appliance implements AutoCloseable {
                         ports.monitor().queries())
                 .beside(older));
         OnCallVerticle rotas = new OnCallVerticle(
-                onCall, store.takeovers(), store.onCall(), members.ownership(), clock::instant, ports.onCall());
+                onCall,
+                store.takeovers(),
+                store.documents(DocumentKind.ON_CALL),
+                members.ownership(),
+                clock::instant,
+                ports.onCall());
         parts.deploy(rotas.beside(older));
         reconfiguration.onRotasChanged(rotas::rotasChanged);
         startShiftNotices(silences);
@@ -416,7 +424,7 @@ public final class Appliance implements AutoCloseable {
     private void startShiftNotices(Silences silences) throws StartFailure {
         ShiftNoticeVerticle notices = new ShiftNoticeVerticle(
                 onCall,
-                store.onCall(),
+                store.documents(DocumentKind.ON_CALL),
                 store.history(),
                 silences::stored,
                 () -> members.ownership().owns(Membership.CLUSTER),
@@ -432,8 +440,8 @@ public final class Appliance implements AutoCloseable {
     private void startCollectors(Routes routes) throws StartFailure {
         var services = new CollectPart.Services(
                 members.ownership(),
-                store.checkIns(),
-                store.scrapeJobs(),
+                store.documents(DocumentKind.CHECK_INS),
+                store.documents(DocumentKind.SCRAPE_JOBS),
                 ports.targets(),
                 capacity.forCollectors(),
                 problems::report);

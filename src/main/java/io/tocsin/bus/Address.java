@@ -168,8 +168,14 @@ public final class Address {
     /** Member → member, request. Append the other member's {@code host:port}; body: the id of a stored silence, or empty for all; reply once it is in force. */
     public static final String MEMBER_SILENCES = "tocsin.member.silences.";
 
-    /** Member → member, request. Append the other member's {@code host:port}; body empty: a takeover was stored; reply once it is in force. */
+    /** Member → member, request. Append the other member's {@code host:port}; body empty: a takeover or a document about rotas was stored; reply once it is in force. */
     public static final String MEMBER_ONCALL = "tocsin.member.oncall.";
+
+    /**
+     * Member → member, request. Append a kind of documents, a dot and the other member's {@code host:port}; body empty: a document
+     * was stored; reply once it is in force.
+     */
+    public static final String MEMBER_DOCUMENTS = "tocsin.member.documents.";
 
     /** Member → member, request. Append the other member's {@code host:port}; reply: its {@code {targets, problems}}. */
     public static final String MEMBER_TARGETS = "tocsin.member.targets.";

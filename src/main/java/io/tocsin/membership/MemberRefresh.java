@@ -29,6 +29,9 @@ public final class MemberRefresh {
     private final Consumer<String> readOne;
     private final DeliveryOptions toMembers;
 
+    /** Whether the last attempt to read all has failed. */
+    private volatile boolean outdated;
+
     /**
      * For one kind of data.
      *
@@ -61,8 +64,8 @@ public final class MemberRefresh {
     }
 
     /**
-     * Answers other members from now on, and repeats the refresh while there are any. Also refreshes when ownership changes,
-     * since {@link #others} does not reach members that do not take part.
+     * Answers other members from now on, and repeats the refresh while there are any, or the last one has failed. Also
+     * refreshes when ownership changes, since {@link #others} does not reach members that do not take part.
      */
     public void start() {
         Context context = vertx.getOrCreateContext();
@@ -76,7 +79,7 @@ public final class MemberRefresh {
                                     here(String.valueOf(message.body())).map("")));
         }
         vertx.setPeriodic(REPEAT_MS, any -> {
-            if (ownership.hasOthers()) {
+            if (ownership.hasOthers() || outdated) {
                 here();
             }
         });
@@ -89,7 +92,9 @@ public final class MemberRefresh {
 
     /** Refreshes the record with a key on this member. */
     public Future<Void> here(String key) {
-        return blocking(key.equals(ALL) ? read : () -> readOne.accept(key));
+        return key.equals(ALL)
+                ? blocking(read).andThen(done -> outdated = done.failed())
+                : blocking(() -> readOne.accept(key));
     }
 
     /**

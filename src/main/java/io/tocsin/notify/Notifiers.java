@@ -26,6 +26,7 @@ import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.service.OnCallPorts;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.StartFailure;
+import io.tocsin.store.DocumentKind;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -106,7 +107,7 @@ public final class Notifiers implements AutoCloseable {
         this.clock = clock;
         this.registry = registry;
         this.answerPaths = answerPaths;
-        this.devices = new DeviceStore(vertx, store.push());
+        this.devices = new DeviceStore(vertx, store.documents(DocumentKind.PUSH));
         this.phoneLogs = new PhoneLogs(vertx, store.phone(), monitor.queries(), clock);
         delivering.on(vertx);
         answering.on(vertx);

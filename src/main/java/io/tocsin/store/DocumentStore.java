@@ -6,11 +6,14 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
-/** Documents that all members share and change, each with a name. */
+/** The stored documents of one kind, each with a name. All members read and change them. */
 public interface DocumentStore {
-    /** A limited document is added only while there are fewer documents than this, whether limited or not. */
+    /** A limited document is added only while there are fewer of its kind than this, whether limited or not. */
     @Limit("jobs that check in")
     int MOST = 1000;
+
+    /** The kind of these documents. */
+    DocumentKind kind();
 
     /**
      * Changes a document; changes of several members are made one after the other. Never blocks; the stage fails if the store

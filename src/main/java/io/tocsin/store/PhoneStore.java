@@ -40,7 +40,7 @@ public final class PhoneStore {
         this.outbox = outbox;
         this.degradedMode = degradedMode;
         this.reader = reader;
-        this.logs = new SqlDocuments("phone_log", "log of calls or SMS", reader, writer);
+        this.logs = new SqlDocuments(DocumentKind.PHONE_LOGS, reader, writer);
         this.history = history;
     }
 

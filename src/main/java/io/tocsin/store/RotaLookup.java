@@ -6,7 +6,7 @@ import java.sql.SQLException;
 
 /** Reads the rotas in force without opening the store, also beside a running process and before a migration. */
 public final class RotaLookup {
-    /** The name of the document in {@link Store#onCall} with the rotas in force. */
+    /** The name of the document of {@link DocumentKind#ON_CALL} with the rotas in force. */
     public static final String ROTAS = "rotas";
 
     /** What that document is after an upgrade from a version that stored no rotas. */

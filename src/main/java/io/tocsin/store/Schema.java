@@ -65,7 +65,8 @@ final class Schema {
             "V19__scrape_job.sql -1461838059",
             "V20__push.sql 1284716220",
             "V21__phone_log.sql 697861377",
-            "V22__node_labels.sql -1543254349");
+            "V22__node_labels.sql -1543254349",
+            "V23__document.sql -866456939");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

@@ -8,39 +8,55 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
-/** Documents in a table with the columns {@code name}, {@code document} and {@code version}. */
+/**
+ * The documents of one kind, in the table {@code document} or in the kind's own. A write succeeds only if the row is still as it
+ * was read. It compares the text too, because the version begins again when a document is removed and added.
+ */
 final class SqlDocuments implements DocumentStore {
-    private static final String ONE = "SELECT document, version FROM %s WHERE name = ?";
-    private static final String ALL = "SELECT name, document FROM %s ORDER BY name";
+    // %1$s is the table, and %2$s the condition for the rows of the kind
+    private static final String ONE = "SELECT document, version FROM %1$s WHERE %2$s AND name = ?";
+    private static final String ALL = "SELECT name, document FROM %1$s WHERE %2$s ORDER BY name";
+    private static final String CONTAINING =
+            "SELECT name, document FROM %1$s WHERE %2$s AND REPLACE(document, ?, '') <> document";
+    private static final String AS_READ = " WHERE %2$s AND name = ? AND version = ? AND document = ?";
+    private static final String CHANGE = "UPDATE %1$s SET document = ?, version = version + 1" + AS_READ;
+    private static final String REMOVE = "DELETE FROM %1$s" + AS_READ;
 
-    private static final String CONTAINING = "SELECT name, document FROM %s WHERE REPLACE(document, ?, '') <> document";
+    // %3$s and %4$s are the column of the kind and its value, where the table has one
     private static final String ADD = """
-            INSERT INTO %1$s (name, document, version)
-            SELECT ?, ?, 1 WHERE (SELECT COUNT(*) FROM %1$s) < ?
-            ON CONFLICT (name) DO NOTHING""";
-    private static final String CHANGE =
-            "UPDATE %s SET document = ?, version = version + 1 WHERE name = ? AND version = ?";
-    private static final String REMOVE = "DELETE FROM %s WHERE name = ? AND version = ?";
+            INSERT INTO %1$s (%3$s name, document, version)
+            SELECT %4$s ?, ?, 1 WHERE (SELECT COUNT(*) FROM %1$s WHERE %2$s) < ?
+            ON CONFLICT (%3$s name) DO NOTHING""";
 
     /** Attempts before the update fails because other members keep changing the same document. */
     private static final int MOST_ATTEMPTS = 20;
 
     private final ReadPool reader;
     private final WriteThread writer;
-    private final String table;
-    private final String kind;
+    private final DocumentKind kind;
 
-    /** @param kind what a document is, for messages: {@code check-in} */
-    SqlDocuments(String table, String kind, ReadPool reader, WriteThread writer) {
-        this.table = table;
+    SqlDocuments(DocumentKind kind, ReadPool reader, WriteThread writer) {
         this.kind = kind;
         this.reader = reader;
         this.writer = writer;
     }
 
     @Override
+    public DocumentKind kind() {
+        return kind;
+    }
+
+    /** The name of a kind has only letters, digits and underscores, so it can stand in a statement. */
+    private String sql(String template) {
+        String literal = "'" + kind.name() + "'";
+        return kind.hasOwnTable()
+                ? template.formatted(kind.name(), "1 = 1", "", "")
+                : template.formatted("document", "kind = " + literal, "kind,", literal + ",");
+    }
+
+    @Override
     public CompletionStage<String> update(String name, boolean limited, UnaryOperator<String> change) {
-        return writer.run("storing a " + kind, c -> {
+        return writer.run("storing a " + kind.noun(), c -> {
             for (int i = 0; i < MOST_ATTEMPTS; i++) {
                 Stored before = read(c, name);
                 String after = change.apply(before.document);
@@ -53,30 +69,30 @@ final class SqlDocuments implements DocumentStore {
                 }
             }
             throw new StoreException(
-                    "the " + kind + " " + Text.clean(name) + " is constantly being changed by other members", null);
+                    "the " + kind.noun() + " " + Text.clean(name) + " is constantly being changed by other members",
+                    null);
         });
     }
 
     @Override
     public String read(String name) {
-        return reader.read("reading a " + kind, h -> read(h.getConnection(), name).document);
+        return reader.read("reading a " + kind.noun(), h -> read(h.getConnection(), name).document);
     }
 
     private record Stored(String document, long version) {}
 
     private Stored read(Connection connection, String name) throws SQLException {
-        return StatementBatch.first(
-                        connection, ONE.formatted(table), row -> new Stored(row.getString(1), row.getLong(2)), name)
+        return StatementBatch.first(connection, sql(ONE), row -> new Stored(row.getString(1), row.getLong(2)), name)
                 .orElse(new Stored(null, 0));
     }
 
     private int write(Connection c, String name, Stored before, String after, int most) throws SQLException {
         if (before.document == null) {
-            return StatementBatch.update(c, ADD.formatted(table), name, after, most);
+            return StatementBatch.update(c, sql(ADD), name, after, most);
         }
         return after == null
-                ? StatementBatch.update(c, REMOVE.formatted(table), name, before.version)
-                : StatementBatch.update(c, CHANGE.formatted(table), after, name, before.version);
+                ? StatementBatch.update(c, sql(REMOVE), name, before.version, before.document)
+                : StatementBatch.update(c, sql(CHANGE), after, name, before.version, before.document);
     }
 
     @Override
@@ -90,9 +106,9 @@ final class SqlDocuments implements DocumentStore {
     }
 
     private Map<String, String> documents(String query, Object... arguments) {
-        return reader.read("reading the " + kind + "s", h -> {
+        return reader.read("reading the " + kind.noun() + "s", h -> {
             Map<String, String> documents = new LinkedHashMap<>();
-            h.select(query.formatted(table), arguments)
+            h.select(sql(query), arguments)
                     .map((row, context) -> Map.entry(row.getString(1), row.getString(2)))
                     .forEach(one -> documents.put(one.getKey(), one.getValue()));
             return documents;

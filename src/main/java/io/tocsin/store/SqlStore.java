@@ -211,23 +211,8 @@ public final class SqlStore implements Store {
     }
 
     @Override
-    public DocumentStore onCall() {
-        return new SqlDocuments("oncall", "document about rotas", reader, writer);
-    }
-
-    @Override
-    public DocumentStore checkIns() {
-        return new SqlDocuments("checkin", "check-in", reader, writer);
-    }
-
-    @Override
-    public DocumentStore scrapeJobs() {
-        return new SqlDocuments("scrape_job", "scrape job", reader, writer);
-    }
-
-    @Override
-    public DocumentStore push() {
-        return new SqlDocuments("push", "push subscription", reader, writer);
+    public DocumentStore documents(DocumentKind kind) {
+        return new SqlDocuments(kind, reader, writer);
     }
 
     @Override

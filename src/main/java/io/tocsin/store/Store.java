@@ -30,17 +30,8 @@ public interface Store extends AutoCloseable {
     /** Times in which another person is on call than the rota says, by their beginning; kept for 30 days after their end. */
     RecordStore<Takeover> takeovers();
 
-    /** The rotas in force and their calendars, and which receivers have kept incidents. */
-    DocumentStore onCall();
-
-    /** The reports of jobs, a document for each. */
-    DocumentStore checkIns();
-
-    /** The targets that each scrape job has found last. */
-    DocumentStore scrapeJobs();
-
-    /** The key of Web Push, and the subscriptions of devices; secrets. */
-    DocumentStore push();
+    /** The documents of a kind. {@link SharedDocuments} keeps them in force on all members. */
+    DocumentStore documents(DocumentKind kind);
 
     /** The calls and SMS that people have had, and the alerts that wait for further ones. */
     PhoneStore phone();

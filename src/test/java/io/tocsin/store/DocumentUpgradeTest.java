@@ -92,15 +92,17 @@ class DocumentUpgradeTest {
     void onlyADatabaseThatWasUsedHasRotasOfAnEarlierVersion() throws SQLException {
         try (Store store = backing.open(data)) {
             store.saveRules("aaaaaaaaaaaa", List.of(), Map.of());
-            assertThat(store.onCall().read(RotaLookup.ROTAS)).isNull();
+            assertThat(store.documents(DocumentKind.ON_CALL).read(RotaLookup.ROTAS))
+                    .isNull();
         }
         try (Connection connection = backing.connect(data)) {
             Version7.restore(connection);
         }
         assertThat(RotaLookup.read(backing.settings(data))).isEqualTo(RotaLookup.OF_EARLIER_VERSION);
         try (Store store = backing.open(data)) {
-            assertThat(store.onCall().read(RotaLookup.ROTAS)).isEqualTo(RotaLookup.OF_EARLIER_VERSION);
-            done(store.onCall().update(RotaLookup.ROTAS, before -> "{}"));
+            assertThat(store.documents(DocumentKind.ON_CALL).read(RotaLookup.ROTAS))
+                    .isEqualTo(RotaLookup.OF_EARLIER_VERSION);
+            done(store.documents(DocumentKind.ON_CALL).update(RotaLookup.ROTAS, before -> "{}"));
             assertThat(RotaLookup.read(backing.settings(data))).isEqualTo("{}");
         }
     }

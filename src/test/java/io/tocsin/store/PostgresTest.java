@@ -365,14 +365,14 @@ class PostgresTest {
         PostgresSettings server = PostgresServer.database();
         AtomicInteger attempts = new AtomicInteger();
         try (SqlStore store = open(server)) {
-            done(store.checkIns().update("backup", false, before -> {
+            done(store.documents(DocumentKind.CHECK_INS).update("backup", false, before -> {
                 if (attempts.incrementAndGet() == 1) {
                     // the server ends the session after a second
                     await().until(() -> writers(server) == 0);
                 }
                 return "came";
             }));
-            assertThat(store.checkIns().all()).containsEntry("backup", "came");
+            assertThat(store.documents(DocumentKind.CHECK_INS).all()).containsEntry("backup", "came");
             assertThat(store.reachable()).isTrue();
         }
     }
@@ -382,7 +382,7 @@ class PostgresTest {
         PostgresSettings server = PostgresServer.database();
         AtomicInteger attempts = new AtomicInteger();
         try (SqlStore store = open(server)) {
-            done(store.checkIns().update("backup", false, before -> {
+            done(store.documents(DocumentKind.CHECK_INS).update("backup", false, before -> {
                 if (attempts.incrementAndGet() == 1) {
                     await().until(() -> writers(server) == 0);
                 }
@@ -399,7 +399,7 @@ class PostgresTest {
         AtomicInteger attempts = new AtomicInteger();
         try (CuttableProxy cable = new CuttableProxy(server.port());
                 SqlStore store = open(cable.to(server))) {
-            done(store.checkIns().update("backup", false, before -> {
+            done(store.documents(DocumentKind.CHECK_INS).update("backup", false, before -> {
                 if (attempts.incrementAndGet() == 1) {
                     disconnect(cable);
                 }
@@ -421,10 +421,10 @@ class PostgresTest {
     void checkInThatOtherMembersKeepChangingIsNoOutage() {
         PostgresSettings server = PostgresServer.database();
         try (SqlStore store = open(server)) {
-            done(store.checkIns().update("backup", false, before -> "came"));
+            done(store.documents(DocumentKind.CHECK_INS).update("backup", false, before -> "came"));
             // fails otherwise if the changes take seconds, as on a busy machine
             await().untilAsserted(() -> assertThatThrownBy(() ->
-                            done(store.checkIns().update("backup", false, before -> {
+                            done(store.documents(DocumentKind.CHECK_INS).update("backup", false, before -> {
                                 changeCheckIns(server);
                                 return "late";
                             })))

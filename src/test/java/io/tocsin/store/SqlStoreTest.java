@@ -64,7 +64,7 @@ class SqlStoreTest {
             assertThat(store.lastRules()).isEmpty();
             store.saveRules("h1", List.of(), Map.of("memory.drl", "package rules;"));
             assertThat(store.lastRules()).containsOnlyKeys("memory.drl");
-            assertThat(store.checkIns().all()).isEmpty();
+            assertThat(store.documents(DocumentKind.CHECK_INS).all()).isEmpty();
             assertThat(store.usedLinks().find("a")).isEmpty();
         }
     }

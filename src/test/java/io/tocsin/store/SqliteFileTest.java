@@ -356,7 +356,7 @@ class SqliteFileTest {
         try (SqlStore store = openMade(dir)) {
             long epoch = store.claim("main").epoch();
             // holds the writer up until close() waits for it, which it does for a few seconds only
-            store.checkIns().update("backup", false, before -> {
+            store.documents(DocumentKind.CHECK_INS).update("backup", false, before -> {
                 await().until(() -> closing.get() && closer.getState() != Thread.State.RUNNABLE);
                 return null;
             });

@@ -1000,43 +1000,65 @@ abstract class StoreContract {
     @Test
     void checkInsAreChangedOneAfterTheOther() {
         for (int i = 0; i < 20; i++) {
-            store.checkIns().update("backup", true, before -> before == null ? "1" : before + "1");
+            store.documents(DocumentKind.CHECK_INS)
+                    .update("backup", true, before -> before == null ? "1" : before + "1");
         }
-        assertThat(done(store.checkIns().update("backup", true, before -> before + "2")))
+        assertThat(done(store.documents(DocumentKind.CHECK_INS).update("backup", true, before -> before + "2")))
                 .isEqualTo("1".repeat(20) + "2");
-        done(store.checkIns().update("clean-up", true, before -> "a"));
-        assertThat(store.checkIns().all()).isEqualTo(Map.of("backup", "1".repeat(20) + "2", "clean-up", "a"));
+        done(store.documents(DocumentKind.CHECK_INS).update("clean-up", true, before -> "a"));
+        assertThat(store.documents(DocumentKind.CHECK_INS).all())
+                .isEqualTo(Map.of("backup", "1".repeat(20) + "2", "clean-up", "a"));
 
-        assertThat(done(store.checkIns().update("backup", true, before -> null)))
+        assertThat(done(store.documents(DocumentKind.CHECK_INS).update("backup", true, before -> null)))
                 .isNull();
-        assertThat(done(store.checkIns().update("nothing", true, before -> null)))
+        assertThat(done(store.documents(DocumentKind.CHECK_INS).update("nothing", true, before -> null)))
                 .isNull();
-        assertThat(store.checkIns().all()).isEqualTo(Map.of("clean-up", "a"));
+        assertThat(store.documents(DocumentKind.CHECK_INS).all()).isEqualTo(Map.of("clean-up", "a"));
     }
 
     @Test
     void documentsAreFoundByExactlyTheTextThatTheyContain() {
         List<String> texts = List.of(
                 "ann", "Ann", "a_n", "a%", "o'neil", "\"ann\"", "a\\n", "a?", ":ann", "jörg", "jorg", "李雷", "🔔");
-        texts.forEach(text -> done(store.checkIns().update(text, true, before -> "{<" + text + ">}")));
+        texts.forEach(
+                text -> done(store.documents(DocumentKind.CHECK_INS).update(text, true, before -> "{<" + text + ">}")));
 
         for (String text : texts) {
-            assertThat(store.checkIns().containing("<" + text + ">")).isEqualTo(Map.of(text, "{<" + text + ">}"));
+            assertThat(store.documents(DocumentKind.CHECK_INS).containing("<" + text + ">"))
+                    .isEqualTo(Map.of(text, "{<" + text + ">}"));
         }
-        assertThat(store.checkIns().containing("<%>")).isEmpty();
+        assertThat(store.documents(DocumentKind.CHECK_INS).containing("<%>")).isEmpty();
+    }
+
+    @Test
+    void kindsOfDocumentsDoNotSeeEachOther() {
+        DocumentStore notes = store.documents(DocumentKind.of("note", "note"));
+        DocumentStore namesake = store.documents(DocumentKind.of("checkin", "check-in of another feature"));
+        done(notes.update("it's", before -> "1"));
+        done(namesake.update("it's", before -> before == null ? "2" : "seen"));
+        done(notes.update("it's", before -> before + "1"));
+
+        assertThat(notes.all()).isEqualTo(Map.of("it's", "11"));
+        assertThat(namesake.read("it's")).isEqualTo("2");
+        assertThat(notes.containing("2")).isEmpty();
+        assertThat(store.documents(DocumentKind.CHECK_INS).all()).isEmpty();
+
+        done(notes.update("it's", before -> null));
+        assertThat(notes.all()).isEmpty();
+        assertThat(namesake.all()).isEqualTo(Map.of("it's", "2"));
     }
 
     @Test
     void checkInsBeyondTheLimitAreNotAdded() {
         for (int i = 0; i < DocumentStore.MOST; i++) {
-            store.checkIns().update("job-" + i, true, before -> "a");
+            store.documents(DocumentKind.CHECK_INS).update("job-" + i, true, before -> "a");
         }
-        assertThat(done(store.checkIns().update("one-more", true, before -> "a")))
+        assertThat(done(store.documents(DocumentKind.CHECK_INS).update("one-more", true, before -> "a")))
                 .isNull();
-        assertThat(done(store.checkIns().update("job-1", true, before -> before + "b")))
+        assertThat(done(store.documents(DocumentKind.CHECK_INS).update("job-1", true, before -> before + "b")))
                 .isEqualTo("ab");
-        assertThat(store.checkIns().all()).hasSize(DocumentStore.MOST);
-        assertThat(done(store.checkIns().update("configured", false, before -> "a")))
+        assertThat(store.documents(DocumentKind.CHECK_INS).all()).hasSize(DocumentStore.MOST);
+        assertThat(done(store.documents(DocumentKind.CHECK_INS).update("configured", false, before -> "a")))
                 .isEqualTo("a");
     }
 

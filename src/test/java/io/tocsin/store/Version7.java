@@ -39,6 +39,7 @@ final class Version7 {
             "DROP TABLE push",
             "DROP TABLE phone_log",
             "ALTER TABLE source DROP COLUMN labels",
+            "DROP TABLE document",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}

@@ -9,6 +9,7 @@ import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.store.DocumentKind;
 import io.tocsin.store.Store;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -74,7 +75,7 @@ public final class FormerReceivers {
             Collection<ReceiverSettings> own,
             Predicate<String> personal,
             Instant now) {
-        JsonObject stored = parse(store.onCall().read(DOCUMENT));
+        JsonObject stored = parse(store.documents(DocumentKind.ON_CALL).read(DOCUMENT));
         JsonObject entries = stored.copy();
         Set<String> served = new HashSet<>();
         own.stream()
@@ -213,7 +214,7 @@ public final class FormerReceivers {
         if (changed.isEmpty()) {
             return;
         }
-        store.onCall().update(DOCUMENT, document -> {
+        store.documents(DocumentKind.ON_CALL).update(DOCUMENT, document -> {
             JsonObject entries = parse(document);
             changed.forEach(entries::remove);
             changed.stream().filter(after::containsKey).forEach(id -> entries.put(id, after.getValue(id)));

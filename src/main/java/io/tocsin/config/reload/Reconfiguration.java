@@ -22,6 +22,7 @@ import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.recover.RecoverySettings;
+import io.tocsin.store.DocumentKind;
 import io.tocsin.store.History;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
@@ -362,7 +363,10 @@ public final class Reconfiguration implements ConfigTarget, AutoCloseable {
         }
         Map<String, Rota> stored = Deployments.await(
                 Future.fromCompletionStage(StoredRotas.store(
-                        changed.values(), onCall.under(receivers, next.onCall()), store.onCall(), clock.instant())),
+                        changed.values(),
+                        onCall.under(receivers, next.onCall()),
+                        store.documents(DocumentKind.ON_CALL),
+                        clock.instant())),
                 "rotas");
         changed.replaceAll(stored::getOrDefault);
         return changed;

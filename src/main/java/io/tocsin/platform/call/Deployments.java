@@ -30,6 +30,13 @@ public final class Deployments implements AutoCloseable {
     /** A deployed verticle, and what it was made of. */
     private record Kept(Object settings, String id) {}
 
+    /** For verticles of this Vert.x. */
+    public Deployments(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
+    public Deployments() {}
+
     public void on(Vertx vertx) {
         this.vertx = vertx;
     }

@@ -12,6 +12,7 @@ import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.service.StoredRotas;
 import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.store.DocumentKind;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
 import io.tocsin.store.TestStores;
@@ -57,7 +58,7 @@ class ReconfigurationTest {
         store = TestStores.sqlite(folder.resolve("data"));
         former = settings(FORMER);
         onCall = new OnCall(Reconfiguration.names(former.receivers(), any -> true), former.onCall());
-        StoredRotas.adopt(onCall, store.onCall(), clock.instant())
+        StoredRotas.adopt(onCall, store.documents(DocumentKind.ON_CALL), clock.instant())
                 .toCompletableFuture()
                 .join();
         reconfiguration = new Reconfiguration(former, onCall, store, stopped::add, null, clock);
@@ -78,7 +79,8 @@ class ReconfigurationTest {
 
     /** Who is on call in each of the next weeks, by the rotas in the store. */
     private List<String> shifts() {
-        Map<String, Rota> stored = StoredRotas.store(List.of(), onCall.get(), store.onCall(), clock.instant())
+        Map<String, Rota> stored = StoredRotas.store(
+                        List.of(), onCall.get(), store.documents(DocumentKind.ON_CALL), clock.instant())
                 .toCompletableFuture()
                 .join();
         onCall.replace(stored);

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.owner;
 
+import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,11 @@ import java.util.function.UnaryOperator;
 /** Keeps the documents about rotas in memory. */
 public final class MemoryDocuments implements DocumentStore {
     private final Map<String, String> documents = new ConcurrentHashMap<>();
+
+    @Override
+    public DocumentKind kind() {
+        return DocumentKind.ON_CALL;
+    }
 
     @Override
     public CompletionStage<String> update(String name, boolean limited, UnaryOperator<String> change) {

@@ -24,6 +24,7 @@ import io.tocsin.notify.webpush.PushDevices.Subscription;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -416,6 +417,11 @@ class WebPushReceiverTest {
     private static final class Documents implements DocumentStore {
         private final Map<String, String> stored = new ConcurrentHashMap<>();
         private volatile boolean away;
+
+        @Override
+        public DocumentKind kind() {
+            return DocumentKind.PUSH;
+        }
 
         @Override
         public CompletionStage<String> update(String name, boolean limited, UnaryOperator<String> change) {
