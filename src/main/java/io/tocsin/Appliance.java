@@ -16,6 +16,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.part.CollectPart;
 import io.tocsin.config.ConfiguredNodes;
+import io.tocsin.config.Kinds;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.FormerReceivers;
 import io.tocsin.config.reload.Reconfiguration;
@@ -445,7 +446,8 @@ public final class Appliance implements AutoCloseable {
                 ports.targets(),
                 capacity.forCollectors(),
                 problems::report);
-        collectors = new CollectPart(PartSettings.collectors(settings), vertx, services, clock, registry);
+        var kinds = new CollectPart.SourceKinds(Kinds.PROBES, Kinds.DISCOVERIES);
+        collectors = new CollectPart(PartSettings.collectors(settings), vertx, kinds, services, clock, registry);
         collectors.startIntake(routes);
         Deployments.await(api.open(), "http");
         vertx.eventBus().publish(Address.AUDIT, StartupBanner.auditEntry(rules), Address.LOCAL);

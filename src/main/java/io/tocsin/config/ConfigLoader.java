@@ -294,7 +294,7 @@ public final class ConfigLoader {
                 collect.section("host").byDefault("node", hostName()).build(HostSettings.class),
                 collect.section("http").build(HttpIntakeSettings.class),
                 collect.section("bus").build(BusIntakeSettings.class),
-                collect.entries("probes", ProbesReader::read),
+                collect.entries("probes", probe -> ProbesReader.read(probe, Kinds.PROBES)),
                 receivers,
                 HazelcastReader.withMembers(root.entries("clusters", ConfigLoader::cluster), hazelcast),
                 watchdog(root.section("watchdog")),
@@ -302,7 +302,7 @@ public final class ConfigLoader {
                 ProxyReader.read(root.section("proxy")),
                 MaintenanceReader.read(root, rules.zone()),
                 root.entries("recovery", RecoveryReader::read),
-                SourcesReader.read(collect, ExportersReader.read(root, report)),
+                SourcesReader.read(collect, ExportersReader.read(root, report), Kinds.DISCOVERIES),
                 onCall,
                 List.of());
     }

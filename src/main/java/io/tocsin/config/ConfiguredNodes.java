@@ -1,6 +1,7 @@
 package io.tocsin.config;
 
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.probe.ProbeKind;
 import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMapping;
@@ -54,7 +55,7 @@ public final class ConfiguredNodes {
                 probe.node(),
                 probe.labels(),
                 probe.every().multipliedBy(3).plus(probe.timeout()),
-                probe.target() instanceof ProbeSettings.Http || probe.target() instanceof ProbeSettings.Tcp);
+                ProbeKind.of(probe, Kinds.PROBES).connectsToNode());
     }
 
     private static boolean has(List<NodeSource> sources, String cluster, String node) {

@@ -1,8 +1,19 @@
 package io.tocsin.config;
 
+import io.tocsin.collect.probe.CommandProbeKind;
+import io.tocsin.collect.probe.DnsProbeKind;
+import io.tocsin.collect.probe.HttpProbeKind;
+import io.tocsin.collect.probe.NagiosProbeKind;
+import io.tocsin.collect.probe.ProbeKind;
+import io.tocsin.collect.probe.TcpProbeKind;
+import io.tocsin.collect.scrape.DiscoveryKind;
+import io.tocsin.collect.scrape.DnsDiscoveryKind;
+import io.tocsin.collect.scrape.FileDiscoveryKind;
+import io.tocsin.collect.scrape.HttpDiscoveryKind;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.KindKeys;
 import java.net.URL;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,12 +24,23 @@ public final class Kinds {
             .map(folder -> Kinds.class.getResource("/io/tocsin/notify/" + folder + "/keys.yaml"))
             .toList();
 
+    /** What probes can check. */
+    public static final List<ProbeKind<?>> PROBES = List.of(
+            new HttpProbeKind(), new TcpProbeKind(), new DnsProbeKind(), new CommandProbeKind(), new NagiosProbeKind());
+
+    /** How scrape jobs can find their targets. */
+    public static final List<DiscoveryKind<?>> DISCOVERIES =
+            List.of(new FileDiscoveryKind(), new DnsDiscoveryKind(), new HttpDiscoveryKind());
+
     /** The top level of the configuration, with the keys of every kind. */
     public static final Key KEYS = KindKeys.root(keyFiles());
 
     private Kinds() {}
 
     private static List<URL> keyFiles() {
-        return RECEIVER_KEYS;
+        List<URL> files = new ArrayList<>(RECEIVER_KEYS);
+        PROBES.forEach(kind -> files.add(kind.keys()));
+        DISCOVERIES.forEach(kind -> files.add(kind.keys()));
+        return files;
     }
 }

@@ -337,7 +337,7 @@ configuration:
             {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see docs/guides/labels.md",
              invalid: "is not a label name; allowed: letters, digits and _"}
       probes:
-        about: "Periodic checks from this process, each with exactly one of http, tcp, dns, command and nagios. Each reports a
+        about: "Periodic checks from this process, each with exactly one of {kinds and}. Each reports a
           health_check with the name of the probe, and the health of its component: degraded after a failure, unhealthy from
           the third failure in a row, from the fourth if no connection comes about."
         entry: store-http
@@ -354,19 +354,6 @@ configuration:
           labels:
             {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see docs/guides/labels.md",
              invalid: "is not a label name; allowed: letters, digits and _"}
-          tcp: {type: host_port, example: "n1:1113", about: "host:port that must accept connections"}
-          dns: {example: store.internal, about: name that must resolve}
-          expect: {example: 10.0.0.7, about: "with dns: address that must be in the answer"}
-          command:
-            {type: command, example: [/usr/local/bin/backup-age, --max, 26h], about: must exit with 0; runs without a shell,
-             nonempty: "write the program and its arguments, such as [pgrep, nginx]"}
-          nagios:
-            {type: command, example: [/usr/lib/nagios/plugins/check_disk, -w, 20%, -c, 10%, -p, /],
-             nonempty: "write the program and its arguments, such as [/usr/lib/nagios/plugins/check_load]",
-             about: "a plugin, see docs/sources.md#nagios-plugins"}
-          http: {secret: true, example: "http://n1:2113/health/live", about: "a GET; http://user:p%40ss@n1/ logs in"}
-          status: {type: number, min: 100, max: 599, example: 204, otherwise: any of 200 to 299, about: "with http: expected status"}
-          body: {type: regex, example: ok|ready, about: "with http: regular expression that the body contains"}
           tls:
             type: flag
             about: "with https or tcp: PEM files; servers are always verified. A tcp probe uses TLS if this is set, also to
@@ -379,18 +366,6 @@ configuration:
         include: [headers, login]
         keys:
           targets: {list: true, example: ["web-1:9100"], about: "host:port, host or URL each"}
-          files:
-            {list: true, example: [targets/*.yaml], pattern: '([^*]*/)?[^/]*', about: as file_sd_configs reads them,
-             invalid: "has a * in the name of a folder; allowed: in that of a file"}
-          dns: {list: true, example: ["web.internal:9100"], about: "each address is a target; without a port: the name of SRV records"}
-          http_sd:
-            about: a server lists the targets, as for http_sd_configs; its log-in is not sent to targets
-            include: [headers, login]
-            keys:
-              url:
-                {list: or_one, example: "https://cmdb/targets", required: write the address that lists the targets, field: urls,
-                 about: one URL or a list}
-              every: {type: duration, default: 1m, min: 5s, about: interval}
           every: {type: duration, default: 15s, min: 1s, about: interval}
           timeout: {type: duration, min: 1ms, example: 10s, otherwise: "10s, or every if shorter", about: up to every}
           scheme: {one_of: [http, https], default: http, invalid: is neither http nor https, about: unless the target is a URL}

@@ -14,12 +14,14 @@ import io.tocsin.collect.host.HostVerticle;
 import io.tocsin.collect.http.TelemetryProtocol;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.probe.ComponentHealthState;
+import io.tocsin.collect.probe.ProbeKind;
 import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.collect.probe.ProbeVerticle;
 import io.tocsin.collect.push.OtlpProtocol;
 import io.tocsin.collect.push.PushSettings;
 import io.tocsin.collect.push.RemoteWriteProtocol;
 import io.tocsin.collect.push.SeriesFinder;
+import io.tocsin.collect.scrape.DiscoveryKind;
 import io.tocsin.collect.scrape.ScrapeVerticle;
 import io.tocsin.collect.scrape.TargetMemory;
 import io.tocsin.connect.Connector;
@@ -47,6 +49,7 @@ import java.util.function.BiConsumer;
 public final class CollectPart implements AutoCloseable {
     private final CollectSettings settings;
     private final Vertx vertx;
+    private final SourceKinds kinds;
     private final Services services;
     private final Deployments verticles = new Deployments();
     private final Ownership ownership;
@@ -81,11 +84,25 @@ public final class CollectPart implements AutoCloseable {
             SeriesPlaces places,
             BiConsumer<String, String> problems) {}
 
+    /**
+     * The kinds that the settings may use.
+     *
+     * @param probes what probes can check
+     * @param discoveries how scrape jobs can find their targets
+     */
+    public record SourceKinds(List<ProbeKind<?>> probes, List<DiscoveryKind<?>> discoveries) {}
+
     /** Prepares the sources of the settings at the start; nothing runs yet. */
     public CollectPart(
-            CollectSettings settings, Vertx vertx, Services services, TimerClock clock, MeterRegistry registry) {
+            CollectSettings settings,
+            Vertx vertx,
+            SourceKinds kinds,
+            Services services,
+            TimerClock clock,
+            MeterRegistry registry) {
         this.settings = settings;
         this.vertx = vertx;
+        this.kinds = kinds;
         this.services = services;
         this.ownership = services.ownership();
         this.clock = clock;
@@ -154,7 +171,12 @@ public final class CollectPart implements AutoCloseable {
         applyProbes(settings.probes());
         // placed as receivers are: each target has one member
         scraper = new ScrapeVerticle(
-                        settings.sources().scrape(), settings.sources().mapping(), metrics, context, connector)
+                        settings.sources().scrape(),
+                        kinds.discoveries(),
+                        settings.sources().mapping(),
+                        metrics,
+                        context,
+                        connector)
                 .remembering(new TargetMemory(
                         settings.sources().scrape().isEmpty() ? Map.of() : scrapeJobs.all(),
                         (job, document) -> scrapeJobs.update(job, any -> document)))
@@ -195,9 +217,10 @@ public final class CollectPart implements AutoCloseable {
     private void applyProbes(List<ProbeSettings> configured) throws StartFailure {
         Map<String, ProbeVerticle> former = new HashMap<>(probes);
         for (ProbeSettings probe : configured) {
-            Object madeOf = probe.target() instanceof ProbeSettings.Http ? List.of(probe, proxies) : probe;
+            ProbeKind<ProbeSettings.Target> kind = ProbeKind.of(probe, kinds.probes());
+            Object madeOf = kind.usesProxies() ? List.of(probe, proxies) : probe;
             verticles.keep("probe " + probe.name(), madeOf, () -> {
-                probes.put(probe.name(), new ProbeVerticle(probe, components, context, connector));
+                probes.put(probe.name(), new ProbeVerticle(probe, kind, components, context, connector));
                 return probes.get(probe.name());
             });
         }
@@ -207,7 +230,7 @@ public final class CollectPart implements AutoCloseable {
                 probes.remove(name);
             }
             if (probes.get(name) != verticle) {
-                verticle.reportGone(configured);
+                verticle.reportGone(configured, kinds.probes());
             }
         });
     }

@@ -3,10 +3,12 @@ package io.tocsin.collect.part;
 import io.tocsin.collect.SourceSettings;
 import io.tocsin.collect.checkin.CheckInSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
+import io.tocsin.collect.scrape.DiscoveryKind;
 import io.tocsin.collect.scrape.ScrapeReader;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.Key;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -20,12 +22,14 @@ public final class SourcesReader {
      * Reads the sources. Mistakes are reported to the section.
      *
      * @param exporters the mappings of exporters, which are read from files of their own
+     * @param discoveries the ways in which scrape jobs can find their targets
      */
-    public static SourceSettings read(ConfigSection collect, ExporterSettings exporters) {
+    public static SourceSettings read(
+            ConfigSection collect, ExporterSettings exporters, List<DiscoveryKind<?>> discoveries) {
         Map<String, CheckInSettings> checkIns = new HashMap<>();
         collect.section("checkins").entries().forEach((name, entry) -> checkIns.put(name, checkIn(entry)));
         return collect.with("exporters", exporters)
-                .with("scrape", collect.entries("scrape", ScrapeReader::read))
+                .with("scrape", collect.entries("scrape", job -> ScrapeReader.read(job, discoveries)))
                 .with("checkIns", checkIns)
                 .build(SourceSettings.class);
     }

@@ -54,16 +54,8 @@ public record ProbeSettings(
         this(name, cluster, node, component, target, every, timeout, Map.of());
     }
 
-    /** The host and port whose certificate is reported; null for a probe without TLS. */
-    String tlsServer() {
-        if (target instanceof Http http && http.usesTls()) {
-            return http.url().getRawAuthority();
-        }
-        return target instanceof Tcp tcp && tcp.tls() != null ? tcp.host() + ":" + tcp.port() : null;
-    }
-
-    /** What a probe checks. A new kind of probe starts here and in {@link ProbeVerticle}. */
-    public sealed interface Target {}
+    /** What a probe checks. Each kind of probe has a record of its own; an appliance refuses to start with any other target. */
+    public interface Target {}
 
     /**
      * An HTTP GET.

@@ -2,7 +2,10 @@ package io.tocsin.collect.probe;
 
 import io.tocsin.connect.ClientTls;
 import io.tocsin.connect.ClientTlsFiles;
+import io.tocsin.connect.ClientTlsReader;
 import io.tocsin.connect.ClientTlsSettings;
+import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.YamlNode;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -18,6 +21,16 @@ final class ProbeTls {
         this.vertx = vertx;
         this.settings = settings;
         this.files = new ClientTlsFiles(settings);
+    }
+
+    /** Reads the key {@code tls}. Null unless the probe asks for TLS: with {@code true}, or with settings. */
+    static ClientTlsSettings settings(ConfigSection entry) {
+        if (entry.has("tls") && entry.node("tls") instanceof YamlNode.Scalar) {
+            return Boolean.TRUE.equals(entry.value("tls")) ? ClientTlsSettings.DEFAULT : null;
+        }
+        ClientTlsSettings settings = ClientTlsReader.read(entry);
+        // also if all keys below it are commented out
+        return entry.node("tls") == null ? null : settings;
     }
 
     /** What the next check uses. Fails if a file cannot be used, which says nothing about the target. */

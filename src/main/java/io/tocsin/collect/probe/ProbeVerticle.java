@@ -38,6 +38,7 @@ public final class ProbeVerticle extends VerticleBase {
     private static final Duration SPREAD = Duration.ofSeconds(2);
 
     private final ProbeSettings settings;
+    private final ProbeKind<ProbeSettings.Target> kind;
     private final ComponentHealthState components;
     private final CollectorContext collector;
     private final Function<Vertx, Probe> factory;
@@ -52,42 +53,38 @@ public final class ProbeVerticle extends VerticleBase {
     /**
      * For one probe.
      *
+     * @param kind that of its target
      * @param components shared by all probes of this process
      * @param collector this host, which reports failures of the probe itself
      * @param connector reaches the target
      */
     public ProbeVerticle(
-            ProbeSettings settings, ComponentHealthState components, CollectorContext collector, Connector connector) {
-        this(settings, components, collector, vertx -> probe(vertx, connector, settings));
+            ProbeSettings settings,
+            ProbeKind<ProbeSettings.Target> kind,
+            ComponentHealthState components,
+            CollectorContext collector,
+            Connector connector) {
+        this(
+                settings,
+                kind,
+                components,
+                collector,
+                vertx -> kind.probe(settings.target(), settings.timeout(), vertx, connector));
     }
 
     /** With another implementation of the check. */
     ProbeVerticle(
             ProbeSettings settings,
+            ProbeKind<ProbeSettings.Target> kind,
             ComponentHealthState components,
             CollectorContext collector,
             Function<Vertx, Probe> factory) {
         this.settings = settings;
+        this.kind = kind;
         this.components = components;
         this.collector = collector;
         this.factory = factory;
         this.ttl = settings.every().multipliedBy(3).plus(settings.timeout());
-    }
-
-    private static Probe probe(Vertx vertx, Connector connector, ProbeSettings settings) {
-        ProbeSettings.Target target = settings.target();
-        if (target instanceof ProbeSettings.Http http) {
-            return new HttpProbe(vertx, connector, http, settings.timeout());
-        } else if (target instanceof ProbeSettings.Tcp tcp) {
-            return new TcpProbe(vertx, connector, tcp, settings.timeout());
-        } else if (target instanceof ProbeSettings.Dns dns) {
-            return new DnsProbe(connector, dns, settings.timeout());
-        } else if (target instanceof ProbeSettings.Command command) {
-            return new CommandProbe(vertx, command, settings.timeout());
-        } else if (target instanceof ProbeSettings.Nagios plugin) {
-            return new CommandProbe(vertx, plugin.words(), settings.timeout(), new NagiosPlugin());
-        }
-        throw new IllegalArgumentException("no probe for " + target);
     }
 
     @Override
@@ -119,8 +116,9 @@ public final class ProbeVerticle extends VerticleBase {
      * Says that the series of a probe that has stopped are gone, which ends their alerts; not those that probes go on with.
      *
      * @param others the probes from now on
+     * @param kinds the kinds of those
      */
-    public void reportGone(List<ProbeSettings> others) {
+    public void reportGone(List<ProbeSettings> others, List<ProbeKind<?>> kinds) {
         List<ProbeSettings> ofNode = others.stream()
                 .filter(other -> other.cluster().equals(settings.cluster())
                         && other.node().equals(settings.node()))
@@ -143,10 +141,11 @@ public final class ProbeVerticle extends VerticleBase {
             }
         }
         // these are not among the latest readings while the server is down
-        String server = settings.tlsServer();
+        String server = kind.tlsServer(settings.target());
         if (server != null
                 && ofNode.stream()
-                        .noneMatch(other -> other.name().equals(settings.name()) && server.equals(other.tlsServer()))) {
+                        .noneMatch(other -> other.name().equals(settings.name())
+                                && server.equals(ProbeKind.of(other, kinds).tlsServer(other.target())))) {
             gone.addAll(CertificateReadings.series(
                     settings.name(), Head.of(settings.cluster(), settings.node(), now, ttl)));
         }
@@ -185,7 +184,7 @@ public final class ProbeVerticle extends VerticleBase {
                     .toList();
         }
         Map<String, Object> details = new LinkedHashMap<>(answer.details());
-        if (settings.target() instanceof ProbeSettings.Http || settings.target() instanceof ProbeSettings.Tcp) {
+        if (kind.connectsToNode()) {
             details.put(HealthCheck.OBSERVER, collector.node());
         }
         if (answer.certificate() != null) {

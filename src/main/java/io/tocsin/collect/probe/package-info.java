@@ -1,5 +1,16 @@
 /**
- * Checks HTTP, TCP, DNS and commands at an interval. Imports {@code collect}, {@code connect}, {@code model} and {@code
- * bus} only.
+ * Runs probes: checks of HTTP, TCP, DNS, commands and Nagios plugins at an interval. {@link io.tocsin.collect.probe.ProbeVerticle}
+ * turns the result of a check into readings, and {@code CertificateReadings} does so for a certificate. It imports no other source.
+ *
+ * <p>To add a kind of probe, such as {@code redis}:
+ *
+ * <ol>
+ *   <li>Declare its keys in the resource {@code io/tocsin/collect/probe/redis.yaml}, like those in {@code dns.yaml}.
+ *   <li>Write the check as a {@code Probe}, and a {@link io.tocsin.collect.probe.ProbeKind} that reads the keys into a record of its
+ *       own and creates that check. {@link io.tocsin.collect.probe.DnsProbeKind} is the shortest example.
+ *   <li>Add the kind to {@code PROBES} in {@code io.tocsin.config.Kinds}.
+ *   <li>Write {@code config/tocsin.yaml} and {@code config/tocsin.schema.json} anew with {@code ./tocsin config reference} and {@code
+ *       ./tocsin config schema}.
+ * </ol>
  */
 package io.tocsin.collect.probe;

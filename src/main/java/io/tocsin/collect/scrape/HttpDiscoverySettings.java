@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param headers headers of the requests, each value a secret; targets do not get them
  */
 public record HttpDiscoverySettings(
-        List<String> urls, Duration every, ClientTlsSettings tls, Map<String, Secret> headers) {
+        List<String> urls, Duration every, ClientTlsSettings tls, Map<String, Secret> headers)
+        implements ScrapeSettings.Discovery {
     /** No server, and the defaults. */
     public static final HttpDiscoverySettings NONE =
             new HttpDiscoverySettings(List.of(), Duration.ofMinutes(1), ClientTlsSettings.DEFAULT, Map.of());

@@ -6,7 +6,6 @@ import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tokens;
-import io.tocsin.platform.settings.Addresses;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.RecordBuilder;
 import java.time.Duration;
@@ -18,33 +17,34 @@ import java.util.stream.Stream;
 
 /** Reads an entry of {@code collect.scrape}. */
 public final class ScrapeReader {
-    private static final String SERVICE = "_[^\\s:/]+\\.[^\\s:/]+";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private ScrapeReader() {}
 
-    public static ScrapeSettings read(ConfigSection entry) {
+    /**
+     * Reads one job. Mistakes are reported to the entry, and the result is of no use then. Blocks, as it reads the job's files with
+     * targets to warn about them.
+     *
+     * @param kinds in the order in which error messages name them
+     */
+    public static ScrapeSettings read(ConfigSection entry, List<DiscoveryKind<?>> kinds) {
         entry.parsedBy("targets", ScrapeReader::target);
         entry.parsedBy(
                 "fallback_scrape_protocol", name -> ScrapeProtocol.named(name).orElseThrow());
-        if (!entry.has("http_sd")
-                && Stream.of("targets", "files", "dns")
-                        .allMatch(key -> entry.list(key).isEmpty() && entry.isValid(key))) {
-            entry.problem("targets", "is missing; list host:port of each target, or set files, dns or http_sd");
+        boolean listsTargets = !entry.list("targets").isEmpty() || !entry.isValid("targets");
+        List<ScrapeSettings.Discovery> discovery = new ArrayList<>();
+        kinds.forEach(kind -> kind.read(entry).ifPresent(discovery::add));
+        if (!listsTargets && discovery.isEmpty()) {
+            entry.problem(
+                    "targets", "is missing; list host:port of each target, or set " + DiscoveryKind.listed(kinds));
         }
-        entry.list("dns").stream()
-                .filter(name -> Addresses.hostPort(name).isEmpty() && !name.matches(SERVICE))
-                .forEach(name -> entry.problem(
-                        "dns",
-                        Text.quoted(name, 80)
-                                + " has no port; write name:port, or the name of SRV records, _service._tcp.name"));
         String path = entry.text("path");
         if (!path.startsWith("/") || ScrapeSettings.problem("http://h" + path).isPresent()) {
             entry.problem("path", "is not a path; write /metrics, or /probe?module=http");
         }
         ScrapeSettings job = request(entry)
                 .with("job", entry.name())
-                .with("httpSd", entry.has("http_sd") ? httpSd(entry.section("http_sd")) : HttpDiscoverySettings.NONE)
+                .with("discovery", discovery)
                 .with("timeout", TimeoutReader.read(entry, TIMEOUT))
                 .with("limits", limits(entry))
                 .build(ScrapeSettings.class);
@@ -66,19 +66,8 @@ public final class ScrapeReader {
                 .build(ScrapeSettings.Limits.class);
     }
 
-    private static HttpDiscoverySettings httpSd(ConfigSection section) {
-        List<String> shown = new ArrayList<>();
-        for (String url : section.list("url")) {
-            HttpDiscoverySettings.problem(url)
-                    .ifPresentOrElse(
-                            why -> section.problem("url", why), () -> shown.add(HttpDiscoverySettings.shown(url)));
-        }
-        section.show("url", shown);
-        return request(section).build(HttpDiscoverySettings.class);
-    }
-
     /** Checks the keys of a log-in, and makes it one of the headers. */
-    private static RecordBuilder request(ConfigSection entry) {
+    static RecordBuilder request(ConfigSection entry) {
         ClientTlsSettings tls = ClientTlsReader.read(entry);
         Map<String, Secret> headers = entry.value("headers");
         String user = entry.text("username");

@@ -5,6 +5,7 @@ import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.NodeSource;
 import io.tocsin.model.Secret;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -17,9 +18,7 @@ import java.util.TreeMap;
  *
  * @param job the entry's name, which is the label {@code job} and the name of the health check
  * @param targets {@code host:port}, a host or a URL each
- * @param files files with targets, as Prometheus' {@code file_sd_configs} reads them; the name may contain {@code *}
- * @param dns names whose addresses are the targets: {@code host:port}, or the name of SRV records
- * @param httpSd servers that list targets
+ * @param discovery where further targets are found: the settings of each kind of discovery that the job uses
  * @param every the interval
  * @param timeout the time limit of one scrape
  * @param scheme {@code http} or {@code https}, unless the target is a URL
@@ -36,9 +35,7 @@ import java.util.TreeMap;
 public record ScrapeSettings(
         String job,
         List<String> targets,
-        List<String> files,
-        List<String> dns,
-        HttpDiscoverySettings httpSd,
+        List<Discovery> discovery,
         Duration every,
         Duration timeout,
         String scheme,
@@ -66,15 +63,71 @@ public record ScrapeSettings(
         public static final Limits DEFAULT = new Limits(16 << 20, 50_000, 64, 256, 4096);
     }
 
+    /**
+     * The settings of one kind of discovery in a job. Each kind has a record of its own; an appliance refuses to start with any
+     * other.
+     */
+    public interface Discovery {}
+
+    /** See {@link ScrapeSettings#files}. */
+    record Files(List<String> names) implements Discovery {
+        Files {
+            names = List.copyOf(names);
+        }
+    }
+
+    /** See {@link ScrapeSettings#dns}. */
+    record Dns(List<String> names) implements Discovery {
+        Dns {
+            names = List.copyOf(names);
+        }
+    }
+
     public ScrapeSettings {
         targets = List.copyOf(targets);
-        files = List.copyOf(files);
-        dns = List.copyOf(dns);
+        discovery = List.copyOf(discovery);
         labels = Map.copyOf(labels);
         drop = List.copyOf(drop);
         Map<String, Secret> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         all.putAll(headers);
         headers = Collections.unmodifiableMap(all);
+    }
+
+    /** A job that finds its targets in {@link #files}, by {@link #dns} and by {@link #httpSd}. */
+    public ScrapeSettings(
+            String job,
+            List<String> targets,
+            List<String> files,
+            List<String> dns,
+            HttpDiscoverySettings httpSd,
+            Duration every,
+            Duration timeout,
+            String scheme,
+            String path,
+            ClientTlsSettings tls,
+            Map<String, Secret> headers,
+            Map<String, String> labels,
+            boolean honorLabels,
+            List<String> drop,
+            Limits limits,
+            boolean honorTimestamps,
+            ScrapeProtocol fallbackProtocol) {
+        this(
+                job,
+                targets,
+                discovery(files, dns, httpSd),
+                every,
+                timeout,
+                scheme,
+                path,
+                tls,
+                headers,
+                labels,
+                honorLabels,
+                drop,
+                limits,
+                honorTimestamps,
+                fallbackProtocol);
     }
 
     /** A job without {@code http_sd} and a fallback protocol, whose time stamps count. */
@@ -113,13 +166,47 @@ public record ScrapeSettings(
                 null);
     }
 
+    private static List<Discovery> discovery(List<String> files, List<String> dns, HttpDiscoverySettings httpSd) {
+        List<Discovery> used = new ArrayList<>();
+        if (!files.isEmpty()) {
+            used.add(new Files(files));
+        }
+        if (!dns.isEmpty()) {
+            used.add(new Dns(dns));
+        }
+        if (!httpSd.equals(HttpDiscoverySettings.NONE)) {
+            used.add(httpSd);
+        }
+        return used;
+    }
+
+    /** Files with targets, as Prometheus' {@code file_sd_configs} reads them; a name may contain {@code *}. */
+    public List<String> files() {
+        return discovery(Files.class).map(Files::names).orElse(List.of());
+    }
+
+    /** Names whose addresses are the targets: {@code host:port}, or the name of SRV records. */
+    public List<String> dns() {
+        return discovery(Dns.class).map(Dns::names).orElse(List.of());
+    }
+
+    /** The servers that list targets; {@link HttpDiscoverySettings#NONE} if the job has none. */
+    public HttpDiscoverySettings httpSd() {
+        return discovery(HttpDiscoverySettings.class).orElse(HttpDiscoverySettings.NONE);
+    }
+
+    private <S extends Discovery> Optional<S> discovery(Class<S> type) {
+        return discovery.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
     /** What keeps the {@link #files} from giving targets now, a line each. Reads them, and blocks. */
     public List<String> problemsOfFiles() {
+        List<String> files = files();
         List<TargetSource.Listing> read =
                 files.stream().map(name -> new TargetFiles(name).read(Map.of())).toList();
         List<String> problems =
                 read.stream().flatMap(one -> one.problems().stream()).distinct().toList();
-        boolean onlyFiles = targets.isEmpty() && dns.isEmpty() && httpSd.urls().isEmpty();
+        boolean onlyFiles = targets.isEmpty() && discovery.stream().allMatch(Files.class::isInstance);
         if (!onlyFiles
                 || files.isEmpty()
                 || read.stream().anyMatch(one -> TargetSource.Listing.hasTargets(one.lists()))) {

@@ -42,6 +42,7 @@ public final class ScrapeVerticle extends VerticleBase {
     private static final int THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
 
     private List<ScrapeSettings> settings;
+    private final List<DiscoveryKind<?>> kinds;
     private final MappingSettings mapping;
     private final MetricsMapper mapper;
     private final CollectorContext collector;
@@ -64,6 +65,7 @@ public final class ScrapeVerticle extends VerticleBase {
     /**
      * For all jobs.
      *
+     * @param kinds the ways in which jobs find their targets
      * @param mapping which labels name the cluster and the node
      * @param mapper converts samples to readings
      * @param collector this host, which reports failures of the collector itself
@@ -71,11 +73,13 @@ public final class ScrapeVerticle extends VerticleBase {
      */
     public ScrapeVerticle(
             List<ScrapeSettings> settings,
+            List<DiscoveryKind<?>> kinds,
             MappingSettings mapping,
             MetricsMapper mapper,
             CollectorContext collector,
             Connector connector) {
         this.settings = List.copyOf(settings);
+        this.kinds = kinds;
         this.mapping = mapping;
         this.mapper = mapper;
         this.collector = collector;
@@ -152,8 +156,7 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     private TargetDiscovery.Scope discoveryScope() {
-        return new TargetDiscovery.Scope(
-                mapping, collector, connector, new TargetNames(vertx, connector, "dns:"), scope.workers());
+        return new TargetDiscovery.Scope(mapping, collector, connector, vertx, scope.workers(), kinds);
     }
 
     private ScrapeJob add(ScrapeSettings job) {

@@ -7,10 +7,12 @@ import io.tocsin.collect.scrape.TargetSource.Listing;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Limit;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Finds the targets of a job: those of the configuration, and those that files, names and servers list. No source waits for
+ * Finds the targets of a job: those of the configuration, and those that the sources of each {@link DiscoveryKind} list. No source waits for
  * another. While one cannot be read, its last targets count, also those from before the start. Confined to one context.
  */
 final class TargetDiscovery {
@@ -54,8 +56,9 @@ final class TargetDiscovery {
             MappingSettings mapping,
             CollectorContext collector,
             Connector connector,
-            TargetNames names,
-            WorkerExecutor workers) {}
+            Vertx vertx,
+            WorkerExecutor workers,
+            List<DiscoveryKind<?>> kinds) {}
 
     /**
      * The targets of a job.
@@ -118,20 +121,13 @@ final class TargetDiscovery {
         this.former = targets(groups(stored.configured(), stored.sources().values()), ignored -> {});
     }
 
+    /** Sorted by the name of their kind, so that all releases agree on which targets are beyond the limit. */
     private static List<TargetSource> sources(ScrapeSettings job, Scope scope) {
-        List<TargetSource> all = new ArrayList<>();
-        job.dns().forEach(name -> all.add(scope.names().source(name)));
-        job.files().forEach(name -> all.add(new TargetFiles(name).source(scope.workers())));
-        for (String url : job.httpSd().urls()) {
-            all.add(new TargetServer(
-                            url,
-                            job.httpSd(),
-                            scope.connector(),
-                            scope.workers(),
-                            scope.collector().bodyBytes())
-                    .source());
-        }
-        return all;
+        return job.discovery().stream()
+                .sorted(Comparator.comparing(
+                        one -> DiscoveryKind.of(one, scope.kinds()).name()))
+                .flatMap(one -> DiscoveryKind.of(one, scope.kinds()).sources(one, scope).stream())
+                .toList();
     }
 
     /** Reads the sources that are due. Completes when none is being read; never fails. */

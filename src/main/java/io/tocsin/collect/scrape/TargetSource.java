@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Something that lists targets: files, a name in DNS or a server.
+ * Something that lists targets, such as files, a name in DNS or a server. A {@link DiscoveryKind} creates it.
  *
  * @param name the same after a restart; has no secret
  * @param every the interval at which it is read

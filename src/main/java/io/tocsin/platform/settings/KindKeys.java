@@ -103,7 +103,13 @@ public final class KindKeys {
                                 .replace("{kinds and}", listed(names, " and ")));
     }
 
-    private static String listed(List<String> names, String beforeLast) {
+    /**
+     * Joins the names of kinds for a sentence: {@code http, tcp and dns}.
+     *
+     * @param names at least one
+     * @param beforeLast what stands before the last name, with its blanks
+     */
+    public static String listed(List<String> names, String beforeLast) {
         int last = names.size() - 1;
         return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + beforeLast + names.get(last);
     }

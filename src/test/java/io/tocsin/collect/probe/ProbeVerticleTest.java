@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.collect.FakeClusterRouter;
+import io.tocsin.config.Kinds;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
@@ -142,8 +143,12 @@ class ProbeVerticleTest {
         ProbeSettings.Target target = new ProbeSettings.Dns("localhost", "elsewhere");
         ProbeSettings settings =
                 new ProbeSettings("dns", "main", "n1", "names", target, Duration.ofMillis(40), Duration.ofSeconds(1));
-        var deployed = vertx.deployVerticle(
-                new ProbeVerticle(settings, components, clusterRouter.collector, new Connector(vertx)));
+        var deployed = vertx.deployVerticle(new ProbeVerticle(
+                settings,
+                ProbeKind.of(settings, Kinds.PROBES),
+                components,
+                clusterRouter.collector,
+                new Connector(vertx)));
 
         await().until(() -> !statuses("collector:probe:dns").isEmpty());
         await().until(deployed::succeeded);
@@ -152,7 +157,8 @@ class ProbeVerticleTest {
     }
 
     private void deploy(ProbeSettings settings, AtomicReference<Future<ProbeResult>> answer) {
-        vertx.deployVerticle(new ProbeVerticle(settings, components, clusterRouter.collector, v -> answer::get));
+        vertx.deployVerticle(new ProbeVerticle(
+                settings, ProbeKind.of(settings, Kinds.PROBES), components, clusterRouter.collector, v -> answer::get));
     }
 
     private static ProbeSettings probe(String name, String component) {

@@ -7,6 +7,7 @@ import io.tocsin.collect.FakeClusterRouter;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.Kinds;
 import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
@@ -112,7 +113,7 @@ class DepartedTargetsTest {
         });
         MappingSettings mapping = MappingSettings.DEFAULT;
         ScrapeVerticle verticle = new ScrapeVerticle(
-                        jobs, mapping, new MetricsMapper(mapping), router.collector, connector)
+                        jobs, Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector)
                 .remembering(new TargetMemory(
                         Map.copyOf(stored),
                         (name, document) -> CompletableFuture.completedStage(stored.put(name, document))))

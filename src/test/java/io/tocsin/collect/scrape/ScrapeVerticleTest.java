@@ -9,6 +9,7 @@ import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.Kinds;
 import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
@@ -157,8 +158,8 @@ class ScrapeVerticleTest {
         List<ScrapeSettings> jobs = targets.contains(url("html")) ? List.of(job, hasty) : List.of(job);
         Connector connector = connector();
         MappingSettings mapping = MappingSettings.DEFAULT;
-        ScrapeVerticle verticle =
-                new ScrapeVerticle(jobs, mapping, new MetricsMapper(mapping), router.collector, connector);
+        ScrapeVerticle verticle = new ScrapeVerticle(
+                jobs, Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector);
         return verticle.listedAt(ports.targets)
                 .inCluster(null, List::of, target -> mine.isEmpty() || mine.contains(target));
     }
@@ -256,8 +257,8 @@ class ScrapeVerticleTest {
                 .sources()
                 .scrape();
         MappingSettings mapping = MappingSettings.DEFAULT;
-        vertx.deployVerticle(
-                new ScrapeVerticle(jobs, mapping, new MetricsMapper(mapping), router.collector, connector()));
+        vertx.deployVerticle(new ScrapeVerticle(
+                jobs, Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector()));
         await().until(() -> check("own") != null);
         return router.batches().stream()
                 .filter(batch -> batch.messages().stream().anyMatch(HealthCheck.class::isInstance))
@@ -353,7 +354,12 @@ class ScrapeVerticleTest {
         ScrapeSettings seldom = job("seldom", List.of(url("host")), Duration.ofMinutes(5));
         MappingSettings mapping = MappingSettings.DEFAULT;
         vertx.deployVerticle(new ScrapeVerticle(
-                List.of(often, seldom), mapping, new MetricsMapper(mapping), router.collector, connector()));
+                List.of(often, seldom),
+                Kinds.DISCOVERIES,
+                mapping,
+                new MetricsMapper(mapping),
+                router.collector,
+                connector()));
         // some may have been scraped again by then
         await().until(() -> router.all(HealthCheck.class).stream()
                         .map(check -> check.checkName() + " " + check.details().get("url"))
@@ -426,6 +432,7 @@ class ScrapeVerticleTest {
         MappingSettings mapping = MappingSettings.DEFAULT;
         vertx.deployVerticle(new ScrapeVerticle(
                         List.of(job("app", List.of(url("good")), every)),
+                        Kinds.DISCOVERIES,
                         mapping,
                         new MetricsMapper(mapping),
                         router.collector,
@@ -462,8 +469,8 @@ class ScrapeVerticleTest {
                 Duration.ofMinutes(1),
                 Integer.MAX_VALUE);
         MappingSettings mapping = MappingSettings.DEFAULT;
-        vertx.deployVerticle(
-                new ScrapeVerticle(List.of(job), mapping, new MetricsMapper(mapping), router.collector, connector()));
+        vertx.deployVerticle(new ScrapeVerticle(
+                List.of(job), Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector()));
         await().until(() -> check(path) != null);
         assertThat(check(path).result()).isEqualTo(CheckResult.FAIL);
         assertThat(check(path).error())
@@ -476,8 +483,8 @@ class ScrapeVerticleTest {
         MetricsMapper mapper = new MetricsMapper(MappingSettings.DEFAULT);
         ScrapeSettings job =
                 TargetDiscoveryTest.job("app", List.of(url("good")), List.of(), List.of(), Duration.ofMillis(200));
-        vertx.deployVerticle(
-                new ScrapeVerticle(List.of(job), MappingSettings.DEFAULT, mapper, router.collector, connector()));
+        vertx.deployVerticle(new ScrapeVerticle(
+                List.of(job), Kinds.DISCOVERIES, MappingSettings.DEFAULT, mapper, router.collector, connector()));
         await().until(() -> !router.all(Metric.class).isEmpty());
 
         mapper.replaceExporters(new ExporterSettings(List.of(), List.of("temp"), List.of(), List.of(), List.of()));

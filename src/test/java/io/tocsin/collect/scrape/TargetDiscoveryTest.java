@@ -119,8 +119,9 @@ class TargetDiscoveryTest {
                         MappingSettings.DEFAULT,
                         new CollectorContext("main", "here", new ManualClock(Instant.EPOCH), new SimpleMeterRegistry()),
                         connector,
-                        new TargetNames(vertx, connector, servers),
-                        vertx.createSharedWorkerExecutor("test")),
+                        vertx,
+                        vertx.createSharedWorkerExecutor("test"),
+                        List.of(new FileDiscoveryKind(), new DnsDiscoveryKind(servers), new HttpDiscoveryKind())),
                 stored);
     }
 
