@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -31,7 +30,7 @@ final class HttpProbe implements Probe {
     private final Vertx vertx;
     private final ProbeSettings.Http settings;
     private final Duration timeout;
-    private final Pattern wanted;
+    private final BodySearch wanted;
     private final Connector connector;
     private final ProbeTls tls;
 
@@ -46,7 +45,7 @@ final class HttpProbe implements Probe {
         this.vertx = vertx;
         this.settings = settings;
         this.timeout = timeout;
-        this.wanted = settings.body() == null ? null : Pattern.compile(settings.body());
+        this.wanted = settings.body() == null ? null : new BodySearch(settings.body());
         this.shown = shown(settings.url());
         this.connector = connector;
         this.tls = settings.usesTls() ? new ProbeTls(vertx, settings.tls()) : null;
@@ -141,14 +140,21 @@ final class HttpProbe implements Probe {
             return Future.succeededFuture(ProbeResult.pass(details));
         }
         String text = body.toString();
-        // a regular expression can take long on a long body
-        return vertx.executeBlocking(() -> wanted.matcher(text).find(), false)
-                .map(found -> found
-                        ? ProbeResult.pass(details)
-                        : ProbeResult.fail(
-                                details,
-                                shown + " returned a body of " + text.length() + " characters without a match of /"
-                                        + wanted + "/, it begins \"" + filter.quote(text, 80) + "\""));
+        String returned = shown + " returned a body of " + text.length() + " characters";
+        return vertx.executeBlocking(() -> wanted.in(text), false).map(result -> switch (result) {
+            case FOUND -> ProbeResult.pass(details);
+            case NOT_FOUND ->
+                ProbeResult.fail(
+                        details,
+                        returned + " without a match of /" + settings.body() + "/, it begins \""
+                                + filter.quote(text, 80) + "\"");
+            case TOO_COSTLY ->
+                ProbeResult.fail(
+                        details,
+                        returned + ", in which the search for /" + settings.body()
+                                + "/ takes too long; simplify the expression, or"
+                                + " write it in RE2 syntax, without lookaround and backreferences");
+        });
     }
 
     private ProbeResult lost(Map<String, Object> details, Throwable cause, boolean connected) {

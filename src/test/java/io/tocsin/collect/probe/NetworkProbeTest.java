@@ -51,6 +51,7 @@ class NetworkProbeTest {
                 request.response()
                         .setStatusCode("Basic dXNlcjpwQHNz".equals(request.getHeader("Authorization")) ? 200 : 401)
                         .end("hello user:p@ss of " + request.getHeader("X-Tenant") + " " + request.query());
+            case "/letters" -> request.response().end("a".repeat(60_000) + "\nstate: ready");
             case "/broken" -> request.response().setStatusCode(500).end("oops");
             case "/moved" ->
                 request.response()
@@ -106,6 +107,31 @@ class NetworkProbeTest {
 
         assertThat(answer.result()).isEqualTo(CheckResult.FAIL);
         assertThat(answer.error()).contains("/state: sleeping/", "begins \"state: ready\"");
+    }
+
+    @Test
+    void bodyMayUseLookaroundAndBackreferences() throws Exception {
+        assertThat(http("/ok", 0, "(?<=state: )(?!down)", LONG_TIMEOUT).result())
+                .isEqualTo(CheckResult.PASS);
+        assertThat(http("/ok", 0, "(t)a\\1", LONG_TIMEOUT).result()).isEqualTo(CheckResult.PASS);
+    }
+
+    @Test
+    void expressionThatBacktracksOrRecursesTooMuchStillGetsItsResult() throws Exception {
+        assertThat(http("/letters", 0, "(.*a){20}b|ready", LONG_TIMEOUT).result())
+                .isEqualTo(CheckResult.PASS);
+        assertThat(http("/letters", 0, "(a|bc)*\\nstate", LONG_TIMEOUT).result())
+                .isEqualTo(CheckResult.PASS);
+        assertThat(http("/letters", 0, "(a|bc)+.state", LONG_TIMEOUT).error())
+                .contains("without a match of /(a|bc)+.state/");
+    }
+
+    @Test
+    void searchThatCannotBeBoundedFailsTheCheckAndSaysWhy() throws Exception {
+        ProbeResult answer = http("/letters", 0, "(.*a){20}(?=b)", LONG_TIMEOUT);
+
+        assertThat(answer.result()).isEqualTo(CheckResult.FAIL);
+        assertThat(answer.error()).contains("the search for /(.*a){20}(?=b)/ takes too long", "RE2");
     }
 
     @Test

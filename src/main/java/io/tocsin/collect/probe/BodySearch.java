@@ -1,0 +1,88 @@
+package io.tocsin.collect.probe;
+
+import io.tocsin.model.BoundedRegex;
+import io.tocsin.model.Limit;
+import java.util.regex.Pattern;
+
+/**
+ * Searches a response for the regular expression of an HTTP probe, with a bound on the work. The expression has Java's syntax,
+ * whose matcher backtracks and can take for ever. When that has read too much, RE2 decides in linear time. RE2 does not come first,
+ * as it lacks lookaround and backreferences and reads a few expressions differently.
+ */
+final class BodySearch {
+    @Limit("steps of the search for a probe's regular expression")
+    private static final int MOST_STEPS = 200_000_000;
+
+    /** The result of a search. */
+    enum Result {
+        FOUND,
+        NOT_FOUND,
+        /** The search was given up, and RE2 does not accept the expression. */
+        TOO_COSTLY
+    }
+
+    private final Pattern wanted;
+
+    BodySearch(String expression) {
+        this.wanted = Pattern.compile(expression);
+    }
+
+    /** Whether the expression matches a part of the body. Can take a second, so it must not run on an event loop. */
+    Result in(String body) {
+        try {
+            return wanted.matcher(new CountedText(body)).find() ? Result.FOUND : Result.NOT_FOUND;
+        } catch (TooManySteps | StackOverflowError costly) {
+            // a repeated group such as (a|b)* recurses once for each repetition
+            return inLinearTime(body);
+        }
+    }
+
+    private Result inLinearTime(String body) {
+        BoundedRegex whole;
+        try {
+            whole = BoundedRegex.compile(".*(?-s:" + wanted.pattern() + ").*");
+        } catch (IllegalArgumentException notRe2) {
+            return Result.TOO_COSTLY;
+        }
+        return whole.matches(body) ? Result.FOUND : Result.NOT_FOUND;
+    }
+
+    private static final class TooManySteps extends RuntimeException {
+        TooManySteps() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Counts each character that is read as a step, so that the limit is the same on every machine. */
+    private static final class CountedText implements CharSequence {
+        private final String text;
+        private int steps;
+
+        CountedText(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public char charAt(int index) {
+            if (++steps > MOST_STEPS) {
+                throw new TooManySteps();
+            }
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+}
