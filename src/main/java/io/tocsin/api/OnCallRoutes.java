@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Serves who is on call, also as a calendar, and accepts takeovers and requests for feeds; {@code owner/OnCallVerticle} checks them. */
+/** Serves who is on call, also as a calendar, and accepts takeovers and requests for feeds; {@code oncall/service/OnCallVerticle} checks them. */
 final class OnCallRoutes {
 
     private static final int MAX_NAME_LENGTH = 256;

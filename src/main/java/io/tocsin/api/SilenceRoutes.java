@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
-/** Lists, creates and ends silences; {@code owner/SilenceVerticle} checks the requests. */
+/** Lists, creates and ends silences; {@code monitor/owner/SilenceVerticle} checks the requests. */
 final class SilenceRoutes {
     private static final CommandKeys KEYS = CommandKeys.SILENCE.with("matchers", "all");
     private static final String EXAMPLE =
