@@ -1,5 +1,14 @@
 /**
- * Connects receivers and probes to other hosts: looks names up, tries every address, goes through proxies. Knows neither
- * receivers nor probes; of ours imports {@code model} only.
+ * Makes outgoing connections for receivers, probes and other clients. It looks names up, tries every address, and goes
+ * through proxies. This package may not import the features that use it, such as {@code collect} and {@code notify}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Connector} looks a name up and connects, and {@link HttpTarget} sends a request, also through a proxy.
+ *   <li>{@link ProxySettings} parses the address of a proxy, and {@link DirectHost} an entry of {@code NO_PROXY}.
+ *   <li>{@link ClientTls} sets up TLS, and {@link CertificatePath} decides which certificate of a server counts.
+ *   <li>{@link RejectedCertificateException} and {@link TlsError} say why a handshake failed.
+ * </ul>
  */
 package io.tocsin.connect;

@@ -1,5 +1,22 @@
 /**
- * Runs rules over facts. {@link io.tocsin.evaluate.RuleSet} loads and compiles rules, {@link io.tocsin.evaluate.RuleSession}
- * evaluates the telemetry of one cluster. The only area that imports Drools; of the other areas it imports only {@code model}.
+ * Runs rules over facts. {@link RuleSet} loads and compiles the rules, and {@link RuleSession} evaluates the readings
+ * of one cluster. Only this package and those inside it use Drools. Rules decide by facts alone, so it has no bus,
+ * store or clock, and beside the packages inside it may import only {@code model}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link SessionFacts} keeps the facts of a session.
+ *   <li>{@link TrendWindow} computes the mean, deviation and slope of a trend.
+ *   <li>{@link TimeOfDayFact}, {@link RecurrenceFacts} and {@link SilentNodeFacts} compute the facts of these names.
+ *   <li>{@link SourceTable} decides when the data of a node or check is missing, and when it is gone.
+ *   <li>{@link LabelSources} says which source gives a node which labels, and {@link NodeLabelTable} how long they are
+ *       kept.
+ *   <li>{@link VaryingLabels} finds labels that change with each reading, such as request ids.
+ *   <li>{@link CountedEvidence} says what an alert on an aggregate waits for after a restart.
+ *   <li>{@link CombinedHealth} computes the health that is shown for a cluster.
+ *   <li>{@link DiskAlerts} makes {@code disk_full} a consequence of {@code disk_usage}.
+ *   <li>{@link RuleMarks} recognizes the rules that tables replace, and the cause rules that notify affected teams.
+ * </ul>
  */
 package io.tocsin.evaluate;

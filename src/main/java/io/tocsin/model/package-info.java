@@ -1,5 +1,27 @@
 /**
- * The vocabulary of the product: immutable records, enums and sealed types, which rules and other applications use too.
- * No I/O, no clock; depends on the JDK only, except that {@link io.tocsin.model.BoundedRegex} uses RE2/J.
+ * The immutable records, enums and sealed types that all packages share. Rules and other applications use them too, so
+ * this package has no I/O and no clock. It may import only the JDK, and RE2/J in {@link BoundedRegex}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>A fact is the class that a rule names, such as {@link Metric}, {@link HealthCheck}, {@link Trend},
+ *       {@link TimeOfDay}, {@link Recurrence}, {@link Source}, {@link SilentNodes}, {@link Topology} or {@link Alert}.
+ *   <li>The conclusions with their options are {@link Finding}, {@link Escalation}, {@link Route}, {@link Recovery},
+ *       {@link Consequence}, {@link FlapDetection} and {@link ClusterHealth}.
+ *   <li>{@link Rules} has the helpers that rules call. Its {@code label} has the built-in labels that silences and
+ *       routes match.
+ *   <li>{@link Text} parses durations such as {@code 90s}, and {@link WeekTime} weekdays and times of day.
+ *       {@link TimeText} writes times in messages.
+ *   <li>{@link LabelMatcher} is a matcher of a silence, a maintenance window or a route, and {@link BoundedRegex}
+ *       limits its expression.
+ *   <li>{@link LabelSets} merges labels when sources disagree.
+ *   <li>{@link Severity} lists the words that other systems use for severities, and {@link UnknownImpact} the warnings
+ *       that do not wait for the morning.
+ *   <li>{@link StateHistory} decides whether an alert flaps.
+ *   <li>{@link FailedNode} recognizes an alert that names a {@code failed_node}.
+ *   <li>{@link Headline} is the one line that names an alert on a locked phone.
+ *   <li>{@link Limit} marks a constant as one of the documented limits.
+ * </ul>
  */
 package io.tocsin.model;

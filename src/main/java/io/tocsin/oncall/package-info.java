@@ -1,5 +1,19 @@
 /**
- * Finds the receivers behind the names that rules route and escalate to, also by who is on call. Pure functions of the time;
- * imports {@code model} and the labels of {@code silence} only.
+ * Knows the people and rotas, and finds the receivers behind the names that rules route and escalate to. These are pure
+ * functions of the time, which may import only {@code model}, {@code silence} and {@code platform.settings}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Recipients} finds the receivers behind the name of a rota or a person.
+ *   <li>{@link Schedule} says who is on call. {@link LayerShifts} says when shifts begin, and whose turn it is.
+ *   <li>{@link RotaChange} keeps the running shift when a rota is changed.
+ *   <li>{@link OnCallReader} reads the settings, and {@link HandoverReader} the keys {@code every}, {@code handover}
+ *       and {@code from}.
+ *   <li>{@link OnCallSettings} parses a contact method such as {@code call after 5m every 10m}, and the hours of rotas
+ *       and routes such as {@code mon-fri 09:00-17:00}. {@link PersonSettings} parses quiet hours.
+ *   <li>{@link KnownDuties} decides when a notice about a shift is due.
+ *   <li>{@link ICalendar} writes the calendar of a rota.
+ * </ul>
  */
 package io.tocsin.oncall;

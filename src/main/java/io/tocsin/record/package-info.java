@@ -1,5 +1,12 @@
 /**
- * Recordings: what arrived at each lane, when its batches were cut and when it ticked, written so that a replay is exact.
- * Knows the format and the files; must not use monitors, sessions or rules.
+ * Writes and reads recordings. A recording holds what arrived at each lane, when its batches were cut and when it
+ * ticked, so that a replay is exact. This package may not import {@code monitor}, and does not import {@code evaluate}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Recorder} decides when a file begins, and {@link RecordingFolder} which files are deleted.
+ *   <li>{@link FrameFormat} is the format of a file, and {@link EntryWriter} that of its entries.
+ * </ul>
  */
 package io.tocsin.record;

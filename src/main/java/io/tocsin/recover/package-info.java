@@ -1,5 +1,14 @@
 /**
- * Runs the recovery actions of the configuration when a cluster's monitor has decided so, and reports their outcome. Decides
- * nothing; imports {@code execute}, {@code connect}, {@code model}, {@code port} and {@code bus} only.
+ * Runs a recovery action once the monitor of a cluster has decided on it, and reports the outcome. The decision itself
+ * is made in {@code monitor/RecoveryPlanner.java}. This package may not import {@code collect}, {@code notify} or
+ * {@code api}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link CommandAction} runs a command, and {@link WebhookAction} sends a request. Each defines what the action
+ *       receives.
+ *   <li>{@link RecoveryVerticle} runs each action once, and {@link RecoveryReader} reads the settings.
+ * </ul>
  */
 package io.tocsin.recover;

@@ -1,5 +1,14 @@
 /**
- * The HTTP layer that {@code api} and {@code collect} share: the table of routes, the reader of bodies and the writer of errors.
- * Knows no account and no telemetry; imports {@code model}, {@code bus}, {@code clock} and the exception of the store only.
+ * The HTTP layer that every package with routes shares. It knows no account and no reading, and may import only
+ * {@code platform}, {@code bus} and {@code model}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Routes} is the table of routes, and {@link HttpRoute} one row of it. {@link Access} says who may call
+ *       it.
+ *   <li>{@link RequestBody} and {@link RequestParameters} read a request within limits.
+ *   <li>{@link Responses} writes the status and body of an error.
+ * </ul>
  */
 package io.tocsin.serve;

@@ -1,5 +1,13 @@
 /**
- * Silences and maintenance windows: which of them suppresses an alert at an instant. No clock, no I/O; must not import
- * other capabilities.
+ * Decides which silence or maintenance window matches an alert at an instant. This package has no clock and no I/O, and
+ * may import only {@code model} and {@code platform.settings}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link SilenceIndex} finds the silences of an alert, and {@link MatcherSet} applies several matchers together.
+ *   <li>{@link MaintenanceSettings} has the days and times on which a maintenance window recurs, and
+ *       {@link MaintenanceReader} reads them.
+ * </ul>
  */
 package io.tocsin.silence;

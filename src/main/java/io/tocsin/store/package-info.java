@@ -1,6 +1,25 @@
 /**
- * The durable state: alerts, transitions, notifications, sources, diagnostics, the audit log and leases, in SQLite or
- * PostgreSQL. The only package with SQL; imports {@code model}, the JSON of {@code bus}, and {@code delivery}, which
- * decides about the rows of the outbox.
+ * Keeps the durable state in SQLite or PostgreSQL: alerts, their history, notifications, shared documents, the audit
+ * log and leases. Only this package has SQL. It may not import the features that it stores, such as {@code monitor},
+ * {@code oncall} and {@code notify}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Store} is what the other packages call. A new table needs a script in
+ *       {@code src/main/resources/db/migration/}, which {@link Schema} lists.
+ *   <li>{@link DocumentKind} declares a kind of shared document, and {@link DocumentStore} reads and changes such
+ *       documents. {@link SharedDocuments} also keeps them in force on every member.
+ *   <li>{@link Sqlite} and {@link Postgres} connect to the database, and {@link StoreReader} reads the settings.
+ *   <li>{@link CoalescedWriter} has the SQL that writes a step, and {@link GroupWriter} checks its epoch.
+ *       {@link LeaseClaims} grants a claim.
+ *   <li>{@link PackedLife} is the stored form of an alert.
+ *   <li>{@link SqlHistory} lists and filters alerts, {@link SqlStats} computes statistics, and {@link SqlAudit} keeps
+ *       the audit log.
+ *   <li>{@link Retention} deletes what is too old.
+ *   <li>{@link DegradedMode} goes on without the database, and {@link TemporaryDatabase} without a writable folder.
+ *   <li>{@link SqliteFile} and {@link OverwriteDetector} notice a deleted or overwritten SQLite file.
+ *   <li>{@link StoreMeters} exports the metrics of the store.
+ * </ul>
  */
 package io.tocsin.store;

@@ -1,2 +1,14 @@
-/** Answers that people give to notifications by signed links, in Slack and in PagerDuty. Imports no route of the API. */
+/**
+ * Carries out a person's response to a notification, whether it comes by a signed link or through a service such as
+ * Slack. This package imports no route of the API.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link AnswerLinks} makes and checks the link in a notification, and {@link AnswerPage} is the page with the
+ *       buttons behind it.
+ *   <li>{@link Answers} decides what a response does, and how long it silences.
+ *   <li>{@link ServiceAnswers} decides who may respond through a service.
+ * </ul>
+ */
 package io.tocsin.api.answer;

@@ -1,2 +1,10 @@
-/** Reads the runbooks that rules name, and writes them as HTML. Imports no route of the API. */
+/**
+ * Reads the runbooks that rules name, and writes them as HTML. This package imports only {@code model}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Runbooks} finds and reads a runbook, and {@link Runbook} turns it into HTML.
+ * </ul>
+ */
 package io.tocsin.api.runbook;

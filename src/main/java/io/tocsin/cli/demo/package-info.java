@@ -1,2 +1,5 @@
-/** The content of the demo: an hour of telemetry of a five-node cluster that fails and recovers; must not use a clock or a connection. */
+/**
+ * The content of the demo, which is an hour of readings from a five-node cluster that fails and recovers.
+ * {@link DemoStory} tells it. This package uses no clock and no connection, and imports no other package of Tocsin.
+ */
 package io.tocsin.cli.demo;

@@ -1,5 +1,16 @@
 /**
- * Reloads the rules and the configuration: detects changed files, checks them in the background, then puts them in force as a whole
- * or not at all. The lanes and other parts that take them are passed in; it never imports owner, alert, collect, notify or api.
+ * Reloads the rules and the configuration. It detects changed files, checks them in the background, and then puts them
+ * in force as a whole or not at all. This package may not import {@code cli} or the root package.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link FileWatcher} notices changed files, and {@link ReloadSchedule} says when they are read.
+ *   <li>{@link ReloadDecision} decides which edits go into force and which wait.
+ *   <li>{@link ReloadRun} is one reload. {@link RuleReloader} and {@link ConfigReloader} check their files and put them
+ *       in force.
+ *   <li>{@link Reconfiguration} hands the reloaded settings to the parts.
+ *   <li>{@link FormerReceivers} remembers the incidents of receivers that were renamed or removed before a restart.
+ * </ul>
  */
 package io.tocsin.config.reload;

@@ -1,6 +1,16 @@
 /**
- * All use of Drools beyond its public API, its rule model and its syntax tree, so that an upgrade of Drools concerns this
- * package alone. For each use there is a test here that fails when Drools behaves differently. Of Tocsin's
- * packages it imports only {@code model} and {@code evaluate.rules}.
+ * Holds all use of Drools beyond its public API, its rule model and its syntax tree, so that an upgrade of Drools
+ * concerns this package alone. Each use has a test that fails when Drools behaves differently. This package may import
+ * only {@code model} and {@code evaluate.rules}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link RuleCompiler} compiles the rules, and {@link CompileErrors} words what the compiler refuses.
+ *   <li>{@link NumberFunctions} says what the aggregate functions compute, and {@link Aggregator} computes it for the
+ *       engine.
+ *   <li>{@link AggregateModel} rewrites an aggregate after the compiler, as {@code evaluate/rules/DrlRewriter.java}
+ *       does before it.
+ * </ul>
  */
 package io.tocsin.evaluate.engine;

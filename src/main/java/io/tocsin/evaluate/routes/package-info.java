@@ -1,5 +1,12 @@
 /**
- * The rows of tables of routes: which of them fit an alert at a time, and whom they name. Pure functions of the time; imports
- * {@code model}, the matchers of {@code silence} and the hours of {@code oncall}.
+ * Decides which rows of the routing tables fit an alert at a given time, and whom they name. These are pure functions,
+ * which may import only {@code model}, {@code oncall} and {@code silence}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link RouteTable} finds the rows that fit, and {@link RowRouting} says what they decide.
+ *   <li>{@link RowHours} reads the column {@code hours}, and {@link RowSchedules} has the escalation steps of each row.
+ * </ul>
  */
 package io.tocsin.evaluate.routes;

@@ -1,5 +1,6 @@
 /**
- * The life of an alert as pure functions: {@link io.tocsin.monitor.alert.Lifecycle} decides its next state. No clock, no I/O;
- * imports {@code model} only.
+ * The life of an alert as pure functions. {@link Lifecycle} has the state table, which says when an alert opens,
+ * escalates, is acknowledged and resolves, and when a command is refused. This package has no clock and no I/O, and may
+ * import only {@code model}.
  */
 package io.tocsin.monitor.alert;

@@ -1,5 +1,15 @@
 /**
- * Reports the health of this member, the other members and the receivers, as readings, alerts and metrics. Must not import
- * {@code monitor} or {@code evaluate}: rules judge these reports like any others.
+ * Reports the health of this member and the others as readings, alerts and metrics. Rules judge these readings like any
+ * others, so this package does not import {@code evaluate}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link MemberProblems} raises an alert for each problem with which a member keeps running.
+ *   <li>{@link MemberHealthReporter} announces this member's state, and {@link MemberStatusVerticle} answers which
+ *       members there are.
+ *   <li>{@link SplitBrainDetector} finds processes that share the store without being members. {@link ClockJumps}
+ *       follows a jump of the clock.
+ * </ul>
  */
 package io.tocsin.monitor.health;

@@ -1,5 +1,15 @@
 /**
- * Answers queries of the API from the cluster monitors of a lane: nodes, charts, health, and why a rule does not fire.
- * Changes nothing. Must not import the other packages of {@code owner}.
+ * Answers the API's questions about nodes, charts, health and rules from the monitors of a lane, and changes nothing.
+ * This package does not import {@code monitor.lane} or {@code monitor.owner}, which call it.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link LaneQueries} picks the answer to a query.
+ *   <li>{@link SeriesCharts} keeps the data of a cluster's charts, and {@link NodeMatrix} lists its nodes.
+ *   <li>{@link WhyNotAnswer} is the answer to {@code why-not}.
+ *   <li>{@link InputSearch} finds out whether the input of a rule has been seen, and suggests similar names.
+ *       {@link RuleInputReport} merges that for all members.
+ * </ul>
  */
 package io.tocsin.monitor.query;

@@ -1,2 +1,13 @@
-/** Runs scenario files: sends telemetry on a simulated clock under all rules and compares the alerts with what is expected; must not use a bus or a store on disk. */
+/**
+ * Runs scenario files. It sends readings on a simulated clock, and compares the alerts with those that are expected. A
+ * scenario keeps nothing on disk, so of {@code store} it may import only a transaction and a snapshot.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link ScenarioReader} reads the keys of a file, {@link TimelineReader} its timeline, and
+ *       {@link ExpectationReader} what it expects.
+ *   <li>{@link FailureExplanation} words the reason of a failure.
+ * </ul>
+ */
 package io.tocsin.monitor.scenario;

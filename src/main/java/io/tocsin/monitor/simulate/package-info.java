@@ -1,2 +1,13 @@
-/** Runs cluster monitors off line, for scenarios, replays, tests of routes and benches; must not use a clock, a bus or a disk. */
+/**
+ * Runs monitors off line for scenarios, replays, {@code route test} and benches. This package uses no clock, bus or
+ * disk, and of {@code store} it may import only a transaction and a snapshot.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link ClusterSimulator} runs one monitor on the caller's time.
+ *   <li>{@link RoutePreview} finds out who would be notified. {@link AssumedAlert} is the question, and
+ *       {@link ClusterSketch} has the nodes.
+ * </ul>
+ */
 package io.tocsin.monitor.simulate;

@@ -1,4 +1,15 @@
 /**
- * Stores and serves what people change while Tocsin runs: overrides, contact methods and calendar feeds.
+ * Stores and serves what people change while Tocsin runs: overrides, contact methods and calendar feeds. This package
+ * may not import {@code monitor}, {@code notify} or {@code api}.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link TakeoverRequest} checks who may override a shift, and for how long. {@link OnCallVerticle} creates and
+ *       ends the override.
+ *   <li>{@link WayChanges} lets a person choose and test contact methods, and confirm a number.
+ *   <li>{@link Calendars} has the events and feeds of calendars.
+ *   <li>{@link ShiftNoticeText} words the notices about shifts.
+ * </ul>
  */
 package io.tocsin.oncall.service;

@@ -1,5 +1,5 @@
 /**
- * Compact encodings of numbers, texts and instants, for recordings and for the saved state of windows and trends. Knows no other
- * package of Tocsin.
+ * Writes and reads numbers, texts and instants in a compact binary form. This package imports no other package of
+ * Tocsin.
  */
 package io.tocsin.platform.binary;

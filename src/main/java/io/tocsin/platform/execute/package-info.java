@@ -1,5 +1,5 @@
 /**
- * Runs commands without a shell, within limits of time and output. Knows neither probes nor recovery actions; imports no other
- * package of Tocsin.
+ * Runs commands without a shell, within limits of time and output, for probes and recovery actions. This package may
+ * import no other package of Tocsin.
  */
 package io.tocsin.platform.execute;

@@ -1,5 +1,5 @@
 /**
- * Connects the Java process with its host: signals, systemd, the heap and the metrics of the process. Starts no part of the
- * appliance; only the root package uses it.
+ * Connects the Java process with its host: signals, systemd, the heap and the metrics of the process. This package
+ * starts no part of the appliance, and outside of {@code platform} it may import only {@code bus} and {@code model}.
  */
 package io.tocsin.platform.process;

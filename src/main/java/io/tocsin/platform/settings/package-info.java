@@ -1,5 +1,14 @@
 /**
- * Reads YAML into records by the declared keys, and collects all mistakes with their places. It knows no feature: each has
- * its reader in its own folder.
+ * Reads YAML into records by the declared keys, and collects all mistakes with their places. Each feature has its
+ * reader in its own folder, so this package may not import any of them.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Key} is the declaration of a key, and {@link KindKeys} adds the keys that kinds declare.
+ *   <li>{@link ValueType} lists the types of values, and {@link ValueReader} reads one.
+ *   <li>{@link ConfigVariables} finds environment variables in the file.
+ *   <li>{@link ConfigReference} writes {@code config/tocsin.yaml}, and {@link ConfigSchema} its schema.
+ * </ul>
  */
 package io.tocsin.platform.settings;
