@@ -1,0 +1,66 @@
+package io.tocsin.collect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.tocsin.collect.probe.ProbeKind;
+import io.tocsin.collect.probe.ProbeSettings;
+import io.tocsin.collect.scrape.ScrapeSettings;
+import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.Kinds;
+import io.tocsin.config.Overrides;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What programs see of the kinds of probes and discovery. */
+class SourceKindsTest {
+    @Test
+    void jobThatAProgramCopiesByTheReleasedMembersIsTheSame(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("tocsin.yaml"),
+                "collect: {scrape: {app: {files: [a.yaml], dns: ['web:80'], http_sd: {url: 'http://cmdb/'}}}}");
+        ScrapeSettings job = ConfigLoader.load(file, Map.of(), Map.of(), Overrides.NONE)
+                .settings()
+                .sources()
+                .scrape()
+                .get(0);
+
+        assertThat(List.of(job.files(), job.dns(), job.httpSd().urls()))
+                .containsExactly(List.of("a.yaml"), List.of("web:80"), List.of("http://cmdb/"));
+        assertThat(new ScrapeSettings(
+                        job.job(),
+                        job.targets(),
+                        job.files(),
+                        job.dns(),
+                        job.httpSd(),
+                        job.every(),
+                        job.timeout(),
+                        job.scheme(),
+                        job.path(),
+                        job.tls(),
+                        job.headers(),
+                        job.labels(),
+                        job.honorLabels(),
+                        job.drop(),
+                        job.limits(),
+                        job.honorTimestamps(),
+                        job.fallbackProtocol()))
+                .isEqualTo(job);
+    }
+
+    @Test
+    void targetOfNoKindIsRefusedWithTheNameOfItsProbe() {
+        Duration time = Duration.ofSeconds(1);
+        ProbeSettings probe =
+                new ProbeSettings("odd", "main", "n1", "store", new ProbeSettings.Target() {}, time, time);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ProbeKind.of(probe, Kinds.PROBES))
+                .withMessageStartingWith("probe odd has a target of no known kind; allowed: http, tcp, dns");
+    }
+}
