@@ -73,7 +73,7 @@ public final class SourceReporter {
     }
 
     /** Whether the source's last report was a failure. */
-    public boolean failing() {
+    boolean failing() {
         return lastError != null;
     }
 
@@ -115,7 +115,7 @@ public final class SourceReporter {
      * Reports that a source without an interval works again; it stays {@link #failing} until that is evaluated. Never
      * fails.
      */
-    public Future<Boolean> recovered() {
+    Future<Boolean> recovered() {
         return send(health(HealthStatus.HEALTHY, Map.of())).onSuccess(evaluated -> {
             if (evaluated) {
                 healthy();

@@ -1,6 +1,14 @@
 /**
- * Turns sources into telemetry. One package below it for each kind of source, each source a verticle or a protocol that knows neither
- * the others nor the cluster. Imports {@code model}, {@code bus}, {@code port}, {@code serve} and {@code connect}; never {@code evaluate},
- * {@code alert}, {@code store}, {@code notify} or {@code api}.
+ * Turns sources into telemetry. Each source has a package below this one, and {@code collect.part} starts them all. A source
+ * knows neither rules nor receivers, so nothing here may import {@code evaluate}, {@code monitor}, {@code oncall},
+ * {@code notify} or {@code api}.
+ *
+ * <p>This package holds what the sources share. {@code PollLoop} runs a source at its interval, {@code SourceReporter} sends
+ * its readings and reports its own health, and {@code TelemetryIntake} passes on and counts what arrives. A protocol by which
+ * others post telemetry is a {@code Protocol}, which an {@code IntakeVerticle} serves; {@code RemoteWriteProtocol} is an
+ * example.
+ *
+ * <p>It may not import the packages below it. The one exception is {@code SourceSettings}, which is released under this name
+ * and holds their settings.
  */
 package io.tocsin.collect;

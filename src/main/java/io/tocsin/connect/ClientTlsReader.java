@@ -6,6 +6,7 @@ import io.tocsin.platform.settings.ConfigSection;
 public final class ClientTlsReader {
     private ClientTlsReader() {}
 
+    /** Reads the keys below {@code tls}, or their defaults. A certificate without its key, or the reverse, is reported. */
     public static ClientTlsSettings read(ConfigSection entry) {
         ConfigSection tls = entry.section("tls");
         if (tls.has("cert") != tls.has("key")) {

@@ -3,7 +3,7 @@ package io.tocsin.connect;
 import java.io.IOException;
 
 /** A proxy cannot be reached or refuses to connect; the text names it. */
-public final class ProxyException extends IOException {
+final class ProxyException extends IOException {
     ProxyException(String message, Throwable cause) {
         super(message, cause);
     }

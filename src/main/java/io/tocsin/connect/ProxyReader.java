@@ -45,6 +45,7 @@ public final class ProxyReader {
         }
     }
 
+    /** Reads the section {@code proxy}. An invalid host in {@code no_proxy} is a mistake, or only a warning if the environment names it. */
     public static ProxySettings read(ConfigSection section) {
         section.parsedBy("https", ProxyReader::proxy).parsedBy("http", ProxyReader::proxy);
         // the variable is written for other programs, which skip what they cannot read; the other hosts must count

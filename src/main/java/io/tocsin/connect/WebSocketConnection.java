@@ -124,7 +124,7 @@ public final class WebSocketConnection {
     }
 
     /** Whether it has not ended. */
-    public boolean isOpen() {
+    boolean isOpen() {
         return open;
     }
 

@@ -1,5 +1,4 @@
 /**
- * Accepts telemetry over the event bus from any Vert.x application of the cluster. Imports {@code collect}, {@code
- * model} and {@code bus} only.
+ * Accepts telemetry over the event bus from any Vert.x application of the cluster. It imports no other source.
  */
 package io.tocsin.collect.bus;

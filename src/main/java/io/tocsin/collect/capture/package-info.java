@@ -1,5 +1,5 @@
 /**
- * Takes a snapshot of this member when a critical alert fires, and asks other applications for theirs. Imports {@code
- * model} and {@code bus} only.
+ * Takes a snapshot of this member when a critical alert fires, and asks other applications for theirs. It imports no other
+ * source.
  */
 package io.tocsin.collect.capture;

@@ -1,5 +1,5 @@
 /**
- * Samples this host's processor, memory, file systems and network. Of ours, imports {@code collect}, {@code model} and
- * {@code bus} only.
+ * Samples this host's processor, memory, file systems and network, each with a {@code Sampler} of its own. It imports no other
+ * source.
  */
 package io.tocsin.collect.host;

@@ -1,5 +1,5 @@
 /**
- * Accepts telemetry over HTTP. Imports {@code collect}, {@code serve}, {@code model} and {@code bus}
- * only.
+ * Accepts telemetry over HTTP. {@code TelemetryProtocol} has the content types, the statuses and the response of
+ * {@code /api/v1/telemetry}. It imports no other source.
  */
 package io.tocsin.collect.http;

@@ -29,7 +29,9 @@ import java.util.stream.Stream;
  * configuration file or {@code config/exporters}, or the shipped ones if there is no such folder.
  */
 public final class ExportersReader {
+    /** The name of the folder, and the top-level key below which its files appear in messages. */
     public static final String SECTION = "exporters";
+
     private static final Path DEFAULT_FOLDER = Path.of("config", SECTION);
     private static final String YAML = ".yaml";
     static final List<String> SHIPPED =

@@ -1,7 +1,10 @@
 /**
- * Scrapes Prometheus endpoints: finds the targets ({@code TargetDiscovery}), requests and parses their metrics ({@code
- * TargetScraper}, {@code ExpositionParser}), and reports whether they answer. Of the other packages of {@code collect} it imports only
- * {@code metrics}; which member scrapes a target is passed in.
+ * Scrapes Prometheus endpoints. Of the other packages below {@code collect} it imports only {@code metrics}; which member scrapes a
+ * target is passed in.
+ *
+ * <p>{@code TargetDiscovery} finds the targets, {@code TargetAddress} parses their addresses, and {@code ScrapeJob} decides which are
+ * gone. {@code TargetScraper} keeps the interval and decides whether a target is up. {@code ScrapeRequest} has the HTTP request with
+ * its headers and limits, and {@code ExpositionParser} parses the metrics.
  *
  * <p>To add a kind of discovery, such as {@code consul}:
  *

@@ -131,6 +131,7 @@ public final class ConfigSection implements AutoCloseable {
         return values.get(key.name());
     }
 
+    /** The {@linkplain #value(String) value} of a key that is a text; null if it has neither a value nor a default. */
     public String text(String key) {
         return value(key);
     }
@@ -140,10 +141,12 @@ public final class ConfigSection implements AutoCloseable {
         return has(key) ? text(key) : null;
     }
 
+    /** The {@linkplain #value(String) value} of a key that is a list of texts; empty if it has neither a value nor a default. */
     public List<String> list(String key) {
         return value(key);
     }
 
+    /** The {@linkplain #value(String) value} of a secret key, also if {@code KEY_file} gives it; null if it is not set. */
     public Secret secret(String key) {
         return value(key);
     }

@@ -18,6 +18,7 @@ public final class ProblemCollector {
     private final Map<String, SettingValue> values = new LinkedHashMap<>();
     private final Set<String> unreadable = new HashSet<>();
 
+    /** Reports a mistake in a dotted key, unless that key or a section above it has the wrong form already. */
     public void problem(SettingPlace place, String key, String what) {
         if (unreadable.stream().noneMatch(above -> (key + ".").startsWith(above + "."))) {
             problems.add(new SettingProblem(place, key, what));
@@ -30,10 +31,12 @@ public final class ProblemCollector {
         unreadable.add(key);
     }
 
+    /** Reports that the value of a dotted key is allowed but probably not intended. */
     public void warning(SettingPlace place, String key, String what) {
         warnings.add(new SettingProblem(place, key, what));
     }
 
+    /** Records the value in force of a dotted key, as it may be shown. A later call for that key replaces it. */
     public void value(String key, String shown, SettingPlace from) {
         values.put(key, new SettingValue(key, shown, from.text()));
     }
@@ -42,14 +45,17 @@ public final class ProblemCollector {
         return problems.stream().anyMatch(problem -> problem.key().equals(key));
     }
 
+    /** Whether a mistake was reported; warnings do not count. */
     public boolean failed() {
         return !problems.isEmpty();
     }
 
+    /** The mistakes, each once, in the order of their places. */
     public List<SettingProblem> problems() {
         return once(problems);
     }
 
+    /** The warnings, each once, in the order of their places. */
     public List<SettingProblem> warnings() {
         return once(warnings);
     }
@@ -67,6 +73,7 @@ public final class ProblemCollector {
                 .toList();
     }
 
+    /** The values in force, in the order in which their keys were first read. */
     public List<SettingValue> values() {
         return List.copyOf(values.values());
     }

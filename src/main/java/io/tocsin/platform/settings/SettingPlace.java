@@ -34,10 +34,12 @@ public record SettingPlace(Source source, String text, int line, int column) {
         return new SettingPlace(Source.FILE, file, 0, 0);
     }
 
+    /** The option {@code --set} with a dotted key. */
     public static SettingPlace set(String key) {
         return new SettingPlace(Source.COMMAND_LINE, "--set " + key, 0, 0);
     }
 
+    /** The environment variable of this name. */
     public static SettingPlace variable(String name) {
         return new SettingPlace(Source.ENVIRONMENT, name, 0, 0);
     }
