@@ -42,6 +42,7 @@ public final class MetricCatalogue {
             tocsin_recording_dropped_total | Readings missing from the recording | reason=the disk failed,too many readings waited for the disk
             tocsin_recording_files_deleted_total | Recordings deleted to make room | reason=more than telemetry.record_total_mb
             tocsin_recording_readings_total | Readings recorded for replay |
+            tocsin_recording_state_left_out_total | Trends, windows and totals that are missing at the beginning of a recording file |
             tocsin_recovery_actions_total | Recovery actions that ended, by outcome | outcome=done,failed,unknown
             tocsin_relayed_total | Request bodies forwarded undecoded | outcome=left to this member,taken
             tocsin_rerouted_total | Readings forwarded again because the owner had changed |
@@ -51,6 +52,9 @@ public final class MetricCatalogue {
             tocsin_scrapes_total | Scrapes of targets | outcome=fail,pass,timeout
             tocsin_series_refused_total | Refused requests for the last hour of a series | reason=too many wait
             tocsin_shelf_dropped_total | Replicated readings that the next owner could not read | reason=not packed by a member
+            tocsin_state_save_failures_total | Failed attempts to save trends, windows and totals |
+            tocsin_state_saved_bytes_total | Bytes of trends, windows and totals that were saved |
+            tocsin_state_unreadable_total | Saved blocks of trends, windows and totals that could not be read |
             tocsin_store_purged | Rows deleted past their retention | table=alert,audit,diagnostic,rule_set
             tocsin_stream_cut_off | Streams closed because the client was too slow, by reason | reason=1 MB waits,does not read
             tocsin_stream_dropped | Readings not sent on streams, by reason | reason=more came within a second than are told

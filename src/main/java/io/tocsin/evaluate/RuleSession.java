@@ -198,6 +198,21 @@ public final class RuleSession implements AutoCloseable {
         }
     }
 
+    /** Continues the trends, windows and totals that {@link #state} has saved. Call it before the first reading. */
+    public void restoreState(Map<Integer, byte[]> blocks) {
+        facts.restore(blocks, rules, now());
+    }
+
+    /** The trends, windows and totals, to be saved. */
+    public StateBlocks state() {
+        return facts.state();
+    }
+
+    /** Has the state behind a fact saved before all other; whether there is anything to save. */
+    public boolean saveFirst(Object fact) {
+        return facts.saveFirst(fact);
+    }
+
     /** Has an alert about silent nodes continue that was open before a restart, though not all labels are known yet. */
     public void restoreSilentNodes(String subject) {
         facts.sources().silentNodes().restore(subject);

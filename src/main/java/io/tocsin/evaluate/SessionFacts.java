@@ -9,6 +9,7 @@ import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
+import io.tocsin.model.Trend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -47,7 +48,8 @@ final class SessionFacts {
     /** By the key of a series that began lately: the restored readings that it continues. */
     private final Map<String, List<Reading>> continued = new HashMap<>();
 
-    private final TrendFacts trends = new TrendFacts();
+    private final StateBlocks state;
+    private final TrendFacts trends;
     private final RecurrenceFacts recurrences = new RecurrenceFacts(expiries);
     private final TimeOfDayFact timeOfDay;
     private KieSession session;
@@ -60,6 +62,8 @@ final class SessionFacts {
         this.settings = settings;
         this.conclusions = conclusions;
         this.evidence = evidence;
+        this.state = new StateBlocks(settings.staleAfter());
+        this.trends = new TrendFacts(state);
         this.receivedHealth = new ClusterHealth(
                         Head.of(settings.cluster(), null, null, null), null, null, null, null, null, null, null)
                 .key();
@@ -91,6 +95,18 @@ final class SessionFacts {
         timeOfDay.use(rules, now.toEpochMilli());
         recurrences.use(rules);
         sources.silentNodes().use(rules);
+    }
+
+    /** Takes the saved state of the previous owner, as far as the rules of a set ask for it. */
+    void restore(Map<Integer, byte[]> blocks, RuleSet rules, Instant now) {
+        state.restore(blocks, now.toEpochMilli());
+        trends.dropUnwanted(rules, series.all());
+    }
+
+    /** Has the state behind a fact saved before all other; whether the fact has such state. */
+    boolean saveFirst(Object fact) {
+        Series one = fact instanceof Trend trend ? series.get(trend.key()) : null;
+        return one != null && state.saveFirst(one.trend);
     }
 
     /** Inserts everything into the session that was attached last. */
@@ -341,6 +357,7 @@ final class SessionFacts {
                 .toList());
         all.forEach(sources::remove);
         recurrences.forget(node);
+        state.removeRestored(saved -> node.equals(saved.node()));
     }
 
     /** Removes some series; nothing waits for their readings until {@link #endForgetting}. */
@@ -440,6 +457,10 @@ final class SessionFacts {
 
     SourceTable sources() {
         return sources;
+    }
+
+    StateBlocks state() {
+        return state;
     }
 
     TrendFacts trends() {

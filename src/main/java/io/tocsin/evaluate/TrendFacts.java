@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.model.Reading;
 import io.tocsin.model.Trend;
+import io.tocsin.platform.binary.BinaryWriter;
 import java.util.Collection;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.rule.FactHandle;
@@ -9,13 +10,32 @@ import org.kie.api.runtime.rule.FactHandle;
 /** The trends of a session as facts, for the series whose metric some rule asks the trend of. */
 final class TrendFacts {
     /** The trend of one series. */
-    static final class SeriesTrend {
-        private final TrendWindow window = new TrendWindow();
+    static final class SeriesTrend extends Savable {
+        private final Series series;
+        private final TrendWindow window;
+        /** Whether the window was restored with the reading in it that comes next. */
+        private boolean hasNextReading;
 
         /** Null while there are too few readings. */
         private Trend newest;
 
         private FactHandle handle;
+
+        private SeriesTrend(Series series, TrendWindow window) {
+            this.series = series;
+            this.window = window;
+        }
+
+        @Override
+        Header header() {
+            return new Header(
+                    Kind.TREND, series.key, series.reading.node(), series.reading.metric(), window.updatedAt());
+        }
+
+        @Override
+        void write(BinaryWriter out) {
+            window.write(out);
+        }
 
         Trend newest() {
             return newest;
@@ -26,7 +46,12 @@ final class TrendFacts {
         }
     }
 
+    private final StateBlocks state;
     private KieSession session;
+
+    TrendFacts(StateBlocks state) {
+        this.state = state;
+    }
 
     void attach(KieSession session) {
         this.session = session;
@@ -38,10 +63,16 @@ final class TrendFacts {
         if (!Double.isFinite(value)) {
             return false;
         }
+        long at = reading.receivedAt().toEpochMilli();
         if (series.trend == null) {
-            series.trend = new SeriesTrend();
+            series.trend = begin(series, at);
         }
-        series.trend.window.add(reading.receivedAt().toEpochMilli(), value);
+        if (series.trend.hasNextReading) {
+            series.trend.hasNextReading = false;
+        } else {
+            series.trend.window.add(at, value);
+            series.trend.markChanged();
+        }
         TrendWindow.Figures figures = series.trend.window.figures();
         if (figures.warm()) {
             put(
@@ -63,6 +94,20 @@ final class TrendFacts {
                             reading.type()));
         }
         return figures.warm();
+    }
+
+    /** The restored trend of a series whose reading was received at an instant, or else a new one. */
+    private SeriesTrend begin(Series series, long at) {
+        SeriesTrend trend = state.resume(Savable.Kind.TREND, series.key, at, saved -> {
+            SeriesTrend restored = new SeriesTrend(series, TrendWindow.read(saved.reader(), saved.shiftMs()));
+            restored.hasNextReading = saved.includes(at);
+            return restored;
+        });
+        if (trend == null) {
+            trend = new SeriesTrend(series, new TrendWindow());
+            state.add(trend);
+        }
+        return trend;
     }
 
     private void put(SeriesTrend of, Trend newest) {
@@ -99,6 +144,9 @@ final class TrendFacts {
     }
 
     void remove(Series series) {
+        if (series.trend != null) {
+            state.remove(series.trend);
+        }
         if (series.trend != null && series.trend.handle != null) {
             session.delete(series.trend.handle);
         }
@@ -121,8 +169,10 @@ final class TrendFacts {
     void dropUnwanted(RuleSet rules, Collection<Series> all) {
         for (Series series : all) {
             if (series.trend != null && !rules.wantsTrend(series.reading.metric())) {
+                state.remove(series.trend);
                 series.trend = null;
             }
         }
+        state.removeRestored(saved -> saved.kind() == Savable.Kind.TREND && !rules.wantsTrend(saved.metric()));
     }
 }

@@ -1,6 +1,9 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.platform.binary.BinaryReader;
+import io.tocsin.platform.binary.BinaryWriter;
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * The trend of one series: sums over ten-second buckets of the last five minutes, and over five-minute buckets of the hour
@@ -48,6 +51,8 @@ final class TrendWindow {
 
     /** The first value. All sums are over differences from it, which keeps them exact for large values. */
     private double origin = Double.NaN;
+    /** How far the clock is ahead of all instants in here, as it has jumped; in milliseconds. */
+    private long offsetMs;
 
     /**
      * A trend.
@@ -68,9 +73,10 @@ final class TrendWindow {
     /**
      * Adds a value.
      *
-     * @param at milliseconds since 1970
+     * @param receivedAt milliseconds since 1970
      */
-    void add(long at, double value) {
+    void add(long receivedAt, double value) {
+        long at = receivedAt - offsetMs;
         long now = at / BUCKET_MS;
         if (start == Long.MIN_VALUE || now - bucket > (long) BUCKETS * (HOUR + 1)) {
             restart(at, value);
@@ -90,6 +96,70 @@ final class TrendWindow {
         lastValue[next] = v;
         next = (next + 1) % MIN_SAMPLES;
         taken = Math.min(taken + 1, MIN_SAMPLES);
+    }
+
+    /** When the last value was added, milliseconds since 1970. */
+    long updatedAt() {
+        return latest + offsetMs;
+    }
+
+    /** Writes all sums exactly, so that a window that is {@link #read} computes the same figures. */
+    void write(BinaryWriter out) {
+        out.writeSigned(offsetMs);
+        out.writeSigned(start);
+        out.writeSigned(latest);
+        out.writeSigned(bucket);
+        out.writeDouble(origin);
+        writeBuckets(out, count, sum, squares, minutes, minutesSquared, products);
+        writeBuckets(out, pastCount, pastSum, pastSquares);
+        out.writeByte(next);
+        out.writeByte(taken);
+        for (int i = 0; i < taken; i++) {
+            out.writeSigned(latest - lastAt[i]);
+            out.writeDouble(lastValue[i]);
+        }
+    }
+
+    private static void writeBuckets(BinaryWriter out, double[] counts, double[]... sums) {
+        for (int i = 0; i < counts.length; i++) {
+            out.writeVarint((long) counts[i]);
+            for (int j = 0; counts[i] > 0 && j < sums.length; j++) {
+                out.writeDouble(sums[j][i]);
+            }
+        }
+    }
+
+    /**
+     * Reads what {@link #write} wrote.
+     *
+     * @param shiftMs what to add to its instants
+     */
+    static TrendWindow read(BinaryReader in, long shiftMs) {
+        TrendWindow window = new TrendWindow();
+        window.offsetMs = in.readSigned() + shiftMs;
+        window.start = in.readSigned();
+        window.latest = in.readSigned();
+        window.bucket = in.readSigned();
+        window.origin = in.readDouble();
+        readBuckets(
+                in, window.count, window.sum, window.squares, window.minutes, window.minutesSquared, window.products);
+        readBuckets(in, window.pastCount, window.pastSum, window.pastSquares);
+        window.next = Objects.checkIndex(in.readByte(), MIN_SAMPLES);
+        window.taken = in.readByte();
+        for (int i = 0; i < window.taken; i++) {
+            window.lastAt[i] = window.latest - in.readSigned();
+            window.lastValue[i] = in.readDouble();
+        }
+        return window;
+    }
+
+    private static void readBuckets(BinaryReader in, double[] counts, double[]... sums) {
+        for (int i = 0; i < counts.length; i++) {
+            counts[i] = in.readVarint();
+            for (int j = 0; counts[i] > 0 && j < sums.length; j++) {
+                sums[j][i] = in.readDouble();
+            }
+        }
     }
 
     /** Starts anew, after a gap so long that nothing in the window counts any more. */

@@ -33,6 +33,7 @@ import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
+import io.tocsin.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -126,6 +127,7 @@ public final class ClusterMonitor implements AutoCloseable {
         this.session =
                 new RuleSession(rules, settings.session(), settings.stuck().keySet(), now);
         try {
+            session.restoreState(stored.state());
             session.conclusions()
                     .useReceivers(
                             name -> recipients().leadsToReceiver(name, now()),
@@ -596,6 +598,7 @@ public final class ClusterMonitor implements AutoCloseable {
     public void succeed(ClusterMonitor former, Duration by) {
         recoveries.succeed(former.recoveries, by);
         expiryEnabled = former.expiryEnabled;
+        session.state().markAllChanged();
     }
 
     /** See {@link Command.ClockJump}. */
@@ -729,6 +732,19 @@ public final class ClusterMonitor implements AutoCloseable {
     /** Has the present figures of open alerts stored with the next step; call it before the monitor closes for good. */
     public void storeFigures() {
         alerts.storeFigures();
+    }
+
+    /** Has the trends, windows and totals under the alerts of a step saved first; whether there is anything to save. */
+    public boolean saveEvidenceFirst(Step step) {
+        boolean any = false;
+        if (session.state().size() > 0) {
+            for (Transaction.Change change : step.transaction().changes()) {
+                for (Object fact : AlertEvidence.facts(change.life())) {
+                    any |= session.saveFirst(fact);
+                }
+            }
+        }
+        return any;
     }
 
     /** Returns the readings since the last step that told of the past, for charts only. */

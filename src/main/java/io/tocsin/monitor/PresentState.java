@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
@@ -10,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What another monitor needs to go on in the place of a present one, as a new owner does after a takeover. Trends begin anew.
+ * What another monitor needs to go on in the place of a present one, as a new owner does after a takeover.
  *
- * @param snapshot alerts and sources
+ * @param snapshot alerts, sources, trends, windows and totals
  * @param readings the newest of each series, to be put first
  */
 public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
@@ -23,7 +24,8 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
     /** The state of a monitor. */
     public static PresentState of(ClusterMonitor monitor) {
         return new PresentState(
-                snapshot(monitor), new ArrayList<>(monitor.session().readings()));
+                snapshot(monitor).withState(monitor.session().state().copy()),
+                new ArrayList<>(monitor.session().readings()));
     }
 
     /** The alerts and sources of a monitor. */
@@ -55,7 +57,7 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
      */
     public PresentState afterJump(Duration by, Instant now) {
         return new PresentState(
-                MovedInstants.afterJump(snapshot, by, now),
+                MovedInstants.afterJump(snapshot, by, now).withState(StateBlocks.shifted(snapshot.state(), by)),
                 readings.stream()
                         .map(one -> (Telemetry) MovedInstants.afterJump((Reading) one, by, now))
                         .toList());

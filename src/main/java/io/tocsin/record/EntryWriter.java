@@ -14,6 +14,8 @@ final class EntryWriter {
     static final int COMMAND = 4;
     static final int CLOSED = 5;
     static final int GAP = 6;
+    /** One block of the state of the next {@link #OPENED} entry. */
+    static final int STATE = 7;
 
     private final BinaryWriter out = new BinaryWriter();
     private final StringTable strings = new StringTable();
@@ -61,6 +63,13 @@ final class EntryWriter {
             out.writeVarint(gap.readings());
             out.writeText(gap.reason());
         }
+    }
+
+    /** Writes one block of the state of an entry, before that entry. */
+    void writeState(RecordingEntry.Opened opened, int number, byte[] block) {
+        begin(STATE, opened);
+        out.writeVarint(number);
+        out.writeBytes(block, block.length);
     }
 
     private void begin(int kind, RecordingEntry entry) {

@@ -139,7 +139,8 @@ public final class Recorder implements AutoCloseable {
                 flushedAtNanos = System.nanoTime();
                 countBytes();
             }
-            if (file != null && (file.size() >= (long) settings.fileMb() << 20 || file.hasTooManySeries())) {
+            if (file != null
+                    && (file.sizeWithoutState() >= (long) settings.fileMb() << 20 || file.hasTooManySeries())) {
                 file.end();
                 countBytes();
                 file.close();
@@ -271,6 +272,11 @@ public final class Recorder implements AutoCloseable {
             boolean needed = current != generation;
             generation = current;
             return needed;
+        }
+
+        /** Counts trends, windows and totals that a snapshot lacks, as there are too many. */
+        public void stateLeftOut(int entries) {
+            registry.counter("tocsin_recording_state_left_out_total").increment(entries);
         }
 
         /** Queues an entry, or drops and counts it if the queue is full. */

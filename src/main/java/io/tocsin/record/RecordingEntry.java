@@ -50,7 +50,8 @@ public sealed interface RecordingEntry {
             return 1
                     + snapshot.open().size() * 8
                     + snapshot.sources().size()
-                    + snapshot.lives().size();
+                    + snapshot.lives().size()
+                    + snapshot.state().size() * 8;
         }
     }
 

@@ -4,6 +4,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.platform.binary.BinaryReader;
+import io.tocsin.store.ClusterSnapshot;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -15,7 +16,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
@@ -221,21 +224,27 @@ public final class RecordingFileReader implements AutoCloseable {
         private final StringTable strings = new StringTable();
         private final TelemetryReader telemetry = new TelemetryReader(in, strings);
         private final ClusterSnapshotJson json = new ClusterSnapshotJson();
+        /** The blocks of the next {@link RecordingEntry.Opened}. */
+        private final Map<Integer, byte[]> state = new HashMap<>();
 
         /** The entries of the next frame. Frames must come in order, since they share strings and series. */
         List<RecordingEntry> read(byte[] bytes, int length) {
             in.setBytes(bytes, length);
             List<RecordingEntry> entries = new ArrayList<>();
             while (in.hasMore()) {
-                entries.add(entry());
+                int kind = in.readByte();
+                int lane = (int) in.readVarint();
+                Instant at = in.readDeltaInstant();
+                if (kind == EntryWriter.STATE) {
+                    state.put((int) in.readVarint(), in.readBytes());
+                } else {
+                    entries.add(entry(kind, lane, at));
+                }
             }
             return entries;
         }
 
-        private RecordingEntry entry() {
-            int kind = in.readByte();
-            int lane = (int) in.readVarint();
-            Instant at = in.readDeltaInstant();
+        private RecordingEntry entry(int kind, int lane, Instant at) {
             return switch (kind) {
                 case EntryWriter.PUT -> put(lane, at);
                 case EntryWriter.TICK -> new RecordingEntry.Tick(lane, at);
@@ -263,14 +272,9 @@ public final class RecordingFileReader implements AutoCloseable {
             String hash = strings.read(in);
             boolean continued = in.readByte() == 1;
             JsonObject written = new JsonObject(in.readText());
-            return new RecordingEntry.Opened(
-                    lane,
-                    at,
-                    cluster,
-                    hash,
-                    json.readSnapshot(cluster, written),
-                    continued,
-                    json.readRuleTexts(written));
+            ClusterSnapshot snapshot = json.readSnapshot(cluster, written).withState(state);
+            state.clear();
+            return new RecordingEntry.Opened(lane, at, cluster, hash, snapshot, continued, json.readRuleTexts(written));
         }
 
         private RecordingEntry command(int lane, Instant at) {

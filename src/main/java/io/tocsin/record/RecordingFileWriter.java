@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import java.util.zip.Deflater;
@@ -27,6 +28,7 @@ final class RecordingFileWriter implements AutoCloseable {
     private final CRC32C crc = new CRC32C();
     private byte[] deflated = new byte[FRAME_BYTES];
     private long size;
+    private long stateBytes;
 
     /** Creates the file with its header; deletes it again if that fails. */
     RecordingFileWriter(Path path, RecordingHeader header) throws IOException {
@@ -69,8 +71,32 @@ final class RecordingFileWriter implements AutoCloseable {
         return size;
     }
 
+    /** The bytes that count for the size at which the next file begins: each file begins with the state, however large it is. */
+    long sizeWithoutState() {
+        return size - stateBytes;
+    }
+
     void write(RecordingEntry entry) throws IOException {
+        if (entry instanceof RecordingEntry.Opened opened
+                && !opened.snapshot().state().isEmpty()) {
+            writeState(opened);
+        }
         entries.write(entry);
+        flushIfFull();
+    }
+
+    private void writeState(RecordingEntry.Opened opened) throws IOException {
+        flush();
+        long before = size;
+        for (Map.Entry<Integer, byte[]> block : opened.snapshot().state().entrySet()) {
+            entries.writeState(opened, block.getKey(), block.getValue());
+            flushIfFull();
+        }
+        flush();
+        stateBytes += size - before;
+    }
+
+    private void flushIfFull() throws IOException {
         if (entries.buffer().size() >= FRAME_BYTES) {
             flush();
         }

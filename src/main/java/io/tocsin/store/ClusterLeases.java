@@ -119,6 +119,7 @@ final class ClusterLeases {
         List<StoredLife> recovered = StatementBatch.query(c, RECOVERED, StoredLife::new, cluster, recent);
         List<ClusterSnapshot.Fired> fired = fired(c, cluster, recent);
         List<StoredLife> unreported = StatementBatch.query(c, UNREPORTED, StoredLife::new, cluster);
+        Map<Integer, byte[]> state = SeriesStates.read(c, cluster);
         return () -> new ClusterSnapshot(
                 epoch,
                 open.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList(),
@@ -128,7 +129,8 @@ final class ClusterLeases {
                 muted.stream().map(rows::life).toList(),
                 recovered.stream().map(rows::life).toList(),
                 lifeFloor,
-                unreported.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList());
+                unreported.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList(),
+                state);
     }
 
     private static AlertKey key(String cluster, ResultSet row) throws SQLException {

@@ -21,6 +21,7 @@ import java.util.Map;
  * @param recovered alerts with recovery actions that ended at most {@link #RECENT} before the newest end
  * @param lifeFloor the most lives that any other key has had; its next life gets the number after this one
  * @param unreported alerts that ended during a maintenance and wait for the report about it
+ * @param state the trends, windows and totals, as blocks of bytes by number; nobody may change the bytes
  */
 public record ClusterSnapshot(
         long epoch,
@@ -31,7 +32,8 @@ public record ClusterSnapshot(
         List<Life> muted,
         List<Life> recovered,
         long lifeFloor,
-        List<Life> unreported) {
+        List<Life> unreported,
+        Map<Integer, byte[]> state) {
     /** How far before the newest end {@link #fired} and {@link #recovered} go back. */
     public static final Duration RECENT = Duration.ofHours(1);
 
@@ -43,6 +45,26 @@ public record ClusterSnapshot(
         muted = List.copyOf(muted);
         recovered = List.copyOf(recovered);
         unreported = List.copyOf(unreported);
+        state = Map.copyOf(state);
+    }
+
+    /** Without trends, windows and totals. */
+    public ClusterSnapshot(
+            long epoch,
+            List<Life> open,
+            Map<AlertKey, Long> lives,
+            List<SeenSource> sources,
+            List<Fired> fired,
+            List<Life> muted,
+            List<Life> recovered,
+            long lifeFloor,
+            List<Life> unreported) {
+        this(epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, Map.of());
+    }
+
+    /** The same with other trends, windows and totals. */
+    public ClusterSnapshot withState(Map<Integer, byte[]> other) {
+        return new ClusterSnapshot(epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, other);
     }
 
     /** Of a cluster of which nothing is known but some open alerts. */

@@ -84,6 +84,7 @@ final class Retention {
                         .mapToInt(table -> records(table, now))
                         .sum()
                 + ruleSets(ended)
+                + sliced("series_state", SeriesStates::deleteRetired)
                 + counters();
     }
 

@@ -66,7 +66,8 @@ final class Schema {
             "V20__push.sql 1284716220",
             "V21__phone_log.sql 697861377",
             "V22__node_labels.sql -1543254349",
-            "V23__document.sql -866456939");
+            "V23__document.sql -866456939",
+            "V24__series_state.sql -1895168237");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

@@ -51,6 +51,7 @@ public final class SqlStore implements Store {
     private final ReadPool reader;
     private final Leases leases;
     private final ClusterLeases clusters;
+    private final SeriesStates states;
     private final Heartbeat heartbeat;
     private final SqlOutbox outbox;
     private final SqlHistory history;
@@ -102,6 +103,7 @@ public final class SqlStore implements Store {
         resources.push(writer);
         this.leases = new Leases(mode, reader);
         this.clusters = new ClusterLeases(leases, writer, reader, rows, outage, clock);
+        this.states = new SeriesStates(database, writer);
         this.heartbeat = new Heartbeat(leases, writer, outage, clock);
         resources.push(heartbeat);
         heartbeat.start();
@@ -280,6 +282,11 @@ public final class SqlStore implements Store {
             LOG.debug("an alert of {} cannot be encoded", transaction.cluster(), fault);
             return null;
         }
+    }
+
+    @Override
+    public CompletionStage<Void> saveState(String cluster, long epoch, Map<Integer, byte[]> blocks) {
+        return states.save(cluster, epoch, blocks);
     }
 
     @Override

@@ -100,6 +100,13 @@ public interface Store extends AutoCloseable {
     }
 
     /**
+     * Saves some blocks of a cluster's {@link ClusterSnapshot#state} in one transaction, and deletes those without bytes. Commits
+     * wait for it, so keep it small. It is tried once, and fails with a {@link FencedException} if the epoch is not the cluster's,
+     * or with a {@link StoreException}, at once during an outage. Later commits are not affected by a failure.
+     */
+    CompletionStage<Void> saveState(String cluster, long epoch, Map<Integer, byte[]> blocks);
+
+    /**
      * The process starts. Until {@link #endStart}, a write that finds the SQLite file full or read-only does not fail: the store
      * goes on with a temporary copy, which {@link #problem} reports. {@link #claim} does the same at any time.
      */
@@ -137,7 +144,8 @@ public interface Store extends AutoCloseable {
     /**
      * Deletes what is past its {@linkplain RetentionSettings retention}: alerts with their transitions and notifications,
      * diagnostics, also those beyond the newest 100,000, and audit entries; silences and takeovers 30 days after their end;
-     * used links 7 days after their expiry; rule sets that no alert refers to. The number of lives of a key is never deleted.
+     * used links 7 days after their expiry; rule sets that no alert refers to; the saved state of retired clusters.
+     * The number of lives of a key is never deleted.
      * Returns the number of deleted rows. Blocks.
      */
     int purge(Instant now);

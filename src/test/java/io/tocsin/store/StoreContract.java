@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -100,6 +101,45 @@ abstract class StoreContract {
     /** Where processes share the store, the leases are up to a second old. */
     private void awaitLease(String cluster, Lease lease) {
         await().untilAsserted(() -> assertThat(store.leases().ofClusters()).containsEntry(cluster, lease));
+    }
+
+    @Test
+    void savedStateIsReplacedAndDeletedByBlockAndRestoredWithTheClaim() {
+        long epoch = store.claim("main").epoch();
+        Map<Integer, byte[]> blocks = new HashMap<>();
+        for (int number = 0; number < 250; number++) {
+            blocks.put(number, new byte[] {0, (byte) number});
+        }
+        done(store.saveState("main", epoch, blocks));
+        done(store.saveState("main", epoch, Map.of(1, new byte[0], 2, new byte[] {7})));
+        blocks.remove(1);
+        blocks.put(2, new byte[] {7});
+        assertThat(store.claim("main").state()).containsExactlyInAnyOrderEntriesOf(blocks);
+        assertThat(store.claim("other").state()).isEmpty();
+    }
+
+    @Test
+    void formerOwnerSavesNoState() {
+        long former = store.claim("main").epoch();
+        store.claim("main");
+        assertThat(store.saveState("main", former, Map.of(0, new byte[] {1})).toCompletableFuture())
+                .failsWithin(Duration.ofMinutes(1))
+                .withThrowableThat()
+                .withCauseInstanceOf(FencedException.class);
+        assertThat(store.claim("main").state()).isEmpty();
+    }
+
+    @Test
+    void stateOfARetiredClusterIsPurged() {
+        long retired = store.claim("retired").epoch();
+        long released = store.claim("released").epoch();
+        done(store.saveState("retired", retired, Map.of(0, new byte[] {1})));
+        done(store.saveState("released", released, Map.of(0, new byte[] {1})));
+        done(store.retire("retired", retired));
+        done(store.release("released", released));
+        assertThat(store.purge(T0)).isEqualTo(1);
+        assertThat(store.claim("retired").state()).isEmpty();
+        assertThat(store.claim("released").state()).hasSize(1);
     }
 
     @Test

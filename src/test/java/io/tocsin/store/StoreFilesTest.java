@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +38,17 @@ class StoreFilesTest {
     private static void copy(Path running, Path copy) throws IOException {
         Files.createDirectories(copy.getParent());
         StoreFiles.copyDatabase(new StoreSettings(null, running), Files.createFile(copy));
+    }
+
+    @Test
+    void copyHasTheSavedWindowsAndTrends() throws IOException {
+        try (SqlStore store = TestDatabase.SQLITE.open(data("running"))) {
+            done(store.saveState("main", store.claim("main").epoch(), Map.of(3, new byte[] {1, 2})));
+            copy(data("running"), data("copy").resolve("tocsin.db"));
+        }
+        try (SqlStore store = TestDatabase.SQLITE.open(data("copy"))) {
+            assertThat(store.claim("main").state().get(3)).containsExactly(1, 2);
+        }
     }
 
     @Test

@@ -40,6 +40,7 @@ final class Version7 {
             "DROP TABLE phone_log",
             "ALTER TABLE source DROP COLUMN labels",
             "DROP TABLE document",
+            "DROP TABLE series_state",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}

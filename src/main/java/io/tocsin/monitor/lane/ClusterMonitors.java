@@ -58,6 +58,7 @@ final class ClusterMonitors {
 
     private final LaneLog log;
     private final ReadingReplicator replicator;
+    private final StateSaver saver;
     private final ClaimBackoff backoff = new ClaimBackoff();
     private final ClusterRestorer restorer;
     private final LaneWorker worker;
@@ -108,6 +109,7 @@ final class ClusterMonitors {
                 log);
         this.replicator = new ReadingReplicator(
                 context.owner(), worker.lane(), services.handover(), settings.staleAfter(), registry);
+        this.saver = new StateSaver(worker, context, store, clock, registry);
         this.restorer = new ClusterRestorer(worker, context, store, replicator, clock);
         this.recorder = new LaneRecorder(worker.lane(), services.recorder(), store);
         this.rules = settings.rules();
@@ -249,7 +251,8 @@ final class ClusterMonitors {
         Promise<Void> opened = ((ContextInternal) context).promise();
         Opening next = Opening.of(cluster, opened.future());
         opening.put(cluster, next);
-        restorer.restore(cluster, () -> plan(cluster, former))
+        saver.lastSaveEnded(cluster)
+                .compose(ended -> restorer.restore(cluster, () -> plan(cluster, former)))
                 .map(restored -> begin(cluster, restored))
                 .onComplete((monitor, failure) -> {
                     opening.remove(cluster);
@@ -327,6 +330,7 @@ final class ClusterMonitors {
         backoff.succeeded(cluster, clock.steady());
         monitor.openAlerts().forEach(alert -> directory.alertOpened(alert.id(), cluster));
         log.opened(monitor);
+        saver.opened(monitor);
         recorder.opened(cluster, monitor.session().rules().hash(), restored.stored(), restored.at());
         if (!restored.readings().isEmpty()) {
             recorder.put(cluster, restored.readings(), restored.at());
@@ -356,7 +360,9 @@ final class ClusterMonitors {
         checkNotReplaced();
         replicator.forget(monitor, step.removedSeries(), clock.now());
         step.changes().forEach(change -> directory.alertChanged(change.alert(), monitor.cluster()));
-        return committer.commit(step, failure -> onCommitFailed(monitor, failure));
+        Future<Boolean> committed = committer.commit(step, failure -> onCommitFailed(monitor, failure));
+        saver.saveEvidence(monitor, step);
+        return committed;
     }
 
     /** Discards the decisions of a thread that was replaced: another thread owns its clusters. */
@@ -460,9 +466,15 @@ final class ClusterMonitors {
         rollout.changed(System.nanoTime() - startNanos);
     }
 
-    /** Writes the latest readings for the next owner. */
-    void replicateReadings() {
+    /** Writes the latest readings for the next owner, and saves the windows and trends that are due. */
+    void saveForNextOwner() {
         replicator.write(byCluster.values(), clock.now());
+        saver.saveDue();
+    }
+
+    /** Completes when the windows and trends of all released clusters are saved, after a few seconds at most. */
+    Future<?> saved() {
+        return saver.lastSavesEnded();
     }
 
     /** Closes a monitor whose cluster another owner has claimed. An idle monitor commits nothing, so no fence stops it. */
@@ -497,7 +509,10 @@ final class ClusterMonitors {
         if (ownership.hasOthers()) {
             log.released(cluster, ownership.owns(cluster) ? null : ownership.ownerOf(cluster));
         }
-        return handedOver.transform(written -> committer.release(cluster, monitor.epoch(), obsolete));
+        Future<?> saved = obsolete || worker.replaced() ? Future.succeededFuture() : saver.saveLast(monitor);
+        return handedOver
+                .eventually(() -> saved)
+                .transform(written -> committer.release(cluster, monitor.epoch(), obsolete));
     }
 
     private void closeWithoutHandover(String cluster) {
@@ -509,6 +524,7 @@ final class ClusterMonitors {
         ClusterMonitor monitor = byCluster.remove(cluster);
         if (monitor != null) {
             recorder.closed(cluster, clock.now());
+            saver.closed(cluster);
             directory.notMonitored(cluster);
             monitor.close();
         }

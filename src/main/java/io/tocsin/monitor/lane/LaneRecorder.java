@@ -1,6 +1,8 @@
 package io.tocsin.monitor.lane;
 
+import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Life;
+import io.tocsin.model.Limit;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
@@ -19,6 +21,10 @@ import java.util.Map;
 
 /** Records the input of a lane's monitors, before they process it. */
 final class LaneRecorder {
+    /** A lane evaluates nothing while it encodes them, which takes some tens of milliseconds for so many. */
+    @Limit("trends, windowed series and totals of a lane at the beginning of a recording file")
+    private static final int MAX_CONTINUED_STATE = 20_000;
+
     private final Recorder.LaneRecording recording;
     private final Store store;
 
@@ -51,7 +57,18 @@ final class LaneRecorder {
         }
         deadlines.run();
         if (recording != null && recording.needsSnapshots()) {
-            monitors.forEach(monitor -> continued(monitor, ruleHash, now));
+            int room = MAX_CONTINUED_STATE;
+            for (ClusterMonitor monitor : monitors) {
+                StateBlocks state = monitor.session().state();
+                ClusterSnapshot snapshot = PresentState.snapshot(monitor);
+                if (state.size() <= room) {
+                    room -= state.size();
+                    snapshot = snapshot.withState(state.copy());
+                } else {
+                    recording.stateLeftOut(state.size());
+                }
+                continued(monitor, snapshot, ruleHash, now);
+            }
         }
     }
 
@@ -73,8 +90,7 @@ final class LaneRecorder {
         }
     }
 
-    private void continued(ClusterMonitor monitor, String ruleHash, Instant now) {
-        ClusterSnapshot snapshot = PresentState.snapshot(monitor);
+    private void continued(ClusterMonitor monitor, ClusterSnapshot snapshot, String ruleHash, Instant now) {
         recording.add(new RecordingEntry.Opened(
                 recording.lane(), now, monitor.cluster(), ruleHash, snapshot, true, ruleTexts(snapshot)));
     }

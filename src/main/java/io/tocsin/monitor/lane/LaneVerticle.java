@@ -174,8 +174,9 @@ public final class LaneVerticle extends VerticleBase {
         }
         publisher.flush();
         // Vert.x discards the lane's remaining tasks once this future completes
-        return Future.join(monitors.close(), publisher.idle())
-                .timeout(MAX_STOP_MS, TimeUnit.MILLISECONDS)
+        Future<?> released = Future.join(monitors.close(), publisher.idle());
+        return monitors.saved()
+                .compose(saved -> released.timeout(MAX_STOP_MS, TimeUnit.MILLISECONDS))
                 .otherwiseEmpty()
                 .onComplete(any -> client.stopped(this));
     }
@@ -273,7 +274,7 @@ public final class LaneVerticle extends VerticleBase {
     private void report() {
         Instant now = now();
         meters.report(monitors.byCluster().values(), monitors.uncommitted());
-        monitors.replicateReadings();
+        monitors.saveForNextOwner();
         publisher.health().summarize(monitors.byCluster().keySet(), now);
         history.recordHealth(monitors.byCluster(), now);
     }

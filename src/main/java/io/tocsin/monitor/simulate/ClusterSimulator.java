@@ -27,8 +27,9 @@ public final class ClusterSimulator implements AutoCloseable {
         this.rules = rules;
     }
 
-    /** Replaces what is stored; the monitor sees it when it is opened next. */
+    /** Ends the monitor and replaces what is stored. */
     public void restore(ClusterSnapshot stored) {
+        close();
         store.restore(stored);
     }
 
@@ -88,12 +89,13 @@ public final class ClusterSimulator implements AutoCloseable {
         return fired;
     }
 
-    /** Ends the monitor, as a crash does: what it has not committed is lost. */
+    /** Ends the monitor. What it has not committed is lost, while its trends, windows and totals are kept. */
     @Override
     public void close() {
         if (monitor != null) {
             earlierFaults.putAll(faults());
             firedEarlier.putAll(fired());
+            store.saveState(monitor.session().state().copy());
             monitor.close();
             monitor = null;
         }

@@ -29,6 +29,7 @@ public final class SimulatedStore {
     private final Map<String, SeenSource> sources = new TreeMap<>();
     private final Deque<Alert> resolved = new ArrayDeque<>();
     private List<ClusterSnapshot.Fired> firedBefore = List.of();
+    private Map<Integer, byte[]> state = Map.of();
     private long lifeFloor;
     private long epoch = 1;
 
@@ -50,6 +51,12 @@ public final class SimulatedStore {
         firedBefore = from.fired();
         lifeFloor = from.lifeFloor();
         epoch = from.epoch();
+        state = from.state();
+    }
+
+    /** Replaces the trends, windows and totals. */
+    public void saveState(Map<Integer, byte[]> blocks) {
+        state = blocks;
     }
 
     /** Applies a transaction, whatever its epoch. */
@@ -129,6 +136,7 @@ public final class SimulatedStore {
                         .toList(),
                 List.copyOf(recovered.values()),
                 lifeFloor,
-                unreported.values().stream().sorted(Life.OLDEST_FIRST).toList());
+                unreported.values().stream().sorted(Life.OLDEST_FIRST).toList(),
+                state);
     }
 }

@@ -106,6 +106,11 @@ public final class BinaryWriter {
     /** Writes bytes with their number. */
     public void writeBytes(byte[] some, int length) {
         writeVarint(length);
+        writeRaw(some, length);
+    }
+
+    /** Writes bytes as they are. */
+    public void writeRaw(byte[] some, int length) {
         ensureRoom(length);
         System.arraycopy(some, 0, bytes, size, length);
         size += length;

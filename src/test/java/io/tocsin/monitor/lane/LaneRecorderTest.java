@@ -16,6 +16,7 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.MonitorSettings;
+import io.tocsin.monitor.PresentState;
 import io.tocsin.monitor.Step;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.record.Recorder;
@@ -42,6 +43,8 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A monitor is recorded to several files, then replayed from all of them and from all but the first. */
 class LaneRecorderTest {
@@ -65,6 +68,15 @@ class LaneRecorderTest {
                 $a : Alert(state == AlertState.FIRING)
             then
                 insertLogical(new Escalation($a.id(), $a.level() + 1, seconds(11), List.of("oncall"), "nobody answers"));
+            end
+            """;
+
+    private static final String LOOKING_BACK = MonitorFixture.HEADER + """
+            rule "the load is far above its baseline"
+            when
+                $t : Trend(metric == "load", value > baselineMean * 10)
+            then
+                insertLogical(Finding.of("load_high", $t).warning("the load is high"));
             end
             """;
 
@@ -197,6 +209,60 @@ class LaneRecorderTest {
     private static void end(Recorder recorder) {
         recorder.close();
         await().until(() -> recorder.file() == null);
+    }
+
+    /** What fires depends on readings from before the recording, of more series than fit into a file by their size. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void replayContinuesTheStateWithWhichTheRecordingBegins(boolean atAClaim) throws Exception {
+        Path ruleFolder = ruleFolder();
+        Files.writeString(ruleFolder.resolve("figures.drl"), LOOKING_BACK);
+        try (Store store = TestStores.sqlite(folder.resolve("data"));
+                RuleSet rules = RuleSet.load(ruleFolder);
+                ClusterMonitor before =
+                        new ClusterMonitor(rules, SETTINGS, store.claim("east"), BEGIN.minusSeconds(1200));
+                Recorder recorder = start(rules, new SimpleMeterRegistry())) {
+            for (int second = 1190; second > 0; second -= 10) {
+                before.put(loads(BEGIN.minusSeconds(second), 1), BEGIN.minusSeconds(second));
+            }
+            LaneRecorder laneRecorder = new LaneRecorder(0, recorder, store);
+            ClusterSnapshot stored = PresentState.of(before).snapshot();
+            try (ClusterMonitor next = new ClusterMonitor(rules, SETTINGS, stored, BEGIN)) {
+                ClusterMonitor monitor = atAClaim ? next : before;
+                if (atAClaim) {
+                    laneRecorder.opened("east", rules.hash(), stored, BEGIN);
+                } else {
+                    askForSnapshots(recorder);
+                    tick(laneRecorder, monitor, rules, BEGIN);
+                }
+                for (int second = 1; second < 100; second += 10) {
+                    Instant now = BEGIN.plusSeconds(second);
+                    List<Telemetry> batch = loads(now, second < 30 ? 1000 : 1);
+                    laneRecorder.put("east", batch, now);
+                    monitor.put(batch, now);
+                    collect(monitor);
+                }
+            }
+            end(recorder);
+        }
+        List<Path> files = RecordingFolder.files(folder.resolve("recordings"));
+        assertThat(files)
+                .singleElement()
+                .satisfies(file -> assertThat(Files.size(file)).isGreaterThan(1 << 20));
+        assertThat(expected).anyMatch(line -> line.contains(" fired "));
+        assertThat(summary(replay(ruleFolder, files.get(0)))).isEqualTo(expected);
+    }
+
+    /** Values from 1 to 2; that of the first node is multiplied. */
+    private List<Telemetry> loads(Instant now, double factor) {
+        List<Telemetry> batch = new ArrayList<>();
+        for (int i = 0; i < 1200; i++) {
+            batch.add(new Metric(
+                    Head.of("east", "n" + i, now, Duration.ofSeconds(60)),
+                    "load",
+                    random.nextDouble(1, 2) * (i == 0 ? factor : 1)));
+        }
+        return batch;
     }
 
     @Test

@@ -1,0 +1,44 @@
+package io.tocsin.evaluate;
+
+import io.tocsin.platform.binary.BinaryWriter;
+
+/** State of a session that is saved for the next owner of its cluster, such as the trend of one series. */
+abstract class Savable {
+    /** What the state is of. The position is the number in the stored form, so new kinds go to the end. */
+    enum Kind {
+        /** The trend of one series. */
+        TREND,
+        /** All windows of one series. */
+        WINDOWS,
+        /** One group of a total over a period. */
+        TOTAL
+    }
+
+    /**
+     * Identifies saved state, and tells without decoding it whether it is still needed.
+     *
+     * @param key unique within its kind
+     * @param node the node of its series; null if there is none
+     * @param metric the metric by which rules ask for it
+     * @param updatedAt when its newest reading was received, milliseconds since 1970
+     */
+    record Header(Kind kind, String key, String node, String metric, long updatedAt) {}
+
+    /** Null unless {@link StateBlocks} has it. */
+    StateBlock block;
+
+    abstract Header header();
+
+    /** Writes the state. Must not use the rule engine, as the last save comes after that is closed. */
+    abstract void write(BinaryWriter out);
+
+    /** What to add to the instants that {@link #write} writes, in milliseconds. */
+    long shiftMs() {
+        return 0;
+    }
+
+    /** Has the state written by the next save. */
+    final void markChanged() {
+        block.changed = true;
+    }
+}

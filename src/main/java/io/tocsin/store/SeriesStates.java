@@ -1,0 +1,98 @@
+package io.tocsin.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/** Writes and reads the blocks in which the trends, windows and totals of each cluster are saved. */
+final class SeriesStates {
+    /** The last room on the disk of an SQLite file is left to alerts. */
+    private static final long RESERVE_BYTES = 32 << 20;
+    /** Blocks that one query reads, so that none takes long. */
+    private static final int PAGE = 100;
+
+    private static final String SAVE = """
+            INSERT INTO series_state (cluster, block, state) VALUES (?, ?, ?)
+            ON CONFLICT (cluster, block) DO UPDATE SET state = excluded.state""";
+    private static final String DELETE = "DELETE FROM series_state WHERE cluster = ? AND block = ?";
+    private static final String READ =
+            "SELECT block, state FROM series_state WHERE cluster = ? AND block > ? ORDER BY block LIMIT " + PAGE;
+    private static final String DELETE_RETIRED = """
+            DELETE FROM series_state WHERE (cluster, block) IN (
+                SELECT cluster, block FROM series_state
+                WHERE cluster IN (SELECT cluster FROM owner WHERE released = ?) LIMIT ?)""";
+
+    private final WriteThread writer;
+    private final LongSupplier freeBytes;
+
+    SeriesStates(Database database, WriteThread writer) {
+        this.writer = writer;
+        this.freeBytes = () -> database.openFile()
+                .map(file -> file.directory().toFile())
+                // some file systems do not tell their size
+                .filter(directory -> directory.getTotalSpace() > 0)
+                .map(directory -> directory.getUsableSpace())
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** See {@link Store#saveState}. */
+    CompletionStage<Void> save(String cluster, long epoch, Map<Integer, byte[]> blocks) {
+        return writer.run("saving windows and trends", c -> write(c, cluster, epoch, blocks))
+                .thenAccept(owned -> {
+                    if (!owned) {
+                        throw new FencedException(cluster, epoch);
+                    }
+                });
+    }
+
+    private boolean write(Connection connection, String cluster, long epoch, Map<Integer, byte[]> blocks)
+            throws SQLException {
+        long free = freeBytes.getAsLong();
+        if (free < RESERVE_BYTES) {
+            throw new StoreException(
+                    "the disk has " + (free >> 20) + " MB free, and the last " + (RESERVE_BYTES >> 20)
+                            + " MB are kept for alerts",
+                    null);
+        }
+        if (StatementBatch.update(connection, GroupWriter.FENCE, cluster, epoch) == 0) {
+            return false;
+        }
+        try (StatementBatch saved = new StatementBatch(connection, SAVE);
+                StatementBatch deleted = new StatementBatch(connection, DELETE)) {
+            for (Map.Entry<Integer, byte[]> block : blocks.entrySet()) {
+                if (block.getValue().length == 0) {
+                    deleted.add(cluster, block.getKey());
+                } else {
+                    saved.add(cluster, block.getKey(), block.getValue());
+                }
+            }
+            deleted.execute();
+            saved.execute();
+        }
+        return true;
+    }
+
+    /** The blocks of a cluster by number. */
+    static Map<Integer, byte[]> read(Connection connection, String cluster) throws SQLException {
+        TreeMap<Integer, byte[]> blocks = new TreeMap<>();
+        int before;
+        do {
+            before = blocks.size();
+            StatementBatch.each(
+                    connection,
+                    READ,
+                    row -> blocks.put(row.getInt(1), row.getBytes(2)),
+                    cluster,
+                    blocks.isEmpty() ? -1 : blocks.lastKey());
+        } while (blocks.size() == before + PAGE);
+        return blocks;
+    }
+
+    /** Deletes some blocks of clusters of which nothing is left; returns their number. */
+    static int deleteRetired(Connection connection, int most) throws SQLException {
+        return StatementBatch.update(connection, DELETE_RETIRED, LeaseClaims.RETIRED, most);
+    }
+}
