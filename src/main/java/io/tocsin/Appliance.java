@@ -14,61 +14,56 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.bus.TelemetryBatch;
+import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.part.CollectPart;
-import io.tocsin.config.ConfiguredNodes;
 import io.tocsin.config.Kinds;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.FormerReceivers;
+import io.tocsin.config.reload.ReceiverNames;
 import io.tocsin.config.reload.Reconfiguration;
+import io.tocsin.config.reload.RemovedReceivers;
 import io.tocsin.config.reload.RuleReload;
+import io.tocsin.config.reload.RunningAppliance;
 import io.tocsin.connect.Connector;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.engine.CompiledRuleCache;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.membership.ApplianceClock;
 import io.tocsin.membership.HazelcastSettings;
 import io.tocsin.membership.LocalMember;
 import io.tocsin.membership.Membership;
-import io.tocsin.model.Topology;
 import io.tocsin.monitor.health.ClockJumps;
 import io.tocsin.monitor.health.MemberHealthReporter;
 import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.monitor.health.MemberStatusVerticle;
-import io.tocsin.monitor.lane.ClusterDirectory;
-import io.tocsin.monitor.lane.LaneSettings;
-import io.tocsin.monitor.lane.LaneSupervisor;
-import io.tocsin.monitor.lane.LaneVerticle;
-import io.tocsin.monitor.lane.ReplicatedReadings;
-import io.tocsin.monitor.owner.ClusterRouter;
-import io.tocsin.monitor.owner.SilenceVerticle;
+import io.tocsin.monitor.health.SeriesCapacity;
+import io.tocsin.monitor.part.MonitorPart;
 import io.tocsin.monitor.port.MonitorPorts;
 import io.tocsin.notify.Notifiers;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.watchdog.WatchdogPart;
 import io.tocsin.notify.watchdog.WatchdogVerticle;
 import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.service.OnCallPart;
 import io.tocsin.oncall.service.OnCallPorts;
-import io.tocsin.oncall.service.OnCallVerticle;
-import io.tocsin.oncall.service.PersonStore;
-import io.tocsin.oncall.service.ShiftNoticeVerticle;
-import io.tocsin.oncall.service.StoredRotas;
+import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.process.MetricCatalogue;
 import io.tocsin.platform.process.ProcessMetrics;
-import io.tocsin.record.Recorder;
-import io.tocsin.recover.RecoveryVerticle;
+import io.tocsin.recover.RecoveryPart;
 import io.tocsin.serve.Routes;
-import io.tocsin.silence.Silences;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.LeaseHolder;
-import io.tocsin.store.OlderMembers;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreUpkeep;
-import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -76,7 +71,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -85,7 +81,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,10 +97,13 @@ public final class Appliance implements AutoCloseable {
     private final Settings settings;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final ProcessMetrics processMetrics = new ProcessMetrics();
-    private final Deployments parts = new Deployments();
-    private final Deployments http = new Deployments();
     private final OnCall onCall;
     private final ApplianceClock clock;
+    private final SeriesCapacity capacity;
+    private final Reconfiguration reconfiguration;
+
+    /** What stops each part whose start has begun, the latest first. */
+    private final Deque<Runnable> stops = new ArrayDeque<>();
 
     private RuleReload reload;
     private RuleSet rules;
@@ -114,22 +112,20 @@ public final class Appliance implements AutoCloseable {
     private Vertx vertx;
     private ApiPorts ports;
     private AnswerLinks answerLinks;
+    private Deployments http;
     private ApiVerticle api;
     private Notifiers notifiers;
-    private volatile Reconfiguration reconfiguration;
-    private CollectPart collectors;
-    private Recorder recorder;
-    private ClusterDirectory directory;
-    private LaneSupervisor lanes;
+    private RemovedReceivers removedReceivers;
+    private MonitorPart monitor;
     private MemberHealthReporter memberHealth;
     private MemberProblems problems;
-    private final SeriesCapacity capacity;
 
     private Appliance(Settings settings, Clock wall) {
         this.settings = settings;
-        this.onCall = new OnCall(Reconfiguration.names(settings.receivers(), any -> true), settings.onCall());
+        this.onCall = new OnCall(ReceiverNames.of(settings.receivers()), settings.onCall());
         this.clock = new ApplianceClock(wall);
         this.capacity = new SeriesCapacity(settings.telemetry().maxSeries());
+        this.reconfiguration = new Reconfiguration(settings);
     }
 
     /**
@@ -167,7 +163,7 @@ public final class Appliance implements AutoCloseable {
         store.beginStart();
         rules = loaded(loading);
         store.saveRules(rules.hash(), rules.rules(), reload.stored(rules));
-        MetricCatalogue.register(registry, rules);
+        MetricCatalogue.register(registry, rules.rules());
         joinMembers();
         problems = MemberProblems.start(
                 vertx,
@@ -186,28 +182,13 @@ public final class Appliance implements AutoCloseable {
                 receiver -> onCall.get().personOf(receiver).orElse(receiver));
         Routes routes = new Routes(vertx);
         bindApi(routes);
-        notifiers = new Notifiers(
-                vertx,
-                store,
-                members,
-                new Notifiers.Calls(ports.notifiers(), ports.monitor(), ports.onCall()),
-                clock,
-                registry,
-                answerLinks::path,
-                onCall);
-        Instant sendsSince = clock.instant();
-        notifiers.start(PartSettings.notifiers(settings));
-        reconfiguration = new Reconfiguration(settings, onCall, store, notifiers::stop, problems, clock);
-        reconfiguration.add(next -> notifiers.apply(PartSettings.notifiers(next)));
-        reconfiguration.follow(
-                new FormerReceivers(store, members.ownership(), problems), notifiers::dispatch, sendsSince);
-        members.ownership().onChange(reconfiguration::reviewSoon);
-        startRecovery();
-        startLanes();
+        startNotifiers(routes);
+        start(new RecoveryPart(vertx, ports.monitor().commands().caller(), clock, registry), PartSettings::recovery);
+        startMonitorAndOnCall();
+        startMemberStatus();
         startReload();
-        startCollectors(routes);
-        applyWatchdog(settings);
-        reconfiguration.add(this::applyWatchdog);
+        start(collectors(routes), PartSettings::collectors);
+        start(watchdog(), PartSettings::watchdog);
         reconfiguration.started();
         Deployments.await(memberHealth.ready(), "announcement to the other members");
         store.endStart();
@@ -284,8 +265,7 @@ public final class Appliance implements AutoCloseable {
                 new NotifyPorts(clock),
                 new Port<>(StatusReport.class, clock),
                 new Port<>(RuleReloads.class, clock));
-        parts.on(vertx);
-        http.on(vertx);
+        http = new Deployments(vertx);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
     }
 
@@ -294,9 +274,9 @@ public final class Appliance implements AutoCloseable {
                 members.joined(),
                 store.reachable(),
                 true,
-                lanes.problem().orElse(null),
-                directory.notMonitored(members.ownership()).size());
-        Supplier<List<String>> receivers = () -> inForce().receiversWithoutWays().stream()
+                monitor.problem().orElse(null),
+                monitor.notMonitored().size());
+        Supplier<List<String>> receivers = () -> reconfiguration.inForce().receiversWithoutWays().stream()
                 .map(ReceiverSettings::name)
                 .toList();
         api = new ApiVerticle(
@@ -305,115 +285,58 @@ public final class Appliance implements AutoCloseable {
                         new ApiSources(
                                 ports, store.history(), readiness, registry, clock, clock::followedInstant, receivers))
                 .auditTo(store.audit(), members.memberName())
-                .through(() -> inForce().proxies())
+                .through(() -> reconfiguration.inForce().proxies())
                 .answerTo(answerLinks, store.usedLinks())
                 .runbooks(Runbooks.beside(settings.rules().path()))
                 .startClosed();
         http.deploy(api);
     }
 
-    /** With what reloads have changed. */
-    private Settings inForce() {
-        return reconfiguration == null ? settings : reconfiguration.inForce();
+    /** Starts a part with its section of the settings. It is reloaded after the parts before it, and stopped before them. */
+    private <S> void start(AppliancePart<S> part, Function<Settings, S> section) throws StartFailure {
+        stops.push(part::close);
+        part.start(section.apply(settings));
+        reconfiguration.add(part, section);
     }
 
-    private void startRecovery() throws StartFailure {
-        Connector connector = new Connector(vertx, "tocsin-recovery-lookup", settings.proxies());
-        RecoveryVerticle recovery = new RecoveryVerticle(
-                settings.recovery(),
-                connector,
-                clock::instant,
-                registry,
-                ports.monitor().commands().caller());
-        parts.deploy(recovery);
-        reconfiguration.add(next -> recovery.replace(next.recovery(), connector.through(next::proxies)));
+    /** Starts a verticle between the parts that takes no reloaded settings. */
+    private void deploy(VerticleBase verticle) throws StartFailure {
+        Deployments deployment = new Deployments(vertx);
+        stops.push(deployment::close);
+        deployment.deploy(verticle);
     }
 
-    private void startReload() throws StartFailure {
-        // of a copy, the first reload reports why the file is refused
-        if (!settings.origin().isCopy()) {
-            reconfiguration.report(settings.mistakes().isEmpty() ? null : String.join("; ", settings.mistakes()));
-        }
-        reload.onChange(memberHealth::rulesChanged);
-        parts.deploy(reload.verticle(
+    private void startNotifiers(Routes routes) throws StartFailure {
+        notifiers = new Notifiers(
+                vertx,
                 store,
+                members,
+                new Notifiers.Calls(ports.notifiers(), ports.monitor(), ports.onCall()),
+                clock,
                 registry,
-                ports.rules(),
-                ports.monitor().commands().caller(),
-                reconfiguration,
-                directory::changeRules));
+                answerLinks::path,
+                onCall);
+        FormerReceivers former = new FormerReceivers(store, members.ownership(), problems);
+        removedReceivers = new RemovedReceivers(
+                reconfiguration, former, notifiers::dispatch, notifiers::stop, onCall, store, clock);
+        start(notifiers, PartSettings::notifiers);
+        start(removedReceivers, Function.identity());
+        members.ownership().onChange(removedReceivers::reviewSoon);
     }
 
-    private void startLanes() throws StartFailure {
-        PersonStore.load(onCall, store.documents(DocumentKind.ON_CALL));
-        Deployments.await(
-                Future.fromCompletionStage(
-                        StoredRotas.adopt(onCall, store.documents(DocumentKind.ON_CALL), clock.instant())),
-                "rotas");
-        onCall.replace(store.takeovers().all(), clock.instant());
-        LaneSettings shared = new LaneSettings(
-                rules,
-                settings.telemetry(),
-                settings.rules().staleAfter(),
-                settings.clusters().stream().collect(Collectors.toMap(Topology::cluster, Function.identity())),
-                onCall,
-                capacity.forLanes(),
-                settings.rules().zone(),
-                reconfiguration::outputs,
-                ConfiguredNodes.mapping(settings),
-                reconfiguration.hold());
-        recorder = RecorderStartup.start(settings, onCall.inForce(), shared, clock, registry, problems);
-        directory = new ClusterDirectory(
-                Math.max(1, Runtime.getRuntime().availableProcessors()),
-                shared.topologies().keySet());
-        directory.replaceKnown(store.clusters());
-        Silences silences = new Silences(settings.maintenance());
-        silences.replace(store.silences().all(), clock.instant());
-        reconfiguration.add(next -> silences.replaceWindows(next.maintenance(), clock.instant()));
-        var tools = new LaneVerticle.Services(
-                store,
-                directory,
-                clock.agreed()::steady,
-                clock.agreed()::jumped,
-                registry,
-                members.subscribers()::hasSubscriber,
-                members.ownership(),
-                ReplicatedReadings.of(members),
-                recorder,
-                silences);
-        lanes = new LaneSupervisor(shared, tools, settings.rules().stuckAfter(), clock::nanos);
-        parts.deploy(lanes);
-        parts.deploy(new ClusterRouter(
-                directory,
-                store,
-                settings.telemetry(),
-                members.ownership(),
-                registry,
-                ports.monitor().commands(),
-                ports.monitor().queries()));
-        OlderMembers older = OlderMembers.of(store, members.ownership());
-        parts.deploy(new SilenceVerticle(
-                        silences,
-                        store.silences(),
-                        directory,
-                        members.ownership(),
-                        clock::instant,
-                        registry,
-                        ports.monitor().silences(),
-                        ports.monitor().queries())
-                .beside(older));
-        OnCallVerticle rotas = new OnCallVerticle(
-                onCall,
-                store.takeovers(),
-                store.documents(DocumentKind.ON_CALL),
-                members.ownership(),
-                clock::instant,
-                ports.onCall());
-        parts.deploy(rotas.beside(older));
-        reconfiguration.onRotasChanged(rotas::rotasChanged);
-        startShiftNotices(silences);
-        memberHealth = new MemberHealthReporter(members, rules.hash(), lanes::problem);
-        parts.deploy(new MemberStatusVerticle(
+    private void startMonitorAndOnCall() throws StartFailure {
+        var inputs = new MonitorPart.Inputs(rules, onCall, removedReceivers::outputs, capacity.forLanes());
+        monitor = new MonitorPart(vertx, store, members, ports.monitor(), inputs, problems, clock, registry);
+        OnCallPart people = new OnCallPart(
+                vertx, onCall, store, members.ownership(), ports.onCall(), monitor::storedSilences, clock);
+        people.load();
+        start(monitor, PartSettings::monitor);
+        start(people, PartSettings::onCall);
+    }
+
+    private void startMemberStatus() throws StartFailure {
+        memberHealth = new MemberHealthReporter(members, rules.hash(), monitor::problem);
+        deploy(new MemberStatusVerticle(
                 store.leases(),
                 members,
                 memberHealth::check,
@@ -422,46 +345,40 @@ public final class Appliance implements AutoCloseable {
                 ports.monitor().members()));
     }
 
-    private void startShiftNotices(Silences silences) throws StartFailure {
-        ShiftNoticeVerticle notices = new ShiftNoticeVerticle(
-                onCall,
-                store.documents(DocumentKind.ON_CALL),
-                store.history(),
-                silences::stored,
-                () -> members.ownership().owns(Membership.CLUSTER),
-                clock::instant,
-                clock::every,
-                ports.onCall().testMessages());
-        notices.avoid(Reconfiguration.names(settings.receivers(), ReceiverSettings::keepsIncidents));
-        reconfiguration.add(
-                next -> notices.avoid(Reconfiguration.names(next.receivers(), ReceiverSettings::keepsIncidents)));
-        parts.deploy(notices);
+    private void startReload() throws StartFailure {
+        RunningAppliance target = new RunningAppliance(
+                reconfiguration, removedReceivers::outputs, monitor.receiverHold(), onCall, store, problems, clock);
+        // of a copy, the first reload reports why the file is refused
+        if (!settings.origin().isCopy()) {
+            target.report(settings.mistakes().isEmpty() ? null : String.join("; ", settings.mistakes()));
+        }
+        reload.onChange(memberHealth::rulesChanged);
+        deploy(reload.verticle(
+                store, registry, ports.rules(), ports.monitor().commands().caller(), target, monitor::changeRules));
     }
 
-    private void startCollectors(Routes routes) throws StartFailure {
+    private CollectPart collectors(Routes routes) {
+        SeriesLimit places = capacity.forCollectors();
         var services = new CollectPart.Services(
                 members.ownership(),
                 store.documents(DocumentKind.CHECK_INS),
                 store.documents(DocumentKind.SCRAPE_JOBS),
                 ports.targets(),
-                capacity.forCollectors(),
+                SeriesPlaces.of(places::acquire, places::release),
                 problems::report);
         var kinds = new CollectPart.SourceKinds(Kinds.PROBES, Kinds.DISCOVERIES);
-        collectors = new CollectPart(PartSettings.collectors(settings), vertx, kinds, services, clock, registry);
-        collectors.startIntake(routes);
-        Deployments.await(api.open(), "http");
-        vertx.eventBus().publish(Address.AUDIT, StartupBanner.auditEntry(rules), Address.LOCAL);
-        collectors.start();
-        reconfiguration.add(next -> collectors.apply(PartSettings.collectors(next)));
+        return new CollectPart(vertx, kinds, services, routes, this::openApi, clock, registry);
     }
 
-    private void applyWatchdog(Settings next) throws StartFailure {
+    private void openApi() throws StartFailure {
+        Deployments.await(api.open(), "http");
+        vertx.eventBus().publish(Address.AUDIT, StartupBanner.auditEntry(rules), Address.LOCAL);
+    }
+
+    private WatchdogPart watchdog() {
         var site = new WatchdogVerticle.Site(
                 members.memberName(), () -> members.ownership().owns(Membership.CLUSTER), clock);
-        parts.keep(
-                "watchdog",
-                next.watchdog() == null ? null : List.of(next.watchdog(), next.proxies()),
-                () -> new WatchdogVerticle(next.watchdog(), site, notifiers.connector(), registry));
+        return new WatchdogPart(vertx, site, notifiers::connector, registry);
     }
 
     private void scheduleUpkeep() {
@@ -512,7 +429,7 @@ public final class Appliance implements AutoCloseable {
 
     /** Whether this process can do its work without a restart. */
     boolean healthy() {
-        return lanes.problem().isEmpty();
+        return monitor.problem().isEmpty();
     }
 
     /** The API's address, {@code http://host:port}. */
@@ -553,20 +470,16 @@ public final class Appliance implements AutoCloseable {
     /** Ends in order: no more telemetry in, lanes finish, notifiers finish, the bus is left, the store closes. */
     @Override
     public void close() {
-        if (reconfiguration != null) {
-            reconfiguration.close();
-        }
+        reconfiguration.close();
         drain();
-        http.close();
-        if (collectors != null) {
-            collectors.close();
+        if (http != null) {
+            http.close();
         }
-        parts.close();
-        if (notifiers != null) {
-            notifiers.close();
+        while (!stops.isEmpty()) {
+            stops.pop().run();
         }
-        if (recorder != null) {
-            recorder.close();
+        if (monitor != null) {
+            monitor.endRecording();
         }
         if (members != null) {
             members.stop().toCompletionStage().toCompletableFuture().join();

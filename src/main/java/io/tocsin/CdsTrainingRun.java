@@ -5,6 +5,7 @@ import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
 import io.tocsin.platform.call.Deployments;
+import io.tocsin.platform.files.TemporaryFolders;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;

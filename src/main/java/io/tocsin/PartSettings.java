@@ -2,9 +2,16 @@ package io.tocsin;
 
 import io.tocsin.bus.Limits;
 import io.tocsin.collect.part.CollectSettings;
+import io.tocsin.config.ConfiguredNodes;
 import io.tocsin.config.Settings;
+import io.tocsin.config.reload.ReceiverNames;
 import io.tocsin.membership.Membership;
+import io.tocsin.monitor.part.MonitoringSettings;
 import io.tocsin.notify.NotifySettings;
+import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.watchdog.WatchdogPart;
+import io.tocsin.oncall.service.OnCallPart;
+import io.tocsin.recover.RecoveryPart;
 
 /** Takes the settings of each part out of the whole configuration, so that no part needs to know the others. */
 final class PartSettings {
@@ -16,6 +23,26 @@ final class PartSettings {
         String node = shared ? Membership.CLUSTER : all.host().node();
         return new NotifySettings(
                 all.receivers(), all.proxies(), shared, all.host().cluster(), node);
+    }
+
+    static RecoveryPart.Settings recovery(Settings all) {
+        return new RecoveryPart.Settings(all.recovery(), all.proxies());
+    }
+
+    static MonitoringSettings monitor(Settings all) {
+        return new MonitoringSettings(
+                all.telemetry(), all.rules(), all.clusters(), ConfiguredNodes.mapping(all), all.maintenance());
+    }
+
+    static OnCallPart.Settings onCall(Settings all) {
+        return new OnCallPart.Settings(
+                all.onCall(),
+                ReceiverNames.of(all.receivers()),
+                ReceiverNames.of(all.receivers(), ReceiverSettings::keepsIncidents));
+    }
+
+    static WatchdogPart.Settings watchdog(Settings all) {
+        return new WatchdogPart.Settings(all.watchdog(), all.proxies());
     }
 
     static CollectSettings collectors(Settings all) {

@@ -6,7 +6,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.time.Duration;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
@@ -91,23 +90,17 @@ public final class MemberRefresh {
     }
 
     /** Refreshes the record with a key on this member. */
-    public Future<Void> here(String key) {
+    private Future<Void> here(String key) {
         return key.equals(ALL)
                 ? blocking(read).andThen(done -> outdated = done.failed())
                 : blocking(() -> readOne.accept(key));
     }
 
     /**
-     * Puts a change in force once it is stored: here, and on all members that answer.
+     * Puts the record with a key in force once it is stored: here, and on all members that answer.
      *
      * @param putInForce does so on this member if the store cannot be read again; blocks
      */
-    public Future<Void> everywhere(CompletionStage<Void> stored, Runnable putInForce) {
-        return Future.fromCompletionStage(stored, vertx.getOrCreateContext())
-                .compose(done -> everywhere(ALL, putInForce));
-    }
-
-    /** The same for the record with a key, which is stored already. */
     public Future<Void> everywhere(String key, Runnable putInForce) {
         return here(key).recover(unreadable -> blocking(putInForce)).compose(inForce -> others(key));
     }

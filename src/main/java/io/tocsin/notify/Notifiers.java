@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * Deploys a dispatcher for each receiver, and the verticles that take what people answer at the services. {@link #apply} runs at
  * the start and at each reload, and touches only what has changed. Its methods block, and are called one at a time.
  */
-public final class Notifiers implements AutoCloseable {
+public final class Notifiers implements io.tocsin.platform.call.AppliancePart<NotifySettings> {
     private final Vertx vertx;
     private final Store store;
     private final Membership members;

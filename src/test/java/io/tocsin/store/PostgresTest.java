@@ -433,6 +433,25 @@ class PostgresTest {
         }
     }
 
+    @Test
+    void documentThatAnotherMemberHasRemovedAndAddedMeanwhileIsNotOverwritten() {
+        PostgresSettings server = PostgresServer.database();
+        DocumentKind kind = DocumentKind.of("note", "note");
+        try (SqlStore store = open(server);
+                SqlStore other = open(server, dir.resolve("other"))) {
+            done(store.documents(kind).update("a", before -> "old"));
+            String after = done(store.documents(kind).update("a", before -> {
+                if ("old".equals(before)) {
+                    done(other.documents(kind).update("a", any -> null));
+                    done(other.documents(kind).update("a", any -> "new"));
+                }
+                return before + " and changed";
+            }));
+            assertThat(after).isEqualTo("new and changed");
+            assertThat(other.documents(kind).containing("changed")).containsOnlyKeys("a");
+        }
+    }
+
     private static void changeCheckIns(PostgresSettings server) {
         try {
             sql(server, "UPDATE checkin SET version = version + 1");

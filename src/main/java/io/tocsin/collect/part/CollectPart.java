@@ -28,6 +28,7 @@ import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
+import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StartFailure;
@@ -46,20 +47,21 @@ import java.util.function.BiConsumer;
  * Starts all sources of telemetry, applies changed settings to them and stops them. Its methods block, and are called by one
  * thread at a time.
  */
-public final class CollectPart implements AutoCloseable {
-    private final CollectSettings settings;
+public final class CollectPart implements AppliancePart<CollectSettings> {
     private final Vertx vertx;
     private final SourceKinds kinds;
     private final Services services;
-    private final Deployments verticles = new Deployments();
+    private final Deployments verticles;
     private final Ownership ownership;
     private final TimerClock clock;
     private final MeterRegistry registry;
-    private final Limits limits;
-    private final CollectorContext context;
-    private final MetricsMapper metrics;
+    private final Routes routes;
+    private final Step intakeReady;
     private final ComponentHealthState components = new ComponentHealthState();
     private final Map<String, ProbeVerticle> probes = new HashMap<>();
+    private Limits limits;
+    private CollectorContext context;
+    private MetricsMapper metrics;
     private CheckInVerticle checkInWatch;
     private ScrapeVerticle scraper;
     private ProxySettings proxies;
@@ -92,22 +94,33 @@ public final class CollectPart implements AutoCloseable {
      */
     public record SourceKinds(List<ProbeKind<?>> probes, List<DiscoveryKind<?>> discoveries) {}
 
-    /** Prepares the sources of the settings at the start; nothing runs yet. */
+    /**
+     * Nothing runs before {@link #start}.
+     *
+     * @param routes takes the routes that receive telemetry
+     * @param intakeReady runs once they are added, and before the other sources start
+     */
     public CollectPart(
-            CollectSettings settings,
             Vertx vertx,
             SourceKinds kinds,
             Services services,
+            Routes routes,
+            Step intakeReady,
             TimerClock clock,
             MeterRegistry registry) {
-        this.settings = settings;
         this.vertx = vertx;
         this.kinds = kinds;
         this.services = services;
         this.ownership = services.ownership();
         this.clock = clock;
         this.registry = registry;
-        verticles.on(vertx);
+        this.verticles = new Deployments(vertx);
+        this.routes = routes;
+        this.intakeReady = intakeReady;
+    }
+
+    @Override
+    public void start(CollectSettings settings) throws StartFailure {
         this.limits = settings.limits();
         this.context =
                 new CollectorContext(settings.host().cluster(), settings.host().node(), clock, registry);
@@ -119,10 +132,13 @@ public final class CollectPart implements AutoCloseable {
                 settings.maxSeries(),
                 services.places(),
                 registry);
+        startIntake(settings);
+        intakeReady.run();
+        startSources(settings);
     }
 
-    /** Adds the routes that take telemetry. Call it before the API opens, and {@link #start} after that. */
-    public void startIntake(Routes routes) throws StartFailure {
+    /** Adds the routes that take telemetry. */
+    private void startIntake(CollectSettings settings) throws StartFailure {
         DocumentStore checkIns = services.checkIns();
         checkInWatch = new CheckInVerticle(
                 settings.sources().checkIns(),
@@ -161,7 +177,7 @@ public final class CollectPart implements AutoCloseable {
     }
 
     /** Starts the sources that read the event bus, probe, scrape and sample this host. */
-    public void start() throws StartFailure {
+    private void startSources(CollectSettings settings) throws StartFailure {
         DocumentStore scrapeJobs = services.scrapeJobs();
         if (settings.busIntake().enabled()) {
             verticles.deploy(new BusIntakeVerticle(limits, context));
@@ -192,6 +208,7 @@ public final class CollectPart implements AutoCloseable {
     }
 
     /** Puts the probes, scrape jobs, check-ins and mappings of exporters of a reloaded configuration in force. Blocks. */
+    @Override
     public void apply(CollectSettings next) throws StartFailure {
         metrics.replaceExporters(next.sources().exporters());
         checkInWatch.replace(next.sources().checkIns());

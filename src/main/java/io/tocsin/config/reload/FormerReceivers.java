@@ -11,8 +11,6 @@ import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.Store;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -21,8 +19,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,19 +42,12 @@ public final class FormerReceivers {
     /** So many incidents fit into the alert; the log has all. */
     private static final int NAMED = 4;
 
-    /**
-     * A receiver that this member has no settings of.
-     *
-     * @param successor the configured receiver with the same key; null if there is none
-     * @param personal whether it notified a person who can be on call
-     */
-    record Former(ReceiverSettings successor, boolean personal) {}
-
     private final Store store;
     private final Ownership ownership;
     private final MemberProblems problems;
     private Set<String> reported = Set.of();
 
+    /** @param problems takes the alert about incidents that have to be closed by hand */
     public FormerReceivers(Store store, Ownership ownership, MemberProblems problems) {
         this.store = store;
         this.ownership = ownership;
@@ -69,57 +61,57 @@ public final class FormerReceivers {
      * @param own the configured receivers, and the removed ones that still deliver with their own settings
      * @throws io.tocsin.store.StoreException if the store does not answer
      */
-    Map<String, Former> review(
+    Map<String, GoneReceiver> review(
             Settings inForce,
             Instant inForceSince,
             Collection<ReceiverSettings> own,
             Predicate<String> personal,
             Instant now) {
-        JsonObject stored = parse(store.documents(DocumentKind.ON_CALL).read(DOCUMENT));
-        JsonObject entries = stored.copy();
+        Map<String, IncidentReceiver> stored =
+                IncidentReceiver.read(store.documents(DocumentKind.ON_CALL).read(DOCUMENT));
+        Map<String, IncidentReceiver> entries = new TreeMap<>(stored);
         Set<String> served = new HashSet<>();
         own.stream()
                 .filter(one -> hash(one) != null)
                 .forEach(one -> served.add(serve(entries, one, personal, inForceSince)));
-        Set<String> names = Reconfiguration.names(own, any -> true);
-        Map<String, Former> former = new HashMap<>();
+        Set<String> names = ReceiverNames.of(own);
+        Map<String, GoneReceiver> former = new HashMap<>();
         Map<String, String> unclosed = new HashMap<>();
-        for (String id : new TreeSet<>(entries.fieldNames())) {
+        for (String id : List.copyOf(entries.keySet())) {
             if (served.contains(id)) {
                 continue;
             }
-            JsonObject entry = entries.getJsonObject(id);
-            String name = entry.getString("name");
+            IncidentReceiver entry = entries.get(id).without(self());
+            String name = entry.name();
             if (!names.contains(name) && inForce.origin().hasLeftOut("receivers." + name)) {
                 // it is not removed: its incidents go on once the mistake is corrected
-                entry.getJsonArray("members").remove(String.valueOf(ownership.self()));
-                former.put(name, new Former(null, entry.getBoolean("personal")));
+                entries.put(id, entry);
+                former.put(name, new GoneReceiver(null, true, entry.personal()));
                 continue;
             }
             // under a name that has another key now, nothing can be sent with this one
             ReceiverSettings successor = inForce.receivers().stream()
-                    .filter(one ->
-                            !names.contains(name) && entry.getString("key").equals(hash(one)))
+                    .filter(one -> !names.contains(name) && entry.key().equals(hash(one)))
                     .findFirst()
                     .orElse(null);
-            if (!keep(entry, successor != null, now)) {
-                entries.remove(id);
+            IncidentReceiver kept = entries.compute(id, (same, before) -> kept(entry, successor != null, now));
+            if (kept == null) {
                 continue;
             }
             if (!names.contains(name) && (successor != null || !former.containsKey(name))) {
-                former.put(name, new Former(successor, entry.getBoolean("personal")));
+                former.put(name, new GoneReceiver(successor, true, entry.personal()));
             }
-            if (!entry.getString("unclosed", "").isEmpty() && ownership.deliversTo(name)) {
-                unclosed.put(name, entry.getString("unclosed"));
+            if (kept.hasUnclosed() && ownership.deliversTo(name)) {
+                unclosed.put(name, kept.unclosed());
             }
         }
         save(stored, entries);
-        report(stored, unclosed);
+        report(stored.values(), unclosed);
         return former;
     }
 
-    private static JsonObject parse(String document) {
-        return document == null ? new JsonObject() : new JsonObject(document);
+    private String self() {
+        return String.valueOf(ownership.self());
     }
 
     /** Null if the receiver keeps no incidents. Keys are random and long, so their hash does not lead back to them. */
@@ -130,52 +122,45 @@ public final class FormerReceivers {
     }
 
     /** Enters that this member has a receiver, and returns the id of its entry. */
-    private String serve(JsonObject entries, ReceiverSettings receiver, Predicate<String> personal, Instant since) {
-        String id = receiver.name() + " " + hash(receiver);
-        boolean replacesKey = !entries.containsKey(id)
-                && entries.fieldNames().stream()
-                        .anyMatch(other ->
-                                entries.getJsonObject(other).getString("name").equals(receiver.name()));
-        // what the name has sent before, it has sent with another key
-        String from = replacesKey
-                ? since.toString()
-                : entries.getJsonObject(id, new JsonObject()).getString("from");
-        Set<String> members = otherMembers(entries.getJsonObject(id, new JsonObject()));
-        members.add(String.valueOf(ownership.self()));
-        entries.put(
-                id,
-                JsonObject.of("name", receiver.name(), "key", hash(receiver), "from", from)
-                        .put("personal", personal.test(receiver.name()))
-                        .put("members", new JsonArray(List.copyOf(members))));
+    private String serve(
+            Map<String, IncidentReceiver> entries,
+            ReceiverSettings receiver,
+            Predicate<String> personal,
+            Instant since) {
+        String name = receiver.name();
+        String id = name + " " + hash(receiver);
+        IncidentReceiver known = entries.get(id);
+        Set<String> members = new HashSet<>(Set.of(self()));
+        Instant from = null;
+        if (known != null) {
+            members.addAll(otherMembers(known));
+            from = known.from();
+        } else if (entries.values().stream().anyMatch(other -> other.name().equals(name))) {
+            // what the name has sent before, it has sent with another key
+            from = since;
+        }
+        entries.put(id, new IncidentReceiver(name, hash(receiver), from, personal.test(name), members, null, null));
         return id;
     }
 
     /** The other live members that have the receiver of an entry. */
-    private Set<String> otherMembers(JsonObject entry) {
-        Set<String> members = new TreeSet<>();
-        entry.getJsonArray("members", new JsonArray()).forEach(one -> members.add((String) one));
+    private Set<String> otherMembers(IncidentReceiver entry) {
+        Set<String> members = new HashSet<>(entry.without(self()).members());
         members.retainAll(ownership.members());
-        members.remove(String.valueOf(ownership.self()));
         return members;
     }
 
-    /** Brings the entry of a receiver up to date that this member lacks; false if it is no longer needed. */
-    private boolean keep(JsonObject entry, boolean continued, Instant now) {
-        String name = entry.getString("name");
-        entry.getJsonArray("members").remove(String.valueOf(ownership.self()));
-        if (!otherMembers(entry).isEmpty() || !ownership.deliversTo(name)) {
-            return true;
+    /** Brings the entry of a receiver up to date that this member lacks; null if it is no longer needed. */
+    private IncidentReceiver kept(IncidentReceiver entry, boolean continued, Instant now) {
+        if (!otherMembers(entry).isEmpty() || !ownership.deliversTo(entry.name())) {
+            return entry;
         }
-        if (continued) {
-            entry.remove("unclosed");
-        } else if (!entry.containsKey("unclosed")) {
-            entry.put("unclosed", listed(name, entry.getString("from"))).put("since", now.toString());
-        }
-        if (!entry.containsKey("since")) {
-            entry.put("since", now.toString());
-        }
-        return Instant.parse(entry.getString("since")).plus(KEPT).isAfter(now)
-                || continued && !store.outbox().unclosed(name).isEmpty();
+        IncidentReceiver next = !continued && entry.unclosed() == null
+                ? entry.abandoned(listed(entry.name(), entry.from()), now)
+                : entry.abandoned(continued ? null : entry.unclosed(), Objects.requireNonNullElse(entry.since(), now));
+        boolean needed = next.since().plus(KEPT).isAfter(now)
+                || continued && !store.outbox().unclosed(entry.name()).isEmpty();
+        return needed ? next : null;
     }
 
     /**
@@ -183,11 +168,11 @@ public final class FormerReceivers {
      *
      * @param from since when the receiver has had the key that is gone; null if it has had no other
      */
-    private String listed(String receiver, String from) {
+    private String listed(String receiver, Instant from) {
         Map<String, String> open = new LinkedHashMap<>();
         for (Notification one : store.outbox().unclosed(receiver)) {
             String id = one.alert().incidentId();
-            if (id != null && (from == null || !wasSentBefore(one, Instant.parse(from)))) {
+            if (id != null && (from == null || !wasSentBefore(one, from))) {
                 open.putIfAbsent(id, Text.cut(Text.clean(Incident.name(one.alert())), 60) + " (" + id + ")");
             }
         }
@@ -207,28 +192,24 @@ public final class FormerReceivers {
     }
 
     /** Writes only the entries that have changed. What is lost to a failure or another member, the next review writes again. */
-    private void save(JsonObject before, JsonObject after) {
-        Set<String> changed = new HashSet<>(before.fieldNames());
-        changed.addAll(after.fieldNames());
-        changed.removeIf(id -> String.valueOf(before.getValue(id)).equals(String.valueOf(after.getValue(id))));
+    private void save(Map<String, IncidentReceiver> before, Map<String, IncidentReceiver> after) {
+        Set<String> changed = new HashSet<>(before.keySet());
+        changed.addAll(after.keySet());
+        changed.removeIf(id -> Objects.equals(before.get(id), after.get(id)));
         if (changed.isEmpty()) {
             return;
         }
         store.documents(DocumentKind.ON_CALL).update(DOCUMENT, document -> {
-            JsonObject entries = parse(document);
-            changed.forEach(entries::remove);
-            changed.stream().filter(after::containsKey).forEach(id -> entries.put(id, after.getValue(id)));
-            return entries.encode();
+            Map<String, IncidentReceiver> entries = IncidentReceiver.read(document);
+            changed.forEach(id -> entries.compute(id, (same, stored) -> after.get(id)));
+            return IncidentReceiver.write(entries);
         });
     }
 
     /** Also ends an alert that was raised before this start. */
-    private void report(JsonObject before, Map<String, String> unclosed) {
+    private void report(Collection<IncidentReceiver> before, Map<String, String> unclosed) {
         Set<String> names = new HashSet<>(reported);
-        before.fieldNames().stream()
-                .map(before::getJsonObject)
-                .filter(entry -> !entry.getString("unclosed", "").isEmpty())
-                .forEach(entry -> names.add(entry.getString("name")));
+        before.stream().filter(IncidentReceiver::hasUnclosed).forEach(entry -> names.add(entry.name()));
         names.addAll(unclosed.keySet());
         names.forEach(name -> problems.report("receiver " + name, unclosed.get(name)));
         reported = unclosed.keySet();

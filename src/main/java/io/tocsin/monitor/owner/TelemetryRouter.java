@@ -44,7 +44,7 @@ final class TelemetryRouter {
      * A lane.
      *
      * @param member null for this member
-     * @param number the same in all members, as they have the same number of lanes
+     * @param number as this member counts its lanes; an owner with another number of processors splits the batch again
      */
     record Lane(String member, int number) {}
 

@@ -8,6 +8,7 @@ import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.Shift;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.store.DocumentStore;
+import io.tocsin.store.SharedDocuments;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -40,6 +41,7 @@ final class Calendars {
 
     private final OnCall onCall;
     private final DocumentStore store;
+    private final SharedDocuments shared;
     private final Context context;
 
     /** By rota, the events as they were last stored or read here. */
@@ -47,15 +49,16 @@ final class Calendars {
 
     private volatile List<JsonObject> feeds = List.of();
 
-    Calendars(OnCall onCall, DocumentStore store, Context context) {
+    Calendars(OnCall onCall, DocumentStore store, SharedDocuments shared, Context context) {
         this.onCall = onCall;
         this.store = store;
+        this.shared = shared;
         this.context = context;
     }
 
-    /** Reads the feeds. Blocks. */
-    void refresh() {
-        feeds = feeds(store.read(FEEDS));
+    /** Puts the feeds among all documents about rotas in force. */
+    void load(Map<String, String> documents) {
+        feeds = feeds(documents.get(FEEDS));
     }
 
     private static List<JsonObject> feeds(String document) {
@@ -108,18 +111,12 @@ final class Calendars {
     }
 
     private Future<List<JsonObject>> change(Consumer<List<JsonObject>> change) {
-        return Future.fromCompletionStage(
-                        store.update(FEEDS, document -> {
-                            List<JsonObject> all = new ArrayList<>(feeds(document));
-                            change.accept(all);
-                            return new JsonArray(all).encode();
-                        }),
-                        context)
-                // in order with a refresh, which may have read the former feeds
-                .compose(document -> context.executeBlocking(() -> {
-                    feeds = feeds(document);
-                    return feeds;
-                }));
+        return shared.change(FEEDS, document -> {
+                    List<JsonObject> all = new ArrayList<>(feeds(document));
+                    change.accept(all);
+                    return new JsonArray(all).encode();
+                })
+                .map(Calendars::feeds);
     }
 
     /**

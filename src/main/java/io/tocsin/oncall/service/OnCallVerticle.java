@@ -1,6 +1,5 @@
 package io.tocsin.oncall.service;
 
-import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.membership.Feature;
 import io.tocsin.membership.IdPrefix;
@@ -20,6 +19,7 @@ import io.tocsin.store.DocumentStore;
 import io.tocsin.store.OlderMembers;
 import io.tocsin.store.RecordStore;
 import io.tocsin.store.RotaLookup;
+import io.tocsin.store.SharedDocuments;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;
@@ -27,6 +27,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -34,7 +35,7 @@ import java.util.function.Supplier;
  * Answers the API's queries about who is on call, and creates and ends takeovers and feeds of calendars. A change is stored,
  * then put in force on all members, then answered. Also serves the ports about the ways of people.
  */
-public final class OnCallVerticle extends VerticleBase implements OnCallRequests {
+final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     @Limit("takeovers that have not ended")
     private static final int MAX_TAKEOVERS = 1000;
 
@@ -49,10 +50,10 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
     private final OnCallPorts ports;
     private final Duration patience;
     private OlderMembers older = OlderMembers.NONE;
-    private MemberRefresh members;
+    private SharedDocuments shared;
     private Calendars calendars;
 
-    public OnCallVerticle(
+    OnCallVerticle(
             OnCall onCall,
             RecordStore<Takeover> store,
             DocumentStore documents,
@@ -81,42 +82,54 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
     }
 
     /** Has it refuse what these members cannot honour. Call it before the deployment. */
-    public OnCallVerticle beside(OlderMembers others) {
+    OnCallVerticle beside(OlderMembers others) {
         older = others;
         return this;
     }
 
     @Override
     public Future<?> start() {
-        calendars = new Calendars(onCall, documents, context);
+        shared = new SharedDocuments(vertx, ownership, documents, new InForce(), patience);
+        calendars = new Calendars(onCall, documents, shared, context);
         ports.requests().serve(context, this);
-        members = new MemberRefresh(vertx, ownership, Address.MEMBER_ONCALL, this::read, patience);
-        members.start();
-        PersonStore people = new PersonStore(onCall, documents, context, members);
+        PersonStore people = new PersonStore(onCall, documents, shared, context);
         TestMessages messages = ports.testMessages().caller(SendResult.LONGEST);
         ports.ways().serve(context, new WayReports(onCall, people, messages));
         ports.wayRequests().serve(context, new WayChanges(onCall, people, messages, clock, older));
         // the others follow the rotas that this member has stored; its start does not wait for them
-        members.others();
-        return latest();
+        shared.tellOthers();
+        return shared.start();
     }
 
-    /** Reads takeovers, rotas, ways and feeds, which puts them in force on this member. Blocks. */
-    private void read() {
-        onCall.replace(store.all(), clock.get());
-        onCall.replace(new StoredRotas(documents.read(RotaLookup.ROTAS)).rotas());
-        PersonStore.load(onCall, documents);
-        calendars.refresh();
+    /** Puts rotas, ways and feeds in force on this member, and the takeovers with them, as one hint announces them all. */
+    private final class InForce implements SharedDocuments.Listener {
+        @Override
+        public void replace(Map<String, String> all) {
+            onCall.replace(store.all(), clock.get());
+            onCall.replace(new StoredRotas(all.get(RotaLookup.ROTAS)).rotas());
+            PersonStore.load(onCall, all);
+            calendars.load(all);
+        }
+
+        /** Leaves the rotas alone: a reload may have put newer ones in force than were read last. */
+        @Override
+        public void changed(String name, Map<String, String> all) {
+            if (name.startsWith(PersonDocument.PREFIX)) {
+                onCall.put(name.substring(PersonDocument.PREFIX.length()), new PersonDocument(all.get(name)).ways());
+            } else {
+                calendars.load(all);
+            }
+        }
     }
 
     /** Has this member and the others read the rotas that a reload has stored. Any thread; returns at once. */
-    public void rotasChanged() {
-        context.runOnContext(turn -> latest().onComplete(read -> members.others()));
+    void rotasChanged() {
+        context.runOnContext(turn -> latest().onComplete(read -> shared.tellOthers()));
     }
 
     /** Refreshes this member, unless the store is unavailable: then those that are known here stay in force. */
     private Future<Void> latest() {
-        return members.here().otherwiseEmpty();
+        return shared.refresh().otherwiseEmpty();
     }
 
     @Override
@@ -132,7 +145,7 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
     @Override
     public Future<JsonObject> endTakeover(String id) {
         // another member may have created it a moment ago
-        return members.here()
+        return shared.refresh()
                 .compose(fresh -> IdPrefix.find(onCall.takeovers(), Takeover::id, id, "takeover"))
                 .map(found -> found.endedAt(clock.get()))
                 .compose(ended -> save(ended).map(saved -> encode(ended)));
@@ -140,7 +153,13 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
 
     /** Stores a takeover and puts it in force here, also if it cannot be read again, and on all members that answer. */
     private Future<Void> save(Takeover takeover) {
-        return members.everywhere(store.save(takeover), () -> onCall.put(takeover, clock.get()));
+        return Future.fromCompletionStage(store.save(takeover), context)
+                .compose(saved -> shared.refresh()
+                        .recover(unreadable -> vertx.executeBlocking(() -> {
+                            onCall.put(takeover, clock.get());
+                            return null;
+                        })))
+                .compose(inForce -> shared.tellOthers());
     }
 
     @Override
@@ -215,15 +234,12 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
     public Future<JsonObject> addFeed(String rota, String tokenHash, String by) {
         var known = TakeoverRequest.rota(onCall.settings(), rota);
         return older.require(List.of(Feature.CALENDAR_FEEDS))
-                .compose(supported -> calendars.add(known, tokenHash, by, clock.get()))
-                .compose(feed -> members.others().map(feed));
+                .compose(supported -> calendars.add(known, tokenHash, by, clock.get()));
     }
 
     @Override
     public Future<JsonObject> revokeFeed(String id) {
-        return members.here()
-                .compose(fresh -> calendars.revoke(id))
-                .compose(revoked -> members.others().map(revoked));
+        return shared.refresh().compose(fresh -> calendars.revoke(id));
     }
 
     @Override
@@ -233,7 +249,7 @@ public final class OnCallVerticle extends VerticleBase implements OnCallRequests
         Future<String> none = failed(Failure.NOT_FOUND, "there is no rota " + name);
         // a wrong token does not reach the store; a right one may just have been revoked on another member
         return open.getAsBoolean()
-                ? members.here()
+                ? shared.refresh()
                         .transform(read ->
                                 open.getAsBoolean() ? calendars.text(name, read.succeeded(), clock.get()) : none)
                 : none;

@@ -1,7 +1,6 @@
 package io.tocsin.oncall.service;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.membership.MemberRefresh;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.OnCall;
@@ -9,6 +8,7 @@ import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.StoredWays;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.store.DocumentStore;
+import io.tocsin.store.SharedDocuments;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -20,23 +20,23 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Reads and changes what is stored about people. A change is stored, then put in force on all members that answer. */
-public final class PersonStore {
+final class PersonStore {
     private final OnCall onCall;
     private final DocumentStore documents;
     private final Context context;
-    private final MemberRefresh members;
+    private final SharedDocuments shared;
 
-    PersonStore(OnCall onCall, DocumentStore documents, Context context, MemberRefresh members) {
+    PersonStore(OnCall onCall, DocumentStore documents, SharedDocuments shared, Context context) {
         this.onCall = onCall;
         this.documents = documents;
         this.context = context;
-        this.members = members;
+        this.shared = shared;
     }
 
-    /** Puts the stored ways of all people in force on this member. Blocks. */
-    public static void load(OnCall onCall, DocumentStore documents) {
+    /** Puts the stored ways of all people in force on this member. */
+    static void load(OnCall onCall, Map<String, String> documents) {
         Map<String, StoredWays> stored = new HashMap<>();
-        documents.all().forEach((name, text) -> {
+        documents.forEach((name, text) -> {
             if (name.startsWith(PersonDocument.PREFIX)) {
                 stored.put(name.substring(PersonDocument.PREFIX.length()), new PersonDocument(text).ways());
             }
@@ -83,19 +83,11 @@ public final class PersonStore {
      */
     <T> Future<T> change(String person, Function<PersonDocument, T> change) {
         AtomicReference<T> result = new AtomicReference<>();
-        return Future.fromCompletionStage(
-                        documents.update(PersonDocument.PREFIX + person, text -> {
-                            PersonDocument document = new PersonDocument(text);
-                            result.set(change.apply(document));
-                            return document.text();
-                        }),
-                        context)
-                // in turn with a refresh, which may have read the document before
-                .compose(text -> context.executeBlocking(() -> {
-                    onCall.put(person, new PersonDocument(text).ways());
-                    return null;
-                }))
-                .compose(inForce -> members.others())
+        return shared.change(PersonDocument.PREFIX + person, text -> {
+                    PersonDocument document = new PersonDocument(text);
+                    result.set(change.apply(document));
+                    return document.text();
+                })
                 .map(everywhere -> result.get());
     }
 }

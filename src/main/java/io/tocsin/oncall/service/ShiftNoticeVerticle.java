@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * Tells people of their shifts and of changes to them, never by a call. A notice is noted in the store before it is sent, so no other
  * member and no restart sends it again; it is lost if the member ends in between.
  */
-public final class ShiftNoticeVerticle extends VerticleBase {
+final class ShiftNoticeVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(ShiftNoticeVerticle.class);
     private static final Duration PERIOD = Duration.ofSeconds(30);
     private static final Duration AHEAD = Duration.ofDays(92);
@@ -93,7 +93,7 @@ public final class ShiftNoticeVerticle extends VerticleBase {
      * @param inCharge whether this member sends the notices at present; members may differ in their view for a moment
      * @param every repeats an action at an interval of that clock, until the verticle ends
      */
-    public ShiftNoticeVerticle(
+    ShiftNoticeVerticle(
             OnCall onCall,
             DocumentStore documents,
             History history,
@@ -113,7 +113,7 @@ public final class ShiftNoticeVerticle extends VerticleBase {
     }
 
     /** Leaves out these receivers from now on: a notice would open an incident there, which may ring a phone. Any thread. */
-    public void avoid(Set<String> keepingIncidents) {
+    void avoid(Set<String> keepingIncidents) {
         incidentReceivers = Set.copyOf(keepingIncidents);
     }
 

@@ -38,7 +38,7 @@ public final class StoredRotas {
     }
 
     /** Stores the configured rotas of a member that starts, puts them in force there, and logs who comes instead of whom. */
-    public static CompletionStage<Void> adopt(OnCall onCall, DocumentStore store, Instant now) {
+    static CompletionStage<Void> adopt(OnCall onCall, DocumentStore store, Instant now) {
         return store(onCall.settings().rotas().values(), onCall.get(), store, now)
                 .thenAccept(onCall::replace);
     }
@@ -49,7 +49,7 @@ public final class StoredRotas {
      * @param recipients of their configuration
      * @return all stored rotas by name
      */
-    public static CompletionStage<Map<String, Rota>> store(
+    static CompletionStage<Map<String, Rota>> store(
             Collection<Rota> configured, Recipients recipients, DocumentStore store, Instant now) {
         AtomicReference<StoredRotas> before = new AtomicReference<>();
         return store.update(RotaLookup.ROTAS, document -> {

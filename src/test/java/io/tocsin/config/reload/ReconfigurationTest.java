@@ -9,13 +9,19 @@ import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
 import io.tocsin.membership.Ownership;
 import io.tocsin.oncall.OnCall;
-import io.tocsin.oncall.OnCallSettings.Rota;
-import io.tocsin.oncall.service.StoredRotas;
+import io.tocsin.oncall.service.OnCallJson;
+import io.tocsin.oncall.service.OnCallPart;
+import io.tocsin.oncall.service.OnCallPorts;
+import io.tocsin.platform.call.AppliancePart;
+import io.tocsin.platform.call.StartFailure;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.store.DocumentKind;
+import io.tocsin.store.RotaLookup;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
 import io.tocsin.store.TestStores;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +30,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,27 +56,70 @@ class ReconfigurationTest {
 
     private final ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
     private final List<String> stopped = new ArrayList<>();
+    private final List<Settings> given = new ArrayList<>();
+    private volatile boolean reachable = true;
     private Store store;
     private Settings former;
     private OnCall onCall;
     private Reconfiguration reconfiguration;
+    private Vertx vertx;
     private Settings atFirstPart;
 
     @BeforeEach
     void start() throws Exception {
         store = TestStores.sqlite(folder.resolve("data"));
         former = settings(FORMER);
-        onCall = new OnCall(Reconfiguration.names(former.receivers(), any -> true), former.onCall());
-        StoredRotas.adopt(onCall, store.documents(DocumentKind.ON_CALL), clock.instant())
-                .toCompletableFuture()
-                .join();
-        reconfiguration = new Reconfiguration(former, onCall, store, stopped::add, null, clock);
-        reconfiguration.add(next -> atFirstPart = next);
+        onCall = new OnCall(ReceiverNames.of(former.receivers()), former.onCall());
+        vertx = Vertx.vertx();
+        reconfiguration = new Reconfiguration(former);
+    }
+
+    /** @param reviewed the store in which former receivers are looked for */
+    private void startParts(Store reviewed) throws StartFailure {
+        add(next -> atFirstPart = next);
+        FormerReceivers memory = new FormerReceivers(reviewed, Ownership.alone(null), null);
+        var removed = new RemovedReceivers(
+                reconfiguration, memory, (name, with, shared) -> {}, stopped::add, onCall, store, clock);
+        removed.start(former);
+        reconfiguration.add(removed, Function.identity());
+        var people = new OnCallPart(
+                vertx, onCall, unavailableOnDemand(), Ownership.alone(null), new OnCallPorts(clock), List::of, clock);
+        Function<Settings, OnCallPart.Settings> section =
+                all -> new OnCallPart.Settings(all.onCall(), ReceiverNames.of(all.receivers()), Set.of());
+        people.load();
+        people.start(section.apply(former));
+        reconfiguration.add(people, section);
+    }
+
+    private Store unavailableOnDemand() {
+        return (Store) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Store.class},
+                (self, method, arguments) ->
+                        method.getName().equals("reachable") ? reachable : method.invoke(store, arguments));
+    }
+
+    private void add(Consumer<Settings> apply) {
+        AppliancePart<Settings> part = new AppliancePart<>() {
+            @Override
+            public void start(Settings settings) {}
+
+            @Override
+            public void apply(Settings settings) {
+                given.add(settings);
+                apply.accept(settings);
+            }
+
+            @Override
+            public void close() {}
+        };
+        reconfiguration.add(part, Function.identity());
     }
 
     @AfterEach
     void end() {
         reconfiguration.close();
+        vertx.close().await();
         store.close();
     }
 
@@ -79,11 +131,10 @@ class ReconfigurationTest {
 
     /** Who is on call in each of the next weeks, by the rotas in the store. */
     private List<String> shifts() {
-        Map<String, Rota> stored = StoredRotas.store(
-                        List.of(), onCall.get(), store.documents(DocumentKind.ON_CALL), clock.instant())
-                .toCompletableFuture()
-                .join();
-        onCall.replace(stored);
+        JsonObject document =
+                new JsonObject(store.documents(DocumentKind.ON_CALL).read(RotaLookup.ROTAS));
+        onCall.replace(
+                Map.of("oncall", OnCallJson.rota(document.getJsonObject("rotas").getJsonObject("oncall"))));
         return List.of(0, 7, 14, 21, 28).stream()
                 .map(days -> onCall.get()
                         .schedules()
@@ -94,11 +145,12 @@ class ReconfigurationTest {
 
     @Test
     void partThatFailsLeavesAllPartsAndTheRotasAsTheyWere() throws Exception {
+        startParts(store);
         List<String> shifts = shifts();
         Settings next = settings(FORMER.replace("  bob:", "  cat: {type: log}\n  bob:")
                 .replace("[ann, bob]", shifts.get(0).equals("ann") ? "[ann, cat]" : "[bob, cat]"));
-        reconfiguration.add(given -> {
-            if (given == next) {
+        add(settings -> {
+            if (settings == next) {
                 throw new IllegalStateException("cannot be deployed");
             }
         });
@@ -110,6 +162,20 @@ class ReconfigurationTest {
         assertThat(reconfiguration.inForce()).isSameAs(former);
         assertThat(stopped).containsExactly("cat");
         assertThat(shifts()).isEqualTo(shifts);
+    }
+
+    @Test
+    void rotaThatCannotBeStoredIsRefusedBeforeAnyPartGetsTheSettings() throws Exception {
+        startParts(store);
+        reconfiguration.started();
+        reachable = false;
+
+        assertThatThrownBy(reconfiguration
+                        .apply(settings(FORMER.replace("[ann, bob]", "[bob]")))
+                        .toCompletableFuture()::join)
+                .hasMessageContaining("a changed rota has to be stored, and the store is unavailable");
+        assertThat(given).containsExactly(former);
+        assertThat(reconfiguration.inForce()).isSameAs(former);
     }
 
     @Test
@@ -126,8 +192,7 @@ class ReconfigurationTest {
                     }
                     return method.invoke(store, arguments);
                 });
-        reconfiguration.follow(
-                new FormerReceivers(hanging, Ownership.alone(null), null), (name, with, shared) -> {}, clock.instant());
+        startParts(hanging);
         reconfiguration.started();
         hangs.set(true);
         try {
@@ -145,11 +210,12 @@ class ReconfigurationTest {
 
     @Test
     void anotherRoutingKeyUnderTheSameNameIsWarnedOf() throws Exception {
-        assertThat(reconfiguration.warnings(settings(FORMER.replace("aaaa", "bbbb"))))
+        ConfigTarget target = new RunningAppliance(reconfiguration, null, null, onCall, store, null, clock);
+        assertThat(target.warnings(settings(FORMER.replace("aaaa", "bbbb"))))
                 .singleElement()
                 .asString()
                 .startsWith("receivers.pagerduty: incidents that are open");
-        assertThat(reconfiguration.warnings(settings(FORMER.replace("aaaa}", "aaaa, link: none}"))))
+        assertThat(target.warnings(settings(FORMER.replace("aaaa}", "aaaa, link: none}"))))
                 .isEmpty();
     }
 }

@@ -156,7 +156,7 @@ class WayChangesTest {
                 .await();
         assertNotified("ann/call 0", "ann/sms 1");
         OnCall restarted = onCall();
-        PersonStore.load(restarted, documents);
+        PersonStore.load(restarted, documents.all());
         assertThat(restarted.get().intervals(null, Set.of("ann"), now))
                 .isEqualTo(Map.of("ann/call", Duration.ofMinutes(10)));
         assertThat(restarted.get().quietUntil("ann/sms", Instant.parse("2026-03-02T14:00:00Z")))

@@ -1,8 +1,8 @@
-package io.tocsin;
+package io.tocsin.monitor.part;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.LogFamily;
-import io.tocsin.config.Settings;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.health.MemberProblems;
 import io.tocsin.monitor.lane.LaneSettings;
@@ -24,15 +24,12 @@ final class RecorderStartup {
 
     /** The recorder of all lanes; null if the configuration asks for none, or it cannot write. */
     static Recorder start(
-            Settings settings,
-            OnCallSettings onCall,
-            LaneSettings lane,
-            Clock clock,
-            PrometheusMeterRegistry registry,
-            MemberProblems problems) {
-        RecordingSettings recording = settings.telemetry().record();
+            OnCallSettings onCall, LaneSettings lane, Clock clock, MeterRegistry registry, MemberProblems problems) {
+        RecordingSettings recording = lane.telemetry().record();
         if (!recording.enabled()) {
-            MetricCatalogue.zero(registry, "tocsin_recording_waiting", "Readings that wait to be recorded");
+            Gauge.builder("tocsin_recording_waiting", () -> 0)
+                    .description("Readings that wait to be recorded")
+                    .register(registry);
             problems.report("recording", null);
             return null;
         }

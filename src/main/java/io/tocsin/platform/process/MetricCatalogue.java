@@ -1,11 +1,9 @@
-package io.tocsin;
+package io.tocsin.platform.process;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
-import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,8 +83,8 @@ public final class MetricCatalogue {
     }
 
     /** Registers the counters of the rules at the start. */
-    public static void register(MeterRegistry registry, RuleSet rules) {
-        rules.rules().stream()
+    public static void register(MeterRegistry registry, List<RuleInfo> rules) {
+        rules.stream()
                 .limit(MAX_RULES)
                 .map(RuleInfo::ref)
                 .forEach(rule -> counter(
@@ -94,11 +92,6 @@ public final class MetricCatalogue {
                         "tocsin_rule_fired_total",
                         "How often a rule matched; rules beyond 500 are counted together",
                         Tags.of("rule", rule.name())));
-    }
-
-    /** Registers a gauge that stays 0, for a part that is switched off. */
-    public static void zero(MeterRegistry registry, String name, String help) {
-        Gauge.builder(name, () -> 0).description(help).register(registry);
     }
 
     private static void counter(MeterRegistry registry, String name, String help, Tags tags) {

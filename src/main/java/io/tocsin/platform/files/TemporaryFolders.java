@@ -1,4 +1,4 @@
-package io.tocsin;
+package io.tocsin.platform.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deletes temporary folders. What cannot be deleted stays, as nothing depends on it. */
-final class TemporaryFolders {
+public final class TemporaryFolders {
     private static final Logger LOG = LoggerFactory.getLogger(TemporaryFolders.class);
 
     private TemporaryFolders() {}
 
     /** Deletes what earlier releases left in the data folder if they were killed during their warm-up. */
-    static void deleteLeftovers(Path data) {
+    public static void deleteLeftovers(Path data) {
         try (Stream<Path> all = Files.list(data)) {
             all.filter(path -> path.getFileName().toString().matches("rehearsal-\\d+"))
                     .forEach(TemporaryFolders::delete);
@@ -26,7 +26,7 @@ final class TemporaryFolders {
     }
 
     /** Deletes a folder with all that is in it, without following links. */
-    static void delete(Path folder) {
+    public static void delete(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             files.sorted(Comparator.reverseOrder())
                     .forEach(file -> file.toFile().delete());

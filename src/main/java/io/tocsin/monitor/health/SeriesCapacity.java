@@ -1,10 +1,9 @@
-package io.tocsin;
+package io.tocsin.monitor.health;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import io.tocsin.bus.LogFamily;
-import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.platform.process.HeapNearlyFull;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * series go on. Finds out whether series are refused, for an alert about it.
  */
 public final class SeriesCapacity {
+    /** How often {@link #problem} has to be called. */
     public static final Duration CHECK_EVERY = Duration.ofSeconds(2);
 
     /** After this time without a refusal the problem is over. */
@@ -43,19 +43,8 @@ public final class SeriesCapacity {
     }
 
     /** For the series that collectors remember. */
-    public SeriesPlaces forCollectors() {
-        SeriesLimit limit = new SeriesLimit(Integer.MAX_VALUE, heap);
-        return new SeriesPlaces() {
-            @Override
-            public boolean acquire() {
-                return limit.acquire();
-            }
-
-            @Override
-            public void release(int series) {
-                limit.release(series);
-            }
-        };
+    public SeriesLimit forCollectors() {
+        return new SeriesLimit(Integer.MAX_VALUE, heap);
     }
 
     /** Why series were refused lately; null if none were. Has to be called every {@link #CHECK_EVERY}. */

@@ -1,0 +1,185 @@
+package io.tocsin.monitor.part;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesLimit;
+import io.tocsin.membership.ApplianceClock;
+import io.tocsin.membership.Membership;
+import io.tocsin.model.Silence;
+import io.tocsin.model.Topology;
+import io.tocsin.monitor.OutputSettings;
+import io.tocsin.monitor.health.MemberProblems;
+import io.tocsin.monitor.lane.ClusterDirectory;
+import io.tocsin.monitor.lane.LaneSettings;
+import io.tocsin.monitor.lane.LaneSupervisor;
+import io.tocsin.monitor.lane.LaneVerticle;
+import io.tocsin.monitor.lane.ReceiverHold;
+import io.tocsin.monitor.lane.ReplicatedReadings;
+import io.tocsin.monitor.owner.ClusterRouter;
+import io.tocsin.monitor.owner.SilenceVerticle;
+import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.monitor.port.RuleChange;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.platform.call.AppliancePart;
+import io.tocsin.platform.call.Deployments;
+import io.tocsin.platform.call.StartFailure;
+import io.tocsin.record.Recorder;
+import io.tocsin.silence.Silences;
+import io.tocsin.store.OlderMembers;
+import io.tocsin.store.Store;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Starts what turns readings into alerts: the recorder, the lanes, the router in front of them, and the silences. Its queries may be
+ * called from any thread once it has started.
+ */
+public final class MonitorPart implements AppliancePart<MonitoringSettings> {
+    private final Store store;
+    private final Membership members;
+    private final MonitorPorts ports;
+    private final Inputs inputs;
+    private final MemberProblems problems;
+    private final ApplianceClock clock;
+    private final MeterRegistry registry;
+    private final Deployments verticles;
+    private final ReceiverHold hold = new ReceiverHold();
+    private Recorder recorder;
+    private ClusterDirectory directory;
+    private Silences silences;
+    private LaneSupervisor lanes;
+
+    /**
+     * What monitors decide by, beside readings and their settings.
+     *
+     * @param rules the rules at the start
+     * @param onCall who is notified at present
+     * @param outputs the kinds of the receivers and the recovery actions at present
+     * @param seriesLimit limits the series of all lanes together
+     */
+    public record Inputs(RuleSet rules, OnCall onCall, Supplier<OutputSettings> outputs, SeriesLimit seriesLimit) {}
+
+    /** Nothing runs before {@link #start}. */
+    public MonitorPart(
+            Vertx vertx,
+            Store store,
+            Membership members,
+            MonitorPorts ports,
+            Inputs inputs,
+            MemberProblems problems,
+            ApplianceClock clock,
+            MeterRegistry registry) {
+        this.store = store;
+        this.members = members;
+        this.ports = ports;
+        this.inputs = inputs;
+        this.problems = problems;
+        this.clock = clock;
+        this.registry = registry;
+        this.verticles = new Deployments(vertx);
+    }
+
+    @Override
+    public void start(MonitoringSettings settings) throws StartFailure {
+        LaneSettings shared = new LaneSettings(
+                inputs.rules(),
+                settings.telemetry(),
+                settings.rules().staleAfter(),
+                settings.clusters().stream().collect(Collectors.toMap(Topology::cluster, Function.identity())),
+                inputs.onCall(),
+                inputs.seriesLimit(),
+                settings.rules().zone(),
+                inputs.outputs(),
+                settings.mapping(),
+                hold);
+        recorder = RecorderStartup.start(inputs.onCall().inForce(), shared, clock, registry, problems);
+        directory = new ClusterDirectory(
+                Math.max(1, Runtime.getRuntime().availableProcessors()),
+                shared.topologies().keySet());
+        directory.replaceKnown(store.clusters());
+        silences = new Silences(settings.maintenance());
+        silences.replace(store.silences().all(), clock.instant());
+        lanes = new LaneSupervisor(shared, laneServices(), settings.rules().stuckAfter(), clock::nanos);
+        verticles.deploy(lanes);
+        verticles.deploy(new ClusterRouter(
+                directory,
+                store,
+                settings.telemetry(),
+                members.ownership(),
+                registry,
+                ports.commands(),
+                ports.queries()));
+        verticles.deploy(new SilenceVerticle(
+                        silences,
+                        store.silences(),
+                        directory,
+                        members.ownership(),
+                        clock::instant,
+                        registry,
+                        ports.silences(),
+                        ports.queries())
+                .beside(OlderMembers.of(store, members.ownership())));
+    }
+
+    private LaneVerticle.Services laneServices() {
+        return new LaneVerticle.Services(
+                store,
+                directory,
+                clock.agreed()::steady,
+                clock.agreed()::jumped,
+                registry,
+                members.subscribers()::hasSubscriber,
+                members.ownership(),
+                ReplicatedReadings.of(members),
+                recorder,
+                silences);
+    }
+
+    @Override
+    public void apply(MonitoringSettings settings) {
+        silences.replaceWindows(settings.maintenance(), clock.instant());
+    }
+
+    /** Has all lanes run other rules. */
+    public Future<RuleChange> changeRules(RuleSet rules) {
+        return directory.changeRules(rules);
+    }
+
+    /** Tells lanes which receivers go with their rules during a reload. */
+    public ReceiverHold receiverHold() {
+        return hold;
+    }
+
+    /** The silences that people have created, without the maintenance windows. */
+    public List<Silence> storedSilences() {
+        return silences.stored();
+    }
+
+    /** Why the lanes cannot do their work without a restart; empty if they can. */
+    public Optional<String> problem() {
+        return lanes.problem();
+    }
+
+    /** The clusters that this member should monitor, and does not at present. */
+    public List<String> notMonitored() {
+        return directory.notMonitored(members.ownership());
+    }
+
+    /** Lets the lanes finish. The recording stays open until {@link #endRecording}. */
+    @Override
+    public void close() {
+        verticles.close();
+    }
+
+    /** Writes the rest of the recording. It is apart from {@link #close}, so that a slow disk does not delay the other parts' end. */
+    public void endRecording() {
+        if (recorder != null) {
+            recorder.close();
+        }
+    }
+}

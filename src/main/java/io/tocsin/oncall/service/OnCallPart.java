@@ -1,0 +1,158 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.membership.Membership;
+import io.tocsin.membership.Ownership;
+import io.tocsin.model.Silence;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallSettings.Rota;
+import io.tocsin.platform.call.AppliancePart;
+import io.tocsin.platform.call.Deployments;
+import io.tocsin.platform.call.StartFailure;
+import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.store.DocumentKind;
+import io.tocsin.store.DocumentStore;
+import io.tocsin.store.OlderMembers;
+import io.tocsin.store.Store;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Starts what keeps people, rotas and overrides in force and tells people of their shifts. At a reload, changed rotas are stored
+ * before any part changes, and come into force last, when the receivers of all their people run.
+ */
+public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
+    private final OnCall onCall;
+    private final Store store;
+    private final DocumentStore documents;
+    private final Ownership ownership;
+    private final OnCallPorts ports;
+    private final Supplier<List<Silence>> silences;
+    private final TimerClock clock;
+    private final Deployments verticles;
+
+    /** By name, the rotas that this reload has stored, as they go on from the running shift. */
+    private final Map<String, Rota> changed = new HashMap<>();
+
+    /** The configured rotas that were stored last. */
+    private Map<String, Rota> stored;
+
+    private Settings applied;
+    private OnCallVerticle rotas;
+    private ShiftNoticeVerticle notices;
+
+    /**
+     * What this part reads of the configuration.
+     *
+     * @param onCall the people and rotas
+     * @param receivers the names of all receivers
+     * @param keepingIncidents the names of those that keep incidents, which get no shift notices
+     */
+    public record Settings(OnCallSettings onCall, Set<String> receivers, Set<String> keepingIncidents) {}
+
+    /**
+     * Nothing runs before {@link #start}.
+     *
+     * @param onCall what this part keeps up to date, and other parts read
+     * @param silences the silences that people have created, which shift notices mention
+     */
+    public OnCallPart(
+            Vertx vertx,
+            OnCall onCall,
+            Store store,
+            Ownership ownership,
+            OnCallPorts ports,
+            Supplier<List<Silence>> silences,
+            TimerClock clock) {
+        this.onCall = onCall;
+        this.store = store;
+        this.documents = store.documents(DocumentKind.ON_CALL);
+        this.ownership = ownership;
+        this.ports = ports;
+        this.silences = silences;
+        this.clock = clock;
+        this.verticles = new Deployments(vertx);
+    }
+
+    /**
+     * Stores the configured rotas, and puts them in force with the stored contact methods and overrides. Call it before monitors
+     * start, so that their first notification reaches the right person. Blocks.
+     */
+    public void load() throws StartFailure {
+        PersonStore.load(onCall, documents.all());
+        Deployments.await(Future.fromCompletionStage(StoredRotas.adopt(onCall, documents, clock.instant())), "rotas");
+        onCall.replace(store.takeovers().all(), clock.instant());
+    }
+
+    @Override
+    public void start(Settings settings) throws StartFailure {
+        applied = settings;
+        stored = settings.onCall().rotas();
+        rotas = new OnCallVerticle(onCall, store.takeovers(), documents, ownership, clock::instant, ports);
+        verticles.deploy(rotas.beside(OlderMembers.of(store, ownership)));
+        notices = new ShiftNoticeVerticle(
+                onCall,
+                documents,
+                store.history(),
+                silences,
+                () -> ownership.owns(Membership.CLUSTER),
+                clock::instant,
+                clock::every,
+                ports.testMessages());
+        notices.avoid(settings.keepingIncidents());
+        verticles.deploy(notices);
+    }
+
+    @Override
+    public void prepare(Settings settings) throws StartFailure {
+        storeChangedRotas(settings);
+    }
+
+    @Override
+    public void apply(Settings settings) throws StartFailure {
+        applied = settings;
+        notices.avoid(settings.keepingIncidents());
+        // there are any only if a reload is taken back
+        storeChangedRotas(settings);
+    }
+
+    /** Only those that this edit changes: the others may be in force as another member has changed them. */
+    private void storeChangedRotas(Settings next) throws StartFailure {
+        Map<String, Rota> edited = new HashMap<>(next.onCall().rotas());
+        edited.entrySet().removeAll(stored.entrySet());
+        if (!edited.isEmpty()) {
+            if (!store.reachable()) {
+                throw new StartFailure("a changed rota has to be stored, and the store is unavailable", null);
+            }
+            Map<String, Rota> all = Deployments.await(
+                    Future.fromCompletionStage(StoredRotas.store(
+                            edited.values(),
+                            onCall.under(next.receivers(), next.onCall()),
+                            documents,
+                            clock.instant())),
+                    "rotas");
+            edited.replaceAll(all::getOrDefault);
+            changed.putAll(edited);
+        }
+        stored = next.onCall().rotas();
+    }
+
+    @Override
+    public void commit() {
+        onCall.reconfigure(applied.receivers(), applied.onCall(), changed);
+        if (!changed.isEmpty()) {
+            changed.clear();
+            rotas.rotasChanged();
+        }
+    }
+
+    @Override
+    public void close() {
+        verticles.close();
+    }
+}
