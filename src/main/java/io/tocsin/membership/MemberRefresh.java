@@ -90,7 +90,7 @@ public final class MemberRefresh {
     }
 
     /** Refreshes the record with a key on this member. */
-    private Future<Void> here(String key) {
+    public Future<Void> here(String key) {
         return key.equals(ALL)
                 ? blocking(read).andThen(done -> outdated = done.failed())
                 : blocking(() -> readOne.accept(key));
