@@ -40,9 +40,10 @@ import io.tocsin.monitor.health.MemberStatusVerticle;
 import io.tocsin.monitor.health.SeriesCapacity;
 import io.tocsin.monitor.part.MonitorPart;
 import io.tocsin.monitor.port.MonitorPorts;
-import io.tocsin.notify.Notifiers;
+import io.tocsin.notify.NotifyCalls;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.part.NotifyPart;
 import io.tocsin.notify.watchdog.WatchdogPart;
 import io.tocsin.notify.watchdog.WatchdogVerticle;
 import io.tocsin.oncall.OnCall;
@@ -114,7 +115,7 @@ public final class Appliance implements AutoCloseable {
     private AnswerLinks answerLinks;
     private Deployments http;
     private ApiVerticle api;
-    private Notifiers notifiers;
+    private NotifyPart notifiers;
     private RemovedReceivers removedReceivers;
     private MonitorPart monitor;
     private MemberHealthReporter memberHealth;
@@ -307,13 +308,11 @@ public final class Appliance implements AutoCloseable {
     }
 
     private void startNotifiers(Routes routes) throws StartFailure {
-        notifiers = new Notifiers(
-                vertx,
-                store,
-                members,
-                new Notifiers.Calls(ports.notifiers(), ports.monitor(), ports.onCall()),
-                clock,
-                registry,
+        notifiers = new NotifyPart(
+                new NotifyPart.Member(vertx, store, members, clock, registry),
+                Kinds.RECEIVERS,
+                new NotifyCalls(ports.notifiers(), ports.monitor(), ports.onCall()),
+                routes,
                 answerLinks::path,
                 onCall);
         FormerReceivers former = new FormerReceivers(store, members.ownership(), problems);

@@ -7,7 +7,8 @@ import io.tocsin.cli.RuleCheck;
 import io.tocsin.cli.Terminal;
 import io.tocsin.cli.replay.Replay;
 import io.tocsin.cli.test.TestRun;
-import io.tocsin.notify.MessagePreview;
+import io.tocsin.config.Kinds;
+import io.tocsin.notify.part.MessagePreview;
 import io.tocsin.platform.log.LogOutput;
 
 /** The entry point: runs a command line with the services of the product. */
@@ -27,7 +28,7 @@ public final class Main {
                 (folder, alone) -> RuleCheck.check(folder, alone),
                 (options, terminal, output) -> TestRun.run(options, terminal, output),
                 (options, terminal, output) -> Replay.run(options, terminal, output),
-                (receivers, alert, now) -> MessagePreview.of(receivers, alert, now),
+                (receivers, alert, now) -> MessagePreview.of(Kinds.RECEIVERS, receivers, alert, now),
                 (settings, recipients, now) -> RotaComparison.of(settings, recipients, now));
     }
 }

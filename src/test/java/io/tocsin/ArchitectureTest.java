@@ -23,6 +23,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath;
 import com.tngtech.archunit.lang.ArchRule;
+import io.tocsin.config.Kinds;
+import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.platform.call.Port;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -194,10 +197,11 @@ class ArchitectureTest {
 
     /**
      * Two released records of {@code collect} cannot move apart: its sources use {@code MappingSettings}, and {@code SourceSettings}
-     * holds their settings. Only the latter may look into the packages of the sources.
+     * holds their settings. Only the latter may look into the packages of the sources. In {@code notify}, the released
+     * {@code ReceiverSettings} and {@code WordingSettings} name each other.
      */
     @ParameterizedTest
-    @ValueSource(strings = {"cli", "collect"})
+    @ValueSource(strings = {"cli", "collect", "notify"})
     void hasNoCycleWithThePackagesInsideIt(String area) {
         holds(slices().matching("io.tocsin.(**)")
                 .that(DescribedPredicate.describe(
@@ -207,7 +211,24 @@ class ArchitectureTest {
                 .ignoreDependency(
                         JavaClass.Predicates.equivalentTo(io.tocsin.collect.SourceSettings.class),
                         DescribedPredicate.alwaysTrue())
+                .ignoreDependency(ReceiverSettings.class, WordingSettings.class)
                 .because("a package in a cycle cannot be understood or changed without the others"));
+    }
+
+    @Test
+    void notifyKnowsNoKindOfReceiver() {
+        String[] kinds = Kinds.RECEIVERS.all().stream()
+                .map(kind -> kind.getClass().getPackageName() + "..")
+                .toArray(String[]::new);
+        holds(noClasses()
+                .that()
+                .resideInAPackage("io.tocsin.notify..")
+                .and()
+                .resideOutsideOfPackages(kinds)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(kinds)
+                .because("a kind is added by one line in config.Kinds"));
     }
 
     private static JavaClasses classesBeside(Class<?> one, ImportOption which) {

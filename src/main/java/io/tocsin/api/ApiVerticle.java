@@ -197,13 +197,6 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new SilenceRoutes(ports.monitor().silences().caller()).routes());
         routes.add(new OnCallRoutes(ports.onCall().requests().caller()).routes());
         routes.add(new PersonRoutes(ports.onCall().wayRequests().caller()).routes());
-        routes.add(new CallbackRoutes(
-                        ports.notifiers().slack(),
-                        ports.notifiers().pagerDuty(),
-                        ports.notifiers().phone(),
-                        sources.metrics(),
-                        sources.clock())
-                .routes());
         routes.add(new ReceiverRoutes(
                         ports.notifiers().receivers().caller(), ports.onCall().testMessages())
                 .routes());

@@ -16,6 +16,7 @@ import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
+import io.tocsin.notify.webpush.WebPushKind;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
@@ -118,7 +119,7 @@ final class HttpSecurity {
 
     /** Adds the routes for the devices of people, which end with their accounts. */
     void addPushRoutes(Routes routes, ApiPorts ports) {
-        PushRoutes push = new PushRoutes(ports.notifiers().pushDevices().caller(), access);
+        PushRoutes push = new PushRoutes(WebPushKind.devices(ports.notifiers()).caller(), access);
         routes.add(push.routes());
         push.followAccounts(clock);
     }

@@ -20,11 +20,9 @@ import io.tocsin.notify.ReceiverTemplates;
 import io.tocsin.notify.ReceiversReader;
 import io.tocsin.notify.TargetsByLabel;
 import io.tocsin.notify.WayServiceSettings;
+import io.tocsin.notify.log.LogKind;
 import io.tocsin.notify.log.LogSettings;
-import io.tocsin.notify.phone.PhoneReader;
-import io.tocsin.notify.phone.PhoneSettings;
 import io.tocsin.notify.watchdog.WatchdogSettings;
-import io.tocsin.notify.webpush.WebPushSettings;
 import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.platform.settings.ConfigSection;
@@ -265,11 +263,9 @@ public final class ConfigLoader {
                 StoreReader.read(root.section("store"), data, http.accounts().session());
         HazelcastSettings hazelcast = HazelcastReader.read(root.section("hazelcast"));
         ConfigSection collect = root.section("collect");
-        ReceiversReader receiversReader = new ReceiversReader(root, apiUrl(http), http.answerLinks());
-        List<WayServiceSettings> wayServices = new ArrayList<>();
-        push(root.section("push")).ifPresent(wayServices::add);
-        Optional<PhoneSettings> phone = PhoneReader.read(root, apiUrl(http));
-        phone.ifPresent(wayServices::add);
+        ReceiversReader receiversReader =
+                new ReceiversReader(root, Kinds.RECEIVERS, LogKind.DEFAULT, apiUrl(http), http.answerLinks());
+        List<WayServiceSettings> wayServices = Kinds.RECEIVERS.readWayServices(root, apiUrl(http));
         OnCallReader onCallReader = new OnCallReader(
                 receiversReader.routedLike(), receiversReader.names(), WayServiceSettings.ways(wayServices));
         ZoneId readerZone = root.byDefault("time_zone", rules.zone()).value("time_zone");
@@ -283,7 +279,7 @@ public final class ConfigLoader {
                 http,
                 store,
                 receiversReader.answerable()
-                        || phone.map(PhoneSettings::link).isPresent()
+                        || wayServices.stream().anyMatch(WayServiceSettings::hasAnswerLink)
                                 && !http.answerLinks().isZero());
         return new Settings(
                 http,
@@ -322,12 +318,6 @@ public final class ConfigLoader {
         int size = Math.max(1, nodes.size());
         entry.byDefault("quorum", size / 2 + 1).declare("quorum", Key.Attribute.MAX, size);
         return new Topology(entry.name(), nodes, entry.value("quorum"));
-    }
-
-    /** Empty if push is turned off. */
-    private static Optional<WebPushSettings> push(ConfigSection section) {
-        WebPushSettings push = new WebPushSettings(section.value("contact"), section.list("services"));
-        return section.<Boolean>value("enabled") ? Optional.of(push) : Optional.empty();
     }
 
     /** Null without a valid URL. */

@@ -10,19 +10,32 @@ import io.tocsin.collect.scrape.DiscoveryKind;
 import io.tocsin.collect.scrape.DnsDiscoveryKind;
 import io.tocsin.collect.scrape.FileDiscoveryKind;
 import io.tocsin.collect.scrape.HttpDiscoveryKind;
+import io.tocsin.notify.ReceiverKinds;
+import io.tocsin.notify.log.LogKind;
+import io.tocsin.notify.mail.MailKind;
+import io.tocsin.notify.pagerduty.PagerDutyKind;
+import io.tocsin.notify.phone.PhoneKind;
+import io.tocsin.notify.phone.twilio.TwilioReader;
+import io.tocsin.notify.slack.SlackKind;
+import io.tocsin.notify.webhook.WebhookKind;
+import io.tocsin.notify.webpush.WebPushKind;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.KindKeys;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Lists the kinds that this build has. The order is that of the reference and of error messages. */
 public final class Kinds {
-    private static final List<URL> RECEIVER_KEYS = Stream.of(
-                    "log", "mail", "slack", "pagerduty", "webhook", "phone", "webpush")
-            .map(folder -> Kinds.class.getResource("/io/tocsin/notify/" + folder + "/keys.yaml"))
-            .toList();
+    /** The kinds of receiver. The package {@code io.tocsin.notify} describes how to add one. */
+    public static final ReceiverKinds RECEIVERS = new ReceiverKinds(List.of(
+            new LogKind(),
+            new MailKind(),
+            new SlackKind(),
+            new PagerDutyKind(),
+            new WebhookKind(),
+            new WebPushKind(),
+            new PhoneKind(new TwilioReader())));
 
     /** What probes can check. */
     public static final List<ProbeKind<?>> PROBES = List.of(
@@ -38,7 +51,8 @@ public final class Kinds {
     private Kinds() {}
 
     private static List<URL> keyFiles() {
-        List<URL> files = new ArrayList<>(RECEIVER_KEYS);
+        List<URL> files = new ArrayList<>();
+        RECEIVERS.all().forEach(kind -> files.add(kind.keys()));
         PROBES.forEach(kind -> files.add(kind.keys()));
         DISCOVERIES.forEach(kind -> files.add(kind.keys()));
         return files;

@@ -46,22 +46,14 @@ public enum Answer implements Wire {
         return done;
     }
 
-    /** How an answer came; the audit log has the word as detail. */
-    public enum Way implements Wire {
+    /**
+     * How an answer came. A kind of receiver that takes answers has a constant of its own.
+     *
+     * @param wire the word that the audit log has as detail, such as {@code slack}
+     * @param byPhone whether the answer comes from the confirmed number of a person of the configuration
+     */
+    public record Way(String wire, boolean byPhone) {
         /** By the link in a message. */
-        LINK,
-        /** By a button in Slack. */
-        SLACK,
-        /** By an incident in PagerDuty. */
-        PAGERDUTY,
-        /** By a key during a call. */
-        CALL,
-        /** By a reply to an SMS. */
-        SMS;
-
-        /** Whether the answer comes from the confirmed number of a person of the configuration. */
-        public boolean byPhone() {
-            return this == CALL || this == SMS;
-        }
+        public static final Way LINK = new Way("link", false);
     }
 }

@@ -263,4 +263,9 @@ public final class NotificationText {
         String page = base.replaceAll("(?<!/)/+$", "") + "/";
         return AlertLinks.web(alert.id().startsWith(TestMessageVerticle.ID) ? page : page + "#/alerts/" + alert.id());
     }
+
+    /** The title and the text with times in UTC: the preview of a receiver that has no layout to show. */
+    public static String preview(Notification notification) {
+        return title(notification) + "\n" + text(notification, ZoneOffset.UTC);
+    }
 }

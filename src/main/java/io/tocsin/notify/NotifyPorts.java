@@ -1,41 +1,48 @@
 package io.tocsin.notify;
 
-import io.tocsin.notify.phone.PhoneCallbacks;
-import io.tocsin.notify.webpush.PushDevices;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.clock.TimerClock;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The ports between the notifiers and the API. Only the code that wires the parts
- * sees this record; a verticle takes the single ports or interfaces that it uses.
- *
- * @param slack clicks in Slack, served if a receiver takes them
- * @param pagerDuty PagerDuty's webhooks, served if a receiver takes them
- * @param phone callbacks of calls and SMS, served if they can be answered
- * @param answers what people answered at a service; the API serves this port, as it knows the accounts
- * @param receivers {@code {receivers: [...]}}, how deliveries to each go
- * @param pushDevices the devices that get push notifications
- */
-public record NotifyPorts(
-        Port<Callback> slack,
-        Port<Callback> pagerDuty,
-        Port<PhoneCallbacks> phone,
-        Port<ReceiverAnswers> answers,
-        Port<StatusReport> receivers,
-        Port<PushDevices> pushDevices) {
+/** The ports between the notifiers and the API. A verticle takes the single ports or interfaces that it uses. Thread-safe. */
+public final class NotifyPorts {
+    private final TimerClock clock;
+    private final Port<ReceiverAnswers> answers;
+    private final Port<StatusReport> receivers;
+    private final Map<List<?>, Port<?>> ofKinds = new ConcurrentHashMap<>();
+
     /**
      * Creates ports that are not served yet.
      *
      * @param clock ends the calls that take too long
      */
     public NotifyPorts(TimerClock clock) {
-        this(
-                new Port<>(Callback.class, clock),
-                new Port<>(Callback.class, clock),
-                new Port<>(PhoneCallbacks.class, clock),
-                new Port<>(ReceiverAnswers.class, clock),
-                new Port<>(StatusReport.class, clock),
-                new Port<>(PushDevices.class, clock));
+        this.clock = clock;
+        answers = new Port<>(ReceiverAnswers.class, clock);
+        receivers = new Port<>(StatusReport.class, clock);
+    }
+
+    /** Carries out how people respond at a service. The API serves this port, as it knows the accounts. */
+    public Port<ReceiverAnswers> answers() {
+        return answers;
+    }
+
+    /** How deliveries to each receiver go, as {@code {receivers: [...]}}. */
+    public Port<StatusReport> receivers() {
+        return receivers;
+    }
+
+    /** The port for the requests at the {@link CallbackRoute} of the kind with this name. */
+    public Port<Callback> callback(String kind) {
+        return ofKind(kind, Callback.class);
+    }
+
+    /** The one port at which the kind with this name serves an interface, such as that for routes that need accounts. */
+    @SuppressWarnings("unchecked")
+    public <T> Port<T> ofKind(String kind, Class<T> type) {
+        return (Port<T>) ofKinds.computeIfAbsent(List.of(kind, type), any -> new Port<>(type, clock));
     }
 }

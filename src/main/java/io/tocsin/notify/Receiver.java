@@ -6,7 +6,6 @@ import io.tocsin.model.Reason;
 import io.tocsin.oncall.service.PlainText;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +29,7 @@ public interface Receiver {
      * The message that {@link #deliver(Notification)} would send, as people can read it and without secrets. Sends nothing.
      */
     default String preview(Notification notification) {
-        return NotificationText.title(notification) + "\n" + NotificationText.text(notification, ZoneOffset.UTC);
+        return NotificationText.preview(notification);
     }
 
     /** How many notifications fit into one message, each of another alert; 1 if each needs a message of its own. */

@@ -2,9 +2,6 @@ package io.tocsin.notify;
 
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Notification;
-import io.tocsin.notify.phone.PhoneLogs;
-import io.tocsin.notify.webpush.DeviceStore;
-import io.tocsin.oncall.service.Ways;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,29 +20,13 @@ import java.util.function.Supplier;
  * @param progress of the notifications of an alert that the receiver accepted, by the alert's id, newest first; see {@link
  *     DeliveryResult#progress}
  * @param answerPaths path below Tocsin's address at which a person answers a notification without a log-in; empty for none
- * @param ways for the {@linkplain WaySettings way of a person}: the number, and whom to tell whether it works; null in a preview
- * @param devices the devices of people, for the way {@code push}; null in a preview
- * @param phone the calls and SMS that people have had; null in a preview
  */
 public record ReceiverServices(
         Connector connector,
         Supplier<Instant> now,
         FencingCheck fence,
         Function<String, CompletionStage<List<Map<String, String>>>> progress,
-        Function<Notification, Optional<String>> answerPaths,
-        Ways ways,
-        DeviceStore devices,
-        PhoneLogs phone) {
-
-    /** For a receiver that is no way of a person. */
-    public ReceiverServices(
-            Connector connector,
-            Supplier<Instant> now,
-            FencingCheck fence,
-            Function<String, CompletionStage<List<Map<String, String>>>> progress,
-            Function<Notification, Optional<String>> answerPaths) {
-        this(connector, now, fence, progress, answerPaths, null, null, null);
-    }
+        Function<Notification, Optional<String>> answerPaths) {
 
     /** Without links to answer notifications. */
     public ReceiverServices(
@@ -64,22 +45,7 @@ public record ReceiverServices(
 
     /** The same with links to answer notifications. */
     public ReceiverServices answeredAt(Function<Notification, Optional<String>> paths) {
-        return new ReceiverServices(connector, now, fence, progress, paths, ways, devices, phone);
-    }
-
-    /** The same for ways of people too. */
-    public ReceiverServices reaching(Ways people) {
-        return new ReceiverServices(connector, now, fence, progress, answerPaths, people, devices, phone);
-    }
-
-    /** The same for the way {@code push} too. */
-    public ReceiverServices pushingTo(DeviceStore store) {
-        return new ReceiverServices(connector, now, fence, progress, answerPaths, ways, store, phone);
-    }
-
-    /** The same for calls and SMS too. */
-    public ReceiverServices calling(PhoneLogs logs) {
-        return new ReceiverServices(connector, now, fence, progress, answerPaths, ways, devices, logs);
+        return new ReceiverServices(connector, now, fence, progress, paths);
     }
 
     /**

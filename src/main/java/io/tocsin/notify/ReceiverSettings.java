@@ -43,6 +43,16 @@ public interface ReceiverSettings {
         return incidentKey().isPresent() && incidentKey().equals(other.incidentKey());
     }
 
+    /** What carries its messages, as the alert about an outage of several people's contact methods names it: {@code mail}, {@code ntfy}. */
+    default String serviceName() {
+        return name();
+    }
+
+    /** A text that is equal for receivers that go through the same server. It may contain a secret, so it is never shown. */
+    default String serverIdentity() {
+        return type();
+    }
+
     /** How its messages are worded. */
     default WordingSettings wording() {
         return WordingSettings.BUILT_IN;

@@ -17,6 +17,7 @@ import io.tocsin.notify.DeliveryResult.Retry.Cause;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.PlainText.Purpose;
 import io.tocsin.oncall.service.TestMessages;
+import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.vertx.core.Future;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -49,7 +51,8 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
     private volatile Map<String, ReceiverSettings> receivers;
-    private volatile ReceiverServices services;
+    private final Function<ReceiverSettings, Receiver> create;
+    private final Ways ways;
     private final Port<TestMessages> port;
     private final Supplier<Instant> now;
     private final Set<String> underWay = new HashSet<>();
@@ -58,12 +61,20 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
     /**
      * For these receivers.
      *
-     * @param services what they are made with
+     * @param create makes a receiver for one message; called on the event loop
+     * @param ways knows the numbers of people, and is told when a contact method has passed a test
      */
-    public TestMessageVerticle(List<ReceiverSettings> receivers, ReceiverServices services, Port<TestMessages> port) {
-        replace(receivers, services);
+    public TestMessageVerticle(
+            List<ReceiverSettings> receivers,
+            Function<ReceiverSettings, Receiver> create,
+            Ways ways,
+            Supplier<Instant> now,
+            Port<TestMessages> port) {
+        replace(receivers);
+        this.create = create;
+        this.ways = ways;
+        this.now = now;
         this.port = port;
-        this.now = services.now();
     }
 
     /** Tells the name of each receiver that accepts a test or a notice, on the event loop. Called before it is deployed. */
@@ -73,10 +84,9 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
     }
 
     /** Tests other receivers from now on. Any thread. */
-    public void replace(List<ReceiverSettings> others, ReceiverServices madeWith) {
+    public void replace(List<ReceiverSettings> others) {
         Map<String, ReceiverSettings> byName = new LinkedHashMap<>();
         others.forEach(one -> byName.put(one.name(), one));
-        services = madeWith;
         receivers = byName;
     }
 
@@ -91,8 +101,7 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
         String text = "This is a test of the receiver " + name + ". Nothing is wrong.";
         Future<Optional<String>> number = receivers.get(name) instanceof WaySettings way
                         && way.way().needsNumber()
-                ? services.ways()
-                        .number(way.person())
+                ? ways.number(way.person())
                         .compose(found -> found.isPresent()
                                 ? Future.succeededFuture(found)
                                 : Refusals.failed(Failure.CONFLICT, way.person() + " has no confirmed phone number"))
@@ -106,7 +115,7 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
         return report.getBoolean("accepted")
                         && receivers.get(name) instanceof WaySettings way
                         && !way.way().needsNumber()
-                ? services.ways().report(way.person(), way.way(), null).map(report)
+                ? ways.report(way.person(), way.way(), null).map(report)
                 : Future.succeededFuture(report);
     }
 
@@ -133,7 +142,7 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
             return Refusals.failed(Failure.CONFLICT, "a test of " + name + " is under way; wait for its result");
         }
         Instant begun = now.get();
-        Receiver receiver = ReceiverFactory.of(settings, services);
+        Receiver receiver = create.apply(settings);
         // an exception fails the future too, so that the test ends
         Future<DeliveryResult> delivery = Future.succeededFuture()
                 .compose(any -> settings instanceof WaySettings

@@ -8,19 +8,24 @@ import java.util.stream.Collectors;
 
 /**
  * The settings of a service by which people are reached directly, such as the section {@code phone}. The configuration derives a
- * receiver from it for each person of {@code oncall.people} and each of its ways; {@code config/ConfigLoader} lists the services.
+ * receiver from it for each person of {@code oncall.people} and each of its ways; see {@link WayService}.
  */
 public interface WayServiceSettings {
     /** The ways that it offers with these settings. */
     Set<WayKind> ways();
 
     /**
-     * The settings of the receiver that is one of these ways for a person. {@link ReceiverFactory} makes the receiver from them, also
+     * The settings of the receiver that is one of these ways for a person. {@link RunningKind#create} makes the receiver from them, also
      * for people who never use the way, so that must cost little.
      *
      * @param zone the time zone of the person
      */
     WaySettings settings(String person, WayKind way, ZoneId zone);
+
+    /** Whether its messages contain a link to respond. */
+    default boolean hasAnswerLink() {
+        return false;
+    }
 
     /** The ways that services offer together. */
     static Set<WayKind> ways(List<WayServiceSettings> services) {

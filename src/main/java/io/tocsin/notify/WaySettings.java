@@ -4,7 +4,7 @@ import io.tocsin.model.WayKind;
 
 /**
  * The settings of a receiver that is a way of a person; see {@link WayServiceSettings}. They have no number and no device: the receiver
- * asks {@link ReceiverServices#ways} when it delivers, and implements {@link Receiver#deliver(io.tocsin.oncall.service.PlainText)}.
+ * asks {@link KindContext#ways} when it delivers, and implements {@link Receiver#deliver(io.tocsin.oncall.service.PlainText)}.
  *
  * <p>The person's delays, repetitions and quiet hours are applied before a notification reaches the receiver. A repetition is a
  * notification of the kind {@code fired} that is not the {@linkplain io.tocsin.model.Notification#first first}. An acknowledgement
@@ -25,5 +25,15 @@ public interface WaySettings extends ReceiverSettings {
     @Override
     default String type() {
         return way().wire();
+    }
+
+    @Override
+    default String serviceName() {
+        return way().needsNumber() ? "phone" : way().wire();
+    }
+
+    @Override
+    default String serverIdentity() {
+        return serviceName();
     }
 }

@@ -20,6 +20,7 @@ import io.tocsin.collect.push.OtlpProtocol;
 import io.tocsin.collect.push.PushSettings;
 import io.tocsin.collect.push.RemoteWriteProtocol;
 import io.tocsin.collect.push.SeriesFinder;
+import io.tocsin.config.Kinds;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
@@ -163,6 +164,7 @@ final class ApiFixture implements AutoCloseable {
                 return this;
             }
         };
+        routes.add(Kinds.RECEIVERS.routes(ports.all.notifiers(), metrics, clock == null ? time : clock));
         verticle = new ApiVerticle(
                         settings,
                         routes,

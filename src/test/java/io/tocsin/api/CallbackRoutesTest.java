@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.bus.Failure;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.notify.Answer;
+import io.tocsin.notify.Callback;
 import io.tocsin.notify.ReceiverAnswer;
-import io.tocsin.notify.phone.PhoneCallbacks;
+import io.tocsin.notify.phone.PhoneKind;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.Future;
@@ -39,9 +40,10 @@ class CallbackRoutesTest {
     void requestsReachTheReceiversAsTheyAreWithTheirSignature() throws Exception {
         api.start();
         Queue<Object> received = new ConcurrentLinkedQueue<>();
-        api.ports.slack.serve(api.vertx.getOrCreateContext(), (body, signature, timestamp) -> {
-            received.addAll(List.of(body, signature, timestamp));
-            return Future.succeededFuture();
+        api.ports.slack.serve(api.vertx.getOrCreateContext(), request -> {
+            received.addAll(List.of(
+                    request.body(), request.header("X-Slack-Signature"), request.header("X-Slack-Request-Timestamp")));
+            return Future.succeededFuture(Callback.Response.EMPTY);
         });
         Buffer body = Buffer.buffer("payload=" + "%20".repeat(60_000));
         var response = api.call(
@@ -66,8 +68,8 @@ class CallbackRoutesTest {
                 .isEqualTo("no receiver of type slack takes answers; set receivers.NAME.signing_secret_file");
         api.ports.pagerDuty.serve(
                 api.vertx.getOrCreateContext(),
-                (body, signature, timestamp) ->
-                        Refusals.failed(body.length() > 2 ? Failure.BUSY : Failure.UNAUTHENTICATED, "is wrong"));
+                request -> Refusals.failed(
+                        request.body().length() > 2 ? Failure.BUSY : Failure.UNAUTHENTICATED, "is wrong"));
         var forged = api.post(PAGERDUTY, new JsonObject());
         assertThat(forged.statusCode()).isEqualTo(401);
         assertThat(error(forged)).isEqualTo("is wrong");
@@ -86,16 +88,16 @@ class CallbackRoutesTest {
     @Test
     void providerOfCallsGetsTheResponseOfTheReceiver() throws Exception {
         api.start();
-        assertThat(error(api.post(PhoneCallbacks.PATH, new JsonObject())))
+        assertThat(error(api.post(PhoneKind.CALLBACK_PATH, new JsonObject())))
                 .isEqualTo("calls and SMS take no answers; set phone.link");
         api.ports.phone.serve(
                 api.vertx.getOrCreateContext(),
-                request -> Future.succeededFuture(new PhoneCallbacks.Response(
+                request -> Future.succeededFuture(new Callback.Response(
                         "text/xml",
                         request.query() + " " + request.headers().get("x-twilio-signature") + " " + request.body())));
         var response = api.call(
                 HttpMethod.POST,
-                PhoneCallbacks.PATH + "?about=a.b.0",
+                PhoneKind.CALLBACK_PATH + "?about=a.b.0",
                 Buffer.buffer("Digits=1"),
                 "Content-Type",
                 "application/x-www-form-urlencoded",
@@ -115,11 +117,12 @@ class CallbackRoutesTest {
     }
 
     private static ReceiverAnswer byCall(Answer what, String person) {
-        return new ReceiverAnswer(person + "/call", Answer.Way.CALL, what, ID, person, person, person, true);
+        return new ReceiverAnswer(
+                person + "/call", new Answer.Way("call", true), what, ID, person, person, person, true);
     }
 
     private static ReceiverAnswer answer(Answer what, String account) {
-        return new ReceiverAnswer("slack", Answer.Way.SLACK, what, ID, "U012ABC", "Ann", account, true);
+        return new ReceiverAnswer("slack", new Answer.Way("slack", false), what, ID, "U012ABC", "Ann", account, true);
     }
 
     private String send(ReceiverAnswer answer) throws Exception {
@@ -147,7 +150,8 @@ class CallbackRoutesTest {
         api.start();
         api.answerCommands(0, null);
         for (boolean certain : new boolean[] {true, false}) {
-            send(new ReceiverAnswer("shop", Answer.Way.SLACK, Answer.ACK, ID, "U1", "Ann", null, false, certain));
+            send(new ReceiverAnswer(
+                    "shop", new Answer.Way("slack", false), Answer.ACK, ID, "U1", "Ann", null, false, certain));
         }
         assertThat(api.commands).map(one -> ((Command.Acknowledge) one).via()).containsExactly("shop", null);
     }

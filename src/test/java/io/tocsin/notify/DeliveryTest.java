@@ -74,7 +74,7 @@ class DeliveryTest {
     }
 
     private void deploy(ReceiverSettings settings) {
-        Receiver receiver = ReceiverFactory.of(settings, ReceiverServices.of(new Connector(vertx), clock::instant));
+        Receiver receiver = TestReceivers.of(settings, ReceiverServices.of(new Connector(vertx), clock::instant));
         var verticle = new DispatchVerticle(settings, receiver, outbox, clock, new SimpleMeterRegistry(), health::add);
         settings.dailyLimit().ifPresent(limit -> verticle.limitedBy(quotas.computeIfAbsent(limit, DailyQuota::new)));
         vertx.deployVerticle(verticle).toCompletionStage().toCompletableFuture().join();
@@ -241,7 +241,7 @@ class DeliveryTest {
     void teamsLosesNoCardInAStorm() {
         FakeChat teams = FakeChat.start(vertx, clock::instant, ChatContract.TEAMS);
         WebhookSettings settings = chat("teams", teams, ChatContract.TEAMS, null);
-        Receiver receiver = ReceiverFactory.of(settings, ReceiverServices.of(new Connector(vertx), clock::instant));
+        Receiver receiver = TestReceivers.of(settings, ReceiverServices.of(new Connector(vertx), clock::instant));
         DeliveryThrottle throttle = new DeliveryThrottle(settings.rate());
         for (int i = 0; i < 30; i++) {
             clock.advance(Duration.between(clock.instant(), throttle.nextStartAt(clock.instant())));

@@ -4,11 +4,11 @@ import io.tocsin.fake.SignedRequest;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.TestPorts;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -48,15 +48,12 @@ public final class FakeAnswers {
 
     /** Passes a request on; returns {@code 200}, or the status and reason of a failure. */
     public String send(String service, SignedRequest request) throws Exception {
-        Map<String, String> headers = request.headers();
-        Future<Void> received = service.equals("slack")
-                ? ports.slack
-                        .caller()
-                        .receive(
-                                request.body(),
-                                headers.get("X-Slack-Signature"),
-                                headers.get("X-Slack-Request-Timestamp"))
-                : ports.pagerDuty.caller().receive(request.body(), headers.get("X-PagerDuty-Signature"), null);
+        MultiMap headers = MultiMap.caseInsensitiveMultiMap().addAll(request.headers());
+        Future<?> received = ports.all
+                .notifiers()
+                .callback(service)
+                .caller()
+                .receive(new Callback.Request(null, headers, request.body()));
         try {
             received.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
             return "200";

@@ -157,7 +157,7 @@ class MessageTextsTest {
                 "other"
             })
     void messageIsAsWritten(String receiver, Vertx vertx) throws IOException {
-        Receiver made = ReceiverFactory.of(
+        Receiver made = TestReceivers.of(
                 settings(receiver),
                 ReceiverServices.of(new Connector(vertx), () -> AT)
                         .answeredAt(one -> one.alert().open() ? Optional.of("/answer/x") : Optional.empty()));
@@ -227,6 +227,6 @@ class MessageTextsTest {
         List<ReceiverSettings> receivers = ConfigLoader.load(file, Map.of(), Map.of(), Overrides.NONE)
                 .settings()
                 .receivers();
-        return ReceiverFactory.of(receivers.get(1), ReceiverServices.of(new Connector(vertx), () -> AT));
+        return TestReceivers.of(receivers.get(1), ReceiverServices.of(new Connector(vertx), () -> AT));
     }
 }

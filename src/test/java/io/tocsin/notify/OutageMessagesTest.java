@@ -44,7 +44,7 @@ class OutageMessagesTest {
                 new Connector(vertx), clock::instant, FencingCheck.ALWAYS, id -> outbox.progress("slack", id));
         vertx.deployVerticle(new DispatchVerticle(
                         settings,
-                        ReceiverFactory.of(settings, services),
+                        TestReceivers.of(settings, services),
                         outbox,
                         clock,
                         new SimpleMeterRegistry(),

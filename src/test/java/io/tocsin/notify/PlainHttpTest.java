@@ -13,6 +13,7 @@ import io.tocsin.model.ChangeKind;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.junit5.VertxExtension;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,7 +75,7 @@ class PlainHttpTest {
                 .await();
         ProxySettings.Proxy here = ProxySettings.Proxy.parse("http://127.0.0.1:" + proxy.actualPort());
         Connector connector = new Connector(vertx, "test-lookup", new ProxySettings(here, here, List.of()));
-        ReceiverFactory.of(
+        TestReceivers.of(
                         load(keys + ", allow_http: true"), ReceiverServices.of(connector, () -> SampleNotifications.T0))
                 .deliver(SampleNotifications.notification("team", "n1", 1, ChangeKind.FIRED))
                 .await();

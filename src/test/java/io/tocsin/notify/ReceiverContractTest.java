@@ -69,7 +69,7 @@ class ReceiverContractTest {
     }
 
     private static Kind kind(Function<String, ReceiverSettings> settings) {
-        return (url, services) -> ReceiverFactory.of(settings.apply(url), services);
+        return (url, services) -> TestReceivers.of(settings.apply(url), services);
     }
 
     private static DeliveryResult deliver(Vertx vertx, Kind kind, String url, FencingCheck fence) throws Exception {

@@ -100,7 +100,7 @@ class StormTest {
         var to = new SlackSettings("slack", Secret.of(slack.url()), "http://127.0.0.1:8626");
         var verticle = new DispatchVerticle(
                 to,
-                ReceiverFactory.of(to, ReceiverServices.of(new Connector(vertx), clock::instant)),
+                TestReceivers.of(to, ReceiverServices.of(new Connector(vertx), clock::instant)),
                 store.outbox(),
                 clock,
                 new SimpleMeterRegistry(),

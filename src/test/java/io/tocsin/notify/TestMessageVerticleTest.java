@@ -76,13 +76,17 @@ class TestMessageVerticleTest {
                 SessionKey.of(AccountsSettings.NONE), Duration.ofHours(1), () -> SampleNotifications.T0, name -> name);
         vertx.deployVerticle(new TestMessageVerticle(
                         receivers,
-                        ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0)
-                                .answeredAt(notification -> {
-                                    if (broken) {
-                                        throw new IllegalStateException("secret");
-                                    }
-                                    return links.path(notification);
-                                }),
+                        settings -> TestReceivers.of(
+                                settings,
+                                ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0)
+                                        .answeredAt(notification -> {
+                                            if (broken) {
+                                                throw new IllegalStateException("secret");
+                                            }
+                                            return links.path(notification);
+                                        })),
+                        ports.ways.caller(),
+                        () -> SampleNotifications.T0,
                         ports.testMessages))
                 .toCompletionStage()
                 .toCompletableFuture()

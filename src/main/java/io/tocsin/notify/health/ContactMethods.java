@@ -2,8 +2,6 @@ package io.tocsin.notify.health;
 
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
-import io.tocsin.notify.mail.MailSettings;
-import io.tocsin.notify.webhook.WebhookSettings;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.Recipients;
@@ -13,7 +11,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,7 +84,8 @@ public final class ContactMethods {
                 .filter(byName::containsKey)
                 .forEach(name -> {
                     ReceiverSettings receiver = byName.get(name);
-                    Method method = new Method(name, person, service(receiver), server(receiver), marks.get(name));
+                    Method method = new Method(
+                            name, person, receiver.serviceName(), receiver.serverIdentity(), marks.get(name));
                     if (methods.put(name, method) != null) {
                         shared.add(name);
                     }
@@ -95,31 +93,6 @@ public final class ContactMethods {
                         strayMarks.add(method);
                     }
                 });
-    }
-
-    private static String service(ReceiverSettings receiver) {
-        if (receiver instanceof WebhookSettings webhook && webhook.preset() != null) {
-            return webhook.preset();
-        }
-        return WayKind.of(receiver.name())
-                .map(way -> way.needsNumber() ? "phone" : way.wire())
-                .orElse(receiver instanceof MailSettings ? receiver.type() : receiver.name());
-    }
-
-    private static String server(ReceiverSettings receiver) {
-        if (receiver instanceof WebhookSettings webhook) {
-            // the scheme, the host and the port
-            return webhook.url()
-                    .reveal()
-                    .strip()
-                    .replaceFirst("(?s)(//[^/?#]*).*", "$1")
-                    .toLowerCase(Locale.ROOT);
-        }
-        if (receiver instanceof MailSettings mail) {
-            return mail.server().host().toLowerCase(Locale.ROOT) + ":"
-                    + mail.server().port();
-        }
-        return WayKind.isWay(receiver.name()) ? service(receiver) : receiver.type();
     }
 
     /** Whether a method goes through a server that no other person uses. The services behind ways are everybody's. */

@@ -11,7 +11,7 @@ import java.time.Duration;
 public record LogSettings(String name) implements ReceiverSettings {
     @Override
     public String type() {
-        return "log";
+        return LogKind.NAME;
     }
 
     @Override

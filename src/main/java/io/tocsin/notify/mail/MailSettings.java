@@ -6,6 +6,7 @@ import io.tocsin.notify.template.WordingSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -94,7 +95,17 @@ public record MailSettings(
 
     @Override
     public String type() {
-        return "mail";
+        return MailKind.NAME;
+    }
+
+    @Override
+    public String serviceName() {
+        return type();
+    }
+
+    @Override
+    public String serverIdentity() {
+        return server.host().toLowerCase(Locale.ROOT) + ":" + server.port();
     }
 
     /**

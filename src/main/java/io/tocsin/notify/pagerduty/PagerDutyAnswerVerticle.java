@@ -111,7 +111,10 @@ public final class PagerDutyAnswerVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        callbacks.serve(context, (body, signatures, timestamp) -> receive(body, signatures));
+        callbacks.serve(
+                context,
+                request -> receive(request.body(), request.header("X-PagerDuty-Signature"))
+                        .map(Callback.Response.EMPTY));
         return Future.succeededFuture();
     }
 
@@ -290,7 +293,7 @@ public final class PagerDutyAnswerVerticle extends VerticleBase {
                 .orElse(possible.get(0));
         return new ReceiverAnswer(
                 receiver.name(),
-                Answer.Way.PAGERDUTY,
+                PagerDutyKind.INCIDENT,
                 event.kind() == Kind.ACKNOWLEDGEMENT ? Answer.ACK : Answer.RESOLVE,
                 alertId,
                 event.person(),

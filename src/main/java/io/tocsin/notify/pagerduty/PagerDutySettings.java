@@ -49,7 +49,7 @@ public record PagerDutySettings(
 
     @Override
     public String type() {
-        return "pagerduty";
+        return PagerDutyKind.NAME;
     }
 
     @Override

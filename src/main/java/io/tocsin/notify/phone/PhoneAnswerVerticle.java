@@ -5,6 +5,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Limit;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.Answer;
+import io.tocsin.notify.Callback;
 import io.tocsin.notify.ReceiverAnswers;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.phone.PhoneMessage.Named;
@@ -28,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes the provider's requests on every member: the turns of calls, delivery reports, and the SMS that people send. */
-public final class PhoneAnswerVerticle extends VerticleBase implements PhoneCallbacks {
+public final class PhoneAnswerVerticle extends VerticleBase implements Callback {
     private static final Logger LOG = LoggerFactory.getLogger(PhoneAnswerVerticle.class);
 
     /** Each response costs an SMS, and a phone may answer automatically. */
@@ -44,7 +45,7 @@ public final class PhoneAnswerVerticle extends VerticleBase implements PhoneCall
     private final Ways ways;
     private final PhoneAnswers answers;
     private final CallDialogue dialogue;
-    private final Port<PhoneCallbacks> port;
+    private final Port<Callback> port;
 
     /**
      * For the receivers of one section {@code phone} that {@linkplain PhoneSettings#takesAnswers takes answers}.
@@ -54,12 +55,14 @@ public final class PhoneAnswerVerticle extends VerticleBase implements PhoneCall
     public PhoneAnswerVerticle(
             List<PhoneSettings.Way> receivers,
             ReceiverServices services,
+            PhoneLogs logs,
+            Ways ways,
             Port<ReceiverAnswers> answerPort,
-            Port<PhoneCallbacks> phone) {
+            Port<Callback> phone) {
         this.receivers = receivers.stream().collect(Collectors.toMap(PhoneSettings.Way::name, Function.identity()));
-        provider = PhoneProviders.of(receivers.get(0).phone(), services);
-        logs = services.phone();
-        ways = services.ways();
+        provider = receivers.get(0).phone().provider(services);
+        this.logs = logs;
+        this.ways = ways;
         answers = new PhoneAnswers(answerPort.caller(COMMAND), logs);
         dialogue = new CallDialogue(logs, answers);
         port = phone;

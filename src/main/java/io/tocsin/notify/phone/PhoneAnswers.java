@@ -84,7 +84,7 @@ final class PhoneAnswers {
 
     /** Completes with the completed replies. */
     private Future<List<Future<JsonObject>>> batch(PhoneSettings.Way way, Answer what, List<String> ids, int from) {
-        Answer.Way how = way.way() == WayKind.CALL ? Answer.Way.CALL : Answer.Way.SMS;
+        Answer.Way how = way.way() == WayKind.CALL ? PhoneKind.KEY : PhoneKind.REPLY;
         String person = way.person();
         List<Future<JsonObject>> replies = ids.subList(from, Math.min(from + BATCH, ids.size())).stream()
                 .map(id ->

@@ -1,6 +1,7 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.model.WayKind;
+import io.tocsin.notify.Callback;
 import io.tocsin.notify.DeliveryResult;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -41,7 +42,7 @@ public interface PhoneProvider {
      *
      * @throws io.vertx.core.eventbus.ReplyException a refusal, if it is forged or malformed
      */
-    Event read(PhoneCallbacks.Request request);
+    Event read(Callback.Request request);
 
     /**
      * The response that goes on with a call.
@@ -49,14 +50,14 @@ public interface PhoneProvider {
      * @param text what is said
      * @param token for the {@link Event.Turn} that follows, with the key or after some seconds without one; null ends the call
      */
-    PhoneCallbacks.Response say(String text, String token);
+    Callback.Response say(String text, String token);
 
     /**
      * The response to any other event.
      *
      * @param text the SMS that answers an {@link Event.Reply}; null for none
      */
-    PhoneCallbacks.Response respond(String text);
+    Callback.Response respond(String text);
 
     /** How far a call or an SMS has come. Stored by name. */
     enum State {

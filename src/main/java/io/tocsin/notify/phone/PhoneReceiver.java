@@ -9,7 +9,6 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
-import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.phone.PhoneMessage.Named;
@@ -17,6 +16,7 @@ import io.tocsin.notify.phone.PhoneMessage.Role;
 import io.tocsin.notify.phone.PhoneProvider.Refusal;
 import io.tocsin.notify.phone.PhoneSender.Wording;
 import io.tocsin.oncall.service.PlainText;
+import io.tocsin.oncall.service.Ways;
 import io.tocsin.store.PhoneStore.Waiting;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -39,6 +39,7 @@ public final class PhoneReceiver implements Receiver {
 
     private final PhoneSettings.Way settings;
     private final ReceiverServices services;
+    private final Ways ways;
     private final PhoneLogs logs;
     private final PhoneSender sender;
     private final PhoneHealth health;
@@ -49,21 +50,19 @@ public final class PhoneReceiver implements Receiver {
     private final boolean takesAnswers;
 
     /** @throws IllegalArgumentException naming the config key, if the provider's address is invalid or not allowed */
-    public PhoneReceiver(PhoneSettings.Way settings, ReceiverServices services) {
+    public PhoneReceiver(PhoneSettings.Way settings, ReceiverServices services, PhoneLogs logs, Ways ways) {
         this.settings = settings;
         this.services = services;
-        logs = services.phone();
+        this.logs = logs;
+        this.ways = ways;
         calls = settings.way() == WayKind.CALL;
         takesAnswers = settings.phone().takesAnswers();
-        MessageLinks links = services.links(settings.phone().link());
-        sms = new SmsText(
-                settings.zone(),
-                links,
-                takesAnswers && settings.phone().account().takesReplies());
-        smsWithoutReplies = new SmsText(settings.zone(), links, false);
-        PhoneProvider provider = PhoneProviders.of(settings.phone(), services);
+        sms = smsText(settings, services);
+        smsWithoutReplies =
+                new SmsText(settings.zone(), services.links(settings.phone().link()), false);
+        PhoneProvider provider = settings.phone().provider(services);
         sender = new PhoneSender(settings, provider, logs);
-        health = new PhoneHealth(settings, services.ways(), logs);
+        health = new PhoneHealth(settings, ways, logs);
         receipts = new LateReceipts(provider, health);
     }
 
@@ -100,11 +99,25 @@ public final class PhoneReceiver implements Receiver {
 
     @Override
     public String preview(Notification one) {
-        if (calls) {
+        return preview(settings, services, one);
+    }
+
+    private static SmsText smsText(PhoneSettings.Way settings, ReceiverServices services) {
+        PhoneSettings phone = settings.phone();
+        return new SmsText(
+                settings.zone(),
+                services.links(phone.link()),
+                phone.takesAnswers() && phone.account().takesReplies());
+    }
+
+    /** What a call would say or an SMS would contain; needs no store. */
+    static String preview(PhoneSettings.Way settings, ReceiverServices services, Notification one) {
+        if (settings.way() == WayKind.CALL) {
             return CallText.GREETING
                     + CallText.sentences(new Summary(1, 0, List.of(one.alert())), settings.zone())
-                    + (takesAnswers ? CallText.KEYS : "");
+                    + (settings.phone().takesAnswers() ? CallText.KEYS : "");
         }
+        SmsText sms = smsText(settings, services);
         return asks(one)
                 ? sms.of(one)
                 : sms.ofNotices(List.of(one), services.now().get());
@@ -121,8 +134,7 @@ public final class PhoneReceiver implements Receiver {
     }
 
     private Future<DeliveryResult> deliver(List<Notification> notifications) {
-        return services.ways()
-                .number(settings.person())
+        return ways.number(settings.person())
                 .compose(number -> number.isEmpty()
                         ? skipped(settings.person() + " has no confirmed phone number")
                         : deliver(notifications, number.get()))
@@ -270,9 +282,7 @@ public final class PhoneReceiver implements Receiver {
     }
 
     private Future<Void> tell(String text) {
-        return services.ways()
-                .tellElsewhere(settings.person(), settings.way(), text)
-                .otherwiseEmpty();
+        return ways.tellElsewhere(settings.person(), settings.way(), text).otherwiseEmpty();
     }
 
     private static Future<DeliveryResult> skipped(String why) {

@@ -2,6 +2,7 @@ package io.tocsin.notify.phone;
 
 import io.tocsin.model.Loopback;
 import io.tocsin.model.WayKind;
+import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WayServiceSettings;
 import io.tocsin.notify.WaySettings;
 import java.net.URI;
@@ -25,10 +26,18 @@ public record PhoneSettings(Account account, String link, int callsPerHour, int 
         this(account, link, callsPerHour, smsPerHour, link);
     }
 
-    /** The settings of a {@link PhoneProvider}; {@link PhoneProviders} makes it from them. */
+    /** The settings of a {@link PhoneProvider}. */
     public interface Account {
         /** The base address of its API. */
         String api();
+
+        /**
+         * Creates the provider.
+         *
+         * @param callbacks the URL at which it reaches Tocsin; null for none
+         * @throws IllegalArgumentException naming the config key, if its address is invalid or not allowed
+         */
+        PhoneProvider provider(String callbacks, ReceiverServices services);
 
         /** Whether it has a number to call from. */
         default boolean calls() {
@@ -44,6 +53,15 @@ public record PhoneSettings(Account account, String link, int callsPerHour, int 
     /** Whether the provider can send keys, replies and reports: an address of this host serves a provider on this host only. */
     public boolean takesAnswers() {
         return callbackUrl != null && (!isLoopback(callbackUrl) || isLoopback(account.api()));
+    }
+
+    PhoneProvider provider(ReceiverServices services) {
+        return account.provider(callbackUrl == null ? null : callbackUrl + PhoneKind.CALLBACK_PATH, services);
+    }
+
+    @Override
+    public boolean hasAnswerLink() {
+        return link != null;
     }
 
     static boolean isLoopback(String url) {

@@ -7,7 +7,6 @@ import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
-import io.tocsin.notify.Answer;
 import io.tocsin.notify.Backoff;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.DeliveryResult;
@@ -20,7 +19,6 @@ import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.Clock;
 import java.time.Duration;
@@ -130,8 +128,9 @@ public final class SlackAnswerVerticle extends VerticleBase {
     }
 
     /** Completes at once: Slack waits for 3 seconds only. */
-    private Future<Void> receive(Buffer body, String signature, String timestamp) {
-        SlackRequest request = new SlackRequest(timestamp, signature, body);
+    private Future<Callback.Response> receive(Callback.Request received) {
+        SlackRequest request = new SlackRequest(
+                received.header("X-Slack-Request-Timestamp"), received.header("X-Slack-Signature"), received.body());
         Optional<String> problem = request.problem(clock.instant());
         if (problem.isPresent()) {
             return Refusals.failed(Failure.UNAUTHENTICATED, problem.get());
@@ -154,7 +153,8 @@ public final class SlackAnswerVerticle extends VerticleBase {
         }
 
         SlackClick.of(payload.get()).ifPresent(click -> answer(click, signed));
-        return Future.succeededFuture();
+        // Slack would show a body to the person
+        return Future.succeededFuture(Callback.Response.EMPTY);
     }
 
     private void answer(SlackClick click, List<App> signed) {
@@ -167,7 +167,7 @@ public final class SlackAnswerVerticle extends VerticleBase {
                 .orElse(signed.get(0));
         ReceiverAnswer answer = new ReceiverAnswer(
                 app.settings.name(),
-                Answer.Way.SLACK,
+                SlackKind.BUTTON,
                 click.button().answer(),
                 click.alertId(),
                 click.user(),

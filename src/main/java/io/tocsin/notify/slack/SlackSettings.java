@@ -72,7 +72,7 @@ public record SlackSettings(
 
     @Override
     public String type() {
-        return "slack";
+        return SlackKind.NAME;
     }
 
     /** Slack accepts one message a second for each webhook or channel: https://docs.slack.dev/apis/web-api/rate-limits. */

@@ -180,7 +180,18 @@ public record WebhookSettings(
 
     @Override
     public String type() {
-        return "webhook";
+        return WebhookKind.NAME;
+    }
+
+    @Override
+    public String serviceName() {
+        return preset == null ? name : preset;
+    }
+
+    /** The scheme, the host and the port. */
+    @Override
+    public String serverIdentity() {
+        return url.reveal().strip().replaceFirst("(?s)(//[^/?#]*).*", "$1").toLowerCase(Locale.ROOT);
     }
 
     /** A service that repeats messages needs the acknowledgement and the end of each alert, and at once. */

@@ -6,7 +6,6 @@ import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tokens;
 import io.tocsin.notify.Endpoint;
-import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
@@ -30,7 +29,7 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
 
     private static final Duration REFRESH = Duration.ofSeconds(30);
 
-    private final Supplier<List<ReceiverSettings>> receivers;
+    private final Supplier<List<PushWaySettings>> receivers;
     private final DeviceStore store;
     private final DeviceRegistry registry;
     private final TimerClock clock;
@@ -39,10 +38,10 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
     /**
      * For one member.
      *
-     * @param receivers those in force, among which are the ways of people
+     * @param receivers those in force, one for each person
      */
     public DeviceVerticle(
-            Supplier<List<ReceiverSettings>> receivers,
+            Supplier<List<PushWaySettings>> receivers,
             DeviceStore store,
             TimerClock clock,
             Ways ways,
@@ -84,9 +83,8 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
     /** Empty for a name that has no way {@code push}. */
     private Optional<WebPushSettings> settings(String person) {
         return receivers.get().stream()
-                .filter(one ->
-                        one instanceof PushWaySettings way && way.person().equals(person))
-                .map(way -> ((PushWaySettings) way).push())
+                .filter(way -> way.person().equals(person))
+                .map(PushWaySettings::push)
                 .findAny();
     }
 

@@ -12,6 +12,7 @@ import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webpush.PushDevices.Subscription;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.PlainText;
+import io.tocsin.oncall.service.Ways;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,11 +39,11 @@ public final class WebPushReceiver implements Receiver {
     private final Map<Subscription, DeviceClient> clients = new HashMap<>();
 
     /** For one person. */
-    public WebPushReceiver(PushWaySettings settings, ReceiverServices services) {
+    public WebPushReceiver(PushWaySettings settings, ReceiverServices services, DeviceStore store, Ways ways) {
         this.settings = settings;
         this.services = services;
-        this.store = services.devices();
-        this.registry = new DeviceRegistry(store, services.ways());
+        this.store = store;
+        this.registry = new DeviceRegistry(store, ways);
         this.composer = new PushComposer(
                 new Wording(settings.name(), settings.wording(), MessageLinks.of(null)), services.answerPaths());
     }

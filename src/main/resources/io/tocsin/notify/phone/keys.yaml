@@ -1,5 +1,5 @@
 # The keys of calls and SMS. The head of io/tocsin/config/keys.yaml explains the attributes.
-before: maintenance
+before: push
 keys:
   phone:
     about: Calls and SMS to the people under oncall.people.

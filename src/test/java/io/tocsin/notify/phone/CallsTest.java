@@ -109,7 +109,7 @@ class CallsTest {
         assertThat(call.press("1")).isEqualTo("Acknowledged. Goodbye.");
 
         assertThat(phone.answers).singleElement().satisfies(answer -> {
-            assertThat(answer.way()).isEqualTo(Answer.Way.CALL);
+            assertThat(answer.way()).isEqualTo(new Answer.Way("call", true));
             assertThat(answer.actor()).isEqualTo("ann");
         });
         assertThat(lastDetail(phone.awaitResult("n1", 1))).isEqualTo("the call was taken, key 1");

@@ -27,10 +27,10 @@ import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.notify.Answer;
+import io.tocsin.notify.Callback;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DispatchVerticle;
 import io.tocsin.notify.ReceiverAnswer;
-import io.tocsin.notify.ReceiverFactory;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
@@ -69,7 +69,7 @@ import java.util.stream.Stream;
 final class PhoneFixture implements AutoCloseable {
     static final String ANN = "+436641234567";
     static final String LINK = "https://tocsin.example.org";
-    static final String WEBHOOK = LINK + PhoneCallbacks.PATH;
+    static final String WEBHOOK = LINK + PhoneKind.CALLBACK_PATH;
 
     private static final Duration POLL = Duration.ofSeconds(5);
 
@@ -134,24 +134,26 @@ final class PhoneFixture implements AutoCloseable {
     PhoneFixture start(PhoneSettings phone) {
         settings = new PhoneSettings.Way(phone, "ann", way, ZoneOffset.UTC);
         var other = new PhoneSettings.Way(settings.phone(), "abe", way, ZoneOffset.UTC);
-        answering = vertx.deployVerticle(
-                        new PhoneAnswerVerticle(List.of(settings, other), member(), ports.answers, ports.phone))
+        answering = vertx.deployVerticle(new PhoneAnswerVerticle(
+                        List.of(settings, other), services(), logs(), new People(), ports.answers, ports.phone))
                 .await();
         dispatch();
         return this;
     }
 
-    private ReceiverServices member() {
+    private ReceiverServices services() {
         return ReceiverServices.of(new Connector(vertx), clock::instant)
-                .answeredAt(one -> Optional.of("/answer/" + "t".repeat(85)))
-                .reaching(new People())
-                .calling(alone == null ? new PhoneLogs(vertx, store.phone(), ports.queries, clock) : alone);
+                .answeredAt(one -> Optional.of("/answer/" + "t".repeat(85)));
+    }
+
+    private PhoneLogs logs() {
+        return alone == null ? new PhoneLogs(vertx, store.phone(), ports.queries, clock) : alone;
     }
 
     private void dispatch() {
         dispatching = vertx.deployVerticle(new DispatchVerticle(
                         settings,
-                        ReceiverFactory.of(settings, member()),
+                        new PhoneReceiver(settings, services(), logs(), new People()),
                         store.outbox(),
                         dispatcherClock,
                         new SimpleMeterRegistry(),
@@ -162,8 +164,9 @@ final class PhoneFixture implements AutoCloseable {
     /** Sends a text that is about no alert. */
     Future<DeliveryResult> send(PlainText text) {
         Promise<DeliveryResult> result = Promise.promise();
-        vertx.runOnContext(
-                go -> ReceiverFactory.of(settings, member()).deliver(text).onComplete(result));
+        vertx.runOnContext(go -> new PhoneReceiver(settings, services(), logs(), new People())
+                .deliver(text)
+                .onComplete(result));
         return result.future();
     }
 
@@ -176,8 +179,7 @@ final class PhoneFixture implements AutoCloseable {
     private TwilioWebhooks.Response receive(SignedRequest request) {
         MultiMap headers = MultiMap.caseInsensitiveMultiMap().addAll(request.headers());
         try {
-            var callback =
-                    new PhoneCallbacks.Request(URI.create(request.path()).getRawQuery(), headers, request.body());
+            var callback = new Callback.Request(URI.create(request.path()).getRawQuery(), headers, request.body());
             return new TwilioWebhooks.Response(
                     200, ports.phone.caller().receive(callback).await().body());
         } catch (ReplyException refused) {

@@ -130,7 +130,7 @@ class SendersTest {
         assertThat(twilio.awaitSms(1).body()).contains("Reply ACK or open " + LINK + "/answer/");
         twilio.awaitSms(1).deliver();
         phone.awaitEmptyOutbox();
-        assertThat(twilio.receive("https://hooks.example.org" + PhoneCallbacks.PATH, ANN, "ack"))
+        assertThat(twilio.receive("https://hooks.example.org" + PhoneKind.CALLBACK_PATH, ANN, "ack"))
                 .isEqualTo("Tocsin: Acknowledged.");
     }
 

@@ -16,7 +16,6 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
-import io.tocsin.notify.Answer;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.ReceiverHealth;
 import io.tocsin.notify.SampleNotifications;
@@ -85,7 +84,7 @@ class SmsTest {
         assertThat(phone.answers).isEmpty();
 
         assertThat(reply(" Ack. ")).isEqualTo("Tocsin: Acknowledged: 2 alerts.");
-        assertThat(phone.answers).allMatch(answer -> answer.way() == Answer.Way.SMS);
+        assertThat(phone.answers).allMatch(answer -> answer.way().equals(PhoneKind.REPLY));
         SignedRequest ack =
                 twilio.webhooks().sent().get(twilio.webhooks().sent().size() - 1);
         assertThat(reply("ack")).isEqualTo("Tocsin: No alert waits for your answer.");

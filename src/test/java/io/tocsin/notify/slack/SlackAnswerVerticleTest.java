@@ -112,7 +112,7 @@ class SlackAnswerVerticleTest {
                 .containsExactly(
                         new ReceiverAnswer(
                                 "slack",
-                                Answer.Way.SLACK,
+                                new Answer.Way("slack", false),
                                 Answer.ACK,
                                 alert,
                                 "U012ABC",
@@ -122,7 +122,7 @@ class SlackAnswerVerticleTest {
                                 true),
                         new ReceiverAnswer(
                                 "slack",
-                                Answer.Way.SLACK,
+                                new Answer.Way("slack", false),
                                 Answer.RESOLVE,
                                 alert,
                                 "U099",

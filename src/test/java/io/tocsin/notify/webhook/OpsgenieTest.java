@@ -14,10 +14,10 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
-import io.tocsin.notify.ReceiverFactory;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.TestReceivers;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ class OpsgenieTest {
     }
 
     private DeliveryResult deliver(ReceiverSettings settings, Notification one) {
-        DeliveryResult result = ReceiverFactory.of(settings, ReceiverServices.of(new Connector(vertx), () -> T0))
+        DeliveryResult result = TestReceivers.of(settings, ReceiverServices.of(new Connector(vertx), () -> T0))
                 .deliver(one)
                 .await();
         assertThat(result.text()).doesNotContain("SECRETMARK");

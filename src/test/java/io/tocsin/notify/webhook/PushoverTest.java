@@ -21,9 +21,9 @@ import io.tocsin.notify.DeliveryResult.Retry;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.Receiver;
-import io.tocsin.notify.ReceiverFactory;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.TestReceivers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -77,7 +77,7 @@ class PushoverTest {
                 receivers:
                   %s: {type: webhook, preset: pushover, url: "%s", link: "https://tocsin.example.org", fields: {token: %s, user: %s}}
                 """.formatted(name, pushover.url(), token, user));
-        return ReceiverFactory.of(
+        return TestReceivers.of(
                 ConfigLoader.load(file, Map.of(), Map.of(), Overrides.NONE).settings().receivers().stream()
                         .filter(one -> one.name().equals(name))
                         .findAny()

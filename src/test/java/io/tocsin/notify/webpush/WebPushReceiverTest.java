@@ -90,9 +90,9 @@ class WebPushReceiverTest {
                 new PushWaySettings("ann", ZoneOffset.UTC, settings),
                 ReceiverServices.of(new Connector(vertx), () -> now)
                         .answeredAt(one -> Optional.of("/answer/token")
-                                .filter(any -> one.alert().open()))
-                        .reaching(people)
-                        .pushingTo(store));
+                                .filter(any -> one.alert().open())),
+                store,
+                people);
     }
 
     private FakePushService.Device subscribe(String name) {

@@ -10,8 +10,8 @@ import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.notify.ReceiverAnswers;
-import io.tocsin.notify.phone.PhoneCallbacks;
 import io.tocsin.notify.webpush.PushDevices;
+import io.tocsin.notify.webpush.WebPushKind;
 import io.tocsin.oncall.service.OnCallPorts;
 import io.tocsin.oncall.service.OnCallRequests;
 import io.tocsin.oncall.service.TestMessages;
@@ -38,7 +38,7 @@ public final class TestPorts {
     public final Port<TestMessages> testMessages;
     public final Port<Callback> slack;
     public final Port<Callback> pagerDuty;
-    public final Port<PhoneCallbacks> phone;
+    public final Port<Callback> phone;
     public final Port<ReceiverAnswers> answers;
     public final Port<StatusReport> receivers;
     public final Port<PushDevices> pushDevices;
@@ -64,12 +64,12 @@ public final class TestPorts {
         ways = all.onCall().ways();
         wayRequests = all.onCall().wayRequests();
         testMessages = all.onCall().testMessages();
-        slack = all.notifiers().slack();
-        pagerDuty = all.notifiers().pagerDuty();
-        phone = all.notifiers().phone();
+        slack = all.notifiers().callback("slack");
+        pagerDuty = all.notifiers().callback("pagerduty");
+        phone = all.notifiers().callback("phone");
         answers = all.notifiers().answers();
         receivers = all.notifiers().receivers();
-        pushDevices = all.notifiers().pushDevices();
+        pushDevices = WebPushKind.devices(all.notifiers());
         targets = all.targets();
         rules = all.rules();
     }

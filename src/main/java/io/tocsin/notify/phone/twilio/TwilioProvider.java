@@ -3,15 +3,16 @@ package io.tocsin.notify.phone.twilio;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tocsin.bus.Failure;
+import io.tocsin.model.Event;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tokens;
 import io.tocsin.model.WayKind;
+import io.tocsin.notify.Callback;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
-import io.tocsin.notify.phone.PhoneCallbacks;
 import io.tocsin.notify.phone.PhoneProvider;
 import io.tocsin.platform.call.Refusals;
 import io.vertx.core.Future;
@@ -48,7 +49,7 @@ public final class TwilioProvider implements PhoneProvider {
     /**
      * For one account.
      *
-     * @param callbacks the address at which Twilio reaches {@link PhoneCallbacks#PATH}; null if it does not
+     * @param callbacks the address at which Twilio reaches {@link Callback#PATH}; null if it does not
      * @throws IllegalArgumentException if the address of the API is not allowed
      */
     public TwilioProvider(TwilioSettings settings, String callbacks, ReceiverServices services) {
@@ -180,7 +181,7 @@ public final class TwilioProvider implements PhoneProvider {
     }
 
     @Override
-    public Event read(PhoneCallbacks.Request request) {
+    public Event read(Callback.Request request) {
         Map<String, String> form = TwilioSignature.verified(request, callbacks, settings.authToken());
         String query = request.query() == null ? "" : request.query();
         String token = query.startsWith(TOKEN) ? query.substring(TOKEN.length()) : null;
@@ -211,7 +212,7 @@ public final class TwilioProvider implements PhoneProvider {
     }
 
     @Override
-    public PhoneCallbacks.Response say(String text, String token) {
+    public Callback.Response say(String text, String token) {
         return twiml(turn(text, token, Duration.ofSeconds(5)));
     }
 
@@ -230,7 +231,7 @@ public final class TwilioProvider implements PhoneProvider {
     }
 
     @Override
-    public PhoneCallbacks.Response respond(String text) {
+    public Callback.Response respond(String text) {
         // a line break is the only control character of an SMS
         return twiml(text == null ? "" : "<Message>" + Text.html(text.replace('\n', ' ')) + "</Message>");
     }
@@ -243,8 +244,8 @@ public final class TwilioProvider implements PhoneProvider {
         return Text.html(callbacks + "?" + TOKEN + token);
     }
 
-    private static PhoneCallbacks.Response twiml(String verbs) {
-        return new PhoneCallbacks.Response(
+    private static Callback.Response twiml(String verbs) {
+        return new Callback.Response(
                 "text/xml; charset=utf-8",
                 "<?xml version=\"1.0\" encoding=\"UTF-8\"?><Response>" + verbs + "</Response>");
     }

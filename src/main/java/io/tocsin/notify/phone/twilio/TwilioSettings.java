@@ -1,6 +1,8 @@
 package io.tocsin.notify.phone.twilio;
 
 import io.tocsin.model.Secret;
+import io.tocsin.notify.ReceiverServices;
+import io.tocsin.notify.phone.PhoneProvider;
 import io.tocsin.notify.phone.PhoneSettings;
 
 /**
@@ -28,6 +30,11 @@ public record TwilioSettings(
     /** With one number for calls and SMS, and without an API key. */
     public TwilioSettings(String accountSid, Secret authToken, String from, String api) {
         this(accountSid, authToken, from, api, null, null, null, null);
+    }
+
+    @Override
+    public PhoneProvider provider(String callbacks, ReceiverServices services) {
+        return new TwilioProvider(this, callbacks, services);
     }
 
     @Override

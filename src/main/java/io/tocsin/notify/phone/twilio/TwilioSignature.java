@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Secret;
-import io.tocsin.notify.phone.PhoneCallbacks;
+import io.tocsin.notify.Callback;
 import io.tocsin.platform.call.Refusals;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -32,7 +32,7 @@ final class TwilioSignature {
      * @param url the configured address without a query; headers that a proxy or a client sets do not count
      * @throws io.vertx.core.eventbus.ReplyException a refusal, otherwise
      */
-    static Map<String, String> verified(PhoneCallbacks.Request request, String url, Secret token) {
+    static Map<String, String> verified(Callback.Request request, String url, Secret token) {
         String found = request.headers().get(HEADER);
         if (found == null) {
             throw Refusals.of(Failure.UNAUTHENTICATED, HEADER + ": is missing; Twilio signs each request");

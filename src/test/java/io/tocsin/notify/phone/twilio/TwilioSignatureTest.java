@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.model.Secret;
-import io.tocsin.notify.phone.PhoneCallbacks;
+import io.tocsin.notify.Callback;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the example that Twilio publishes. */
 class TwilioSignatureTest {
-    private static final PhoneCallbacks.Request EXAMPLE = new PhoneCallbacks.Request(
+    private static final Callback.Request EXAMPLE = new Callback.Request(
             "foo=1&bar=2",
             MultiMap.caseInsensitiveMultiMap().add("x-twilio-signature", "RSOYDt4T1cUTdK1PDd93/VVr8B8="),
             Buffer.buffer(

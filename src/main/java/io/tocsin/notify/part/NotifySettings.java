@@ -1,6 +1,7 @@
-package io.tocsin.notify;
+package io.tocsin.notify.part;
 
 import io.tocsin.connect.ProxySettings;
+import io.tocsin.notify.ReceiverSettings;
 import java.util.List;
 
 /**

@@ -1,4 +1,4 @@
-package io.tocsin.notify;
+package io.tocsin.notify.part;
 
 import io.tocsin.bus.AlertJson;
 import io.tocsin.connect.Connector;
@@ -6,6 +6,10 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.notify.ReceiverKind;
+import io.tocsin.notify.ReceiverKinds;
+import io.tocsin.notify.ReceiverServices;
+import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.template.SampleAlert;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -24,7 +28,8 @@ public final class MessagePreview {
      *
      * @param alert as the API describes it; null for an invented one
      */
-    public static Map<String, String> of(List<ReceiverSettings> receivers, JsonObject alert, Instant now) {
+    public static Map<String, String> of(
+            ReceiverKinds kinds, List<ReceiverSettings> receivers, JsonObject alert, Instant now) {
         Alert shown = alert == null ? SampleAlert.firing(now) : AlertJson.decode(alert);
         Vertx vertx = Vertx.vertx();
         try {
@@ -32,13 +37,17 @@ public final class MessagePreview {
                     .answeredAt(notification -> shown.open() ? Optional.of("/answer/TOKEN") : Optional.empty());
             Map<String, String> messages = new LinkedHashMap<>();
             for (ReceiverSettings settings : receivers) {
-                Receiver receiver = ReceiverFactory.of(settings, services);
-                messages.put(settings.name(), receiver.preview(notification(shown, settings.name())));
+                messages.put(settings.name(), preview(kinds.of(settings), settings, services, shown));
             }
             return messages;
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();
         }
+    }
+
+    private static <S extends ReceiverSettings> String preview(
+            ReceiverKind<S> kind, ReceiverSettings settings, ReceiverServices services, Alert alert) {
+        return kind.preview(kind.settingsClass().cast(settings), services, notification(alert, settings.name()));
     }
 
     private static Notification notification(Alert alert, String receiver) {

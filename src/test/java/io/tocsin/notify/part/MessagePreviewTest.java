@@ -1,11 +1,14 @@
-package io.tocsin.notify;
+package io.tocsin.notify.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.AlertJson;
+import io.tocsin.config.Kinds;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
+import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.mail.MailSettings;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
@@ -56,7 +59,8 @@ class MessagePreviewTest {
 
     private static Map<String, String> preview(WordingSettings wording) {
         JsonObject alert = AlertJson.encode(SampleNotifications.alert("n1", Severity.CRITICAL, AlertState.FIRING, 1));
-        Map<String, String> messages = MessagePreview.of(receivers(wording), alert, SampleNotifications.T0);
+        Map<String, String> messages =
+                MessagePreview.of(Kinds.RECEIVERS, receivers(wording), alert, SampleNotifications.T0);
         assertThat(messages.values()).noneMatch(message -> message.contains("SECRETMARK"));
         return messages;
     }
@@ -89,14 +93,14 @@ class MessagePreviewTest {
     @Test
     void mailNamesTheChoiceThatTheLinkLeadsTo() {
         MailSettings mail = mail("https://tocsin.example.org", WordingSettings.BUILT_IN);
-        assertThat(MessagePreview.of(List.of(mail), null, SampleNotifications.T0)
+        assertThat(MessagePreview.of(Kinds.RECEIVERS, List.of(mail), null, SampleNotifications.T0)
                         .get("mail"))
                 .contains("\nAcknowledge or silence: https://tocsin.example.org/answer/TOKEN\n");
     }
 
     @Test
     void withoutAnAlertAnInventedOneIsShown() {
-        assertThat(MessagePreview.of(receivers(WordingSettings.BUILT_IN), null, SampleNotifications.T0)
+        assertThat(MessagePreview.of(Kinds.RECEIVERS, receivers(WordingSettings.BUILT_IN), null, SampleNotifications.T0)
                         .get("mail"))
                 .contains("n1: memory at 96 %", "Critical since 13:30 UTC");
     }

@@ -1,4 +1,4 @@
-package io.tocsin.notify;
+package io.tocsin.notify.part;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.connect.Connector;
@@ -8,32 +8,33 @@ import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Notification;
 import io.tocsin.model.WayKind;
-import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.notify.DailyQuota;
+import io.tocsin.notify.DispatchVerticle;
+import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.KindContext;
+import io.tocsin.notify.NotifyCalls;
+import io.tocsin.notify.Receiver;
+import io.tocsin.notify.ReceiverCounters;
+import io.tocsin.notify.ReceiverHealth;
+import io.tocsin.notify.ReceiverKinds;
+import io.tocsin.notify.ReceiverServices;
+import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.notify.ReceiverStatusVerticle;
+import io.tocsin.notify.TestMessageVerticle;
+import io.tocsin.notify.WaySettings;
+import io.tocsin.notify.WayUpkeepVerticle;
 import io.tocsin.notify.health.ContactMethods;
 import io.tocsin.notify.health.ReceiverHealthReporter;
-import io.tocsin.notify.pagerduty.IncidentKeys;
-import io.tocsin.notify.pagerduty.PagerDutyAnswerVerticle;
-import io.tocsin.notify.pagerduty.PagerDutySettings;
-import io.tocsin.notify.phone.PhoneAnswerVerticle;
-import io.tocsin.notify.phone.PhoneLogs;
-import io.tocsin.notify.phone.PhoneSettings;
-import io.tocsin.notify.slack.SlackAnswerVerticle;
-import io.tocsin.notify.slack.SlackSettings;
-import io.tocsin.notify.webpush.DeviceStore;
-import io.tocsin.notify.webpush.DeviceVerticle;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.Recipients;
-import io.tocsin.oncall.service.OnCallPorts;
+import io.tocsin.oncall.service.Ways;
+import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.StartFailure;
-import io.tocsin.store.DocumentKind;
+import io.tocsin.serve.Routes;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,29 +43,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Deploys a dispatcher for each receiver, and the verticles that take what people answer at the services. {@link #apply} runs at
+ * Deploys a dispatcher for each receiver, and the routes and verticles of the kinds of receiver. {@link #apply} runs at
  * the start and at each reload, and touches only what has changed. Its methods block, and are called one at a time.
  */
-public final class Notifiers implements io.tocsin.platform.call.AppliancePart<NotifySettings> {
+public final class NotifyPart implements AppliancePart<NotifySettings> {
     private final Vertx vertx;
     private final Store store;
     private final Membership members;
     private final Ownership ownership;
-    private final NotifyPorts ports;
-    private final MonitorPorts monitor;
-    private final OnCallPorts people;
+    private final ReceiverKinds kinds;
+    private final NotifyCalls calls;
+    private final Routes routes;
     private final ApplianceClock clock;
     private final MeterRegistry registry;
     private final Function<Notification, Optional<String>> answerPaths;
-    private final DeviceStore devices;
     private final OnCall onCall;
-    private final PhoneLogs phoneLogs;
-    private final Deployments delivering = new Deployments();
-    private final Deployments answering = new Deployments();
+    private final Deployments delivering;
+    private final Deployments answering;
+    private final Deployments ofKinds;
     private final Map<ReceiverSettings.DailyLimit, DailyQuota> quotas = new HashMap<>();
 
     /** By the name of the receiver; also those of removed receivers, until they are {@linkplain #stop stopped}. */
@@ -73,67 +72,102 @@ public final class Notifiers implements io.tocsin.platform.call.AppliancePart<No
     private volatile List<String> names = List.of();
     private volatile List<ReceiverSettings> configured = List.of();
     private volatile ContactMethods methods;
-    private volatile SlackAnswerVerticle slackAnswers;
     private volatile WayUpkeepVerticle wayUpkeep;
+    private RunningKinds running;
     private ReceiverHealthReporter health;
     private ReceiverStatusVerticle status;
     private TestMessageVerticle tests;
     private ProxySettings proxies;
-    private Connector connector;
+    private volatile Connector connector;
 
     /** A deployed dispatcher, and what its receiver was made of. */
     private record Dispatcher(DispatchVerticle verticle, ReceiverSettings settings, ProxySettings proxies) {}
 
-    /** The ports that the notifiers serve or call. */
-    public record Calls(NotifyPorts own, MonitorPorts monitor, OnCallPorts people) {}
+    /**
+     * The member that the part runs on.
+     *
+     * @param vertx runs its verticles
+     * @param store has the outbox, and the state of the kinds
+     * @param members decide which of them delivers to a receiver
+     * @param clock the time and its timers
+     * @param registry takes its metrics
+     */
+    public record Member(Vertx vertx, Store store, Membership members, ApplianceClock clock, MeterRegistry registry) {}
 
-    public Notifiers(
-            Vertx vertx,
-            Store store,
-            Membership members,
-            Calls calls,
-            ApplianceClock clock,
-            MeterRegistry registry,
+    /**
+     * Creates the part; nothing runs before {@link #start}.
+     *
+     * @param routes the table of the API, to which the callbacks of the kinds are added
+     * @param answerPaths see {@link ReceiverServices#answerPaths}
+     * @param onCall the people and rotas in force
+     */
+    public NotifyPart(
+            Member member,
+            ReceiverKinds kinds,
+            NotifyCalls calls,
+            Routes routes,
             Function<Notification, Optional<String>> answerPaths,
             OnCall onCall) {
-        this.onCall = onCall;
-        this.vertx = vertx;
-        this.store = store;
-        this.members = members;
+        this.vertx = member.vertx();
+        this.store = member.store();
+        this.members = member.members();
         this.ownership = members.ownership();
-        this.ports = calls.own();
-        this.monitor = calls.monitor();
-        this.people = calls.people();
-        this.clock = clock;
-        this.registry = registry;
+        this.clock = member.clock();
+        this.registry = member.registry();
+        this.kinds = kinds;
+        this.calls = calls;
+        this.routes = routes;
+        this.onCall = onCall;
         this.answerPaths = answerPaths;
-        this.devices = new DeviceStore(vertx, store.documents(DocumentKind.PUSH));
-        this.phoneLogs = new PhoneLogs(vertx, store.phone(), monitor.queries(), clock);
-        delivering.on(vertx);
-        answering.on(vertx);
+        delivering = new Deployments(vertx);
+        answering = new Deployments(vertx);
+        ofKinds = new Deployments(vertx);
     }
 
     /** Deploys what every configuration has, then what this one has. */
+    @Override
     public void start(NotifySettings settings) throws StartFailure {
         health = ReceiverHealthReporter.start(
                 vertx, settings.healthCluster(), settings.healthNode(), clock, registry, ownership::deliversTo);
-        health.follow(this::contactMethods, people.ways().caller());
+        Ways ways = calls.people().ways().caller();
+        health.follow(this::contactMethods, ways);
+        Ways screened = health.screening(ways);
+        running = new RunningKinds(
+                kinds,
+                kind -> new KindContext(
+                        vertx,
+                        clock,
+                        store,
+                        ownership::deliversTo,
+                        calls,
+                        screened,
+                        calls.own().callback(kind)));
+        routes.add(kinds.routes(calls.own(), registry, clock));
         connect(settings.proxies());
         status = new ReceiverStatusVerticle(
-                        List.of(), members.memberName(), ownership.self(), ownership::members, ports.receivers())
+                        List.of(),
+                        members.memberName(),
+                        ownership.self(),
+                        ownership::members,
+                        calls.own().receivers())
                 .withContactHealth(health::ofContactMethod);
-        tests = new TestMessageVerticle(List.of(), testServices(), people.testMessages()).onAccepted(this::tested);
+        tests = new TestMessageVerticle(
+                        List.of(),
+                        one -> running.create(one, unfencedServices()),
+                        screened,
+                        clock::followedInstant,
+                        calls.people().testMessages())
+                .onAccepted(this::tested);
         ownership.onChange(this::recheck);
         apply(settings);
         answering.deploy(status);
         answering.deploy(tests);
-        answering.deploy(
-                new DeviceVerticle(this::inForce, devices, clock, people.ways().caller(), ports.pushDevices()));
         ownership.onChange(() -> health.endLeftovers(store.history()));
         health.endLeftovers(store.history());
     }
 
     /** Puts the receivers of a configuration in force. The dispatcher of one that it lacks goes on until {@link #stop}. */
+    @Override
     public void apply(NotifySettings settings) throws StartFailure {
         connect(settings.proxies());
         List<String> former = names;
@@ -145,8 +179,8 @@ public final class Notifiers implements io.tocsin.platform.call.AppliancePart<No
         former.stream().filter(name -> !names.contains(name)).forEach(health::forget);
         status.replace(
                 names.stream().map(name -> dispatchers.get(name).verticle()).toList());
-        tests.replace(settings.receivers(), testServices());
-        takeAnswers(settings);
+        tests.replace(settings.receivers());
+        running.apply(settings.receivers(), unfencedServices(), ofKinds);
         boolean hasWays = names.stream().anyMatch(WayKind::isWay);
         answering.keep("ways", hasWays ? "any" : null, () -> {
             wayUpkeep = new WayUpkeepVerticle(store.outbox(), clock, this::keepWaysReady);
@@ -165,14 +199,6 @@ public final class Notifiers implements io.tocsin.platform.call.AppliancePart<No
                 .map(dispatchers::get)
                 .filter(Objects::nonNull)
                 .forEach(one -> one.verticle().wake());
-    }
-
-    private List<ReceiverSettings> inForce() {
-        return names.stream()
-                .map(dispatchers::get)
-                .filter(Objects::nonNull)
-                .map(Dispatcher::settings)
-                .toList();
     }
 
     /** Stops the dispatcher of a receiver that was removed, if it has one. */
@@ -205,7 +231,7 @@ public final class Notifiers implements io.tocsin.platform.call.AppliancePart<No
                 && former.proxies().equals(proxies)) {
             return;
         }
-        Receiver receiver = ReceiverFactory.of(settings, services(name));
+        Receiver receiver = running.create(settings, services(name));
         DailyQuota quota = settings.dailyLimit()
                 .map(limit -> quotas.computeIfAbsent(limit, DailyQuota::new))
                 .orElse(null);
@@ -220,7 +246,7 @@ public final class Notifiers implements io.tocsin.platform.call.AppliancePart<No
         DispatchVerticle verticle = new DispatchVerticle(
                         name, settings, receiver, store.outbox(), clock, registry, this::report)
                 .sendingWhen(() -> ownership.deliversTo(name), shared)
-                .figuresFrom(monitor.queries())
+                .figuresFrom(calls.monitor().queries())
                 .limitedBy(quota)
                 .succeeding(() -> formerNames(name))
                 .contactMethodWhen(
@@ -254,18 +280,12 @@ public final class Notifiers implements io.tocsin.platform.call.AppliancePart<No
                 clock::followedInstant,
                 fence,
                 alertId -> store.outbox().progress(receiver, alertId),
-                answerPaths,
-                health.screening(people.ways().caller()),
-                devices,
-                phoneLogs);
+                answerPaths);
     }
 
-    private ReceiverServices testServices() {
-        return ReceiverServices.of(connector, clock::followedInstant)
-                .answeredAt(answerPaths)
-                .reaching(health.screening(people.ways().caller()))
-                .pushingTo(devices)
-                .calling(phoneLogs);
+    /** For what any member may send, such as a test message. */
+    private ReceiverServices unfencedServices() {
+        return ReceiverServices.of(connector, clock::followedInstant).answeredAt(answerPaths);
     }
 
     /** A removed receiver or unused way that fails raises no alert. */
@@ -299,58 +319,13 @@ public final class Notifiers implements io.tocsin.platform.call.AppliancePart<No
         if (upkeep != null) {
             upkeep.recheck();
         }
-        SlackAnswerVerticle slack = slackAnswers;
-        if (slack != null) {
-            slack.recheck();
-        }
-    }
-
-    /** Takes what people answer at the services of receivers. */
-    private void takeAnswers(NotifySettings settings) throws StartFailure {
-        List<SlackSettings> slack = ofType(settings, SlackSettings.class, one -> one.answers() != null);
-        answering.keep("slack", slack.isEmpty() ? null : List.of(slack, proxies), () -> {
-            slackAnswers = new SlackAnswerVerticle(
-                    slack, connector, serviceTime(), ownership::deliversTo, ports.slack(), ports.answers());
-            return slackAnswers;
-        });
-        slackAnswers = slack.isEmpty() ? null : slackAnswers;
-        List<PagerDutySettings> pagerDuty = ofType(settings, PagerDutySettings.class, one -> one.answers() != null);
-        answering.keep(
-                "pagerduty",
-                pagerDuty.isEmpty() ? null : List.of(pagerDuty, proxies),
-                () -> new PagerDutyAnswerVerticle(
-                        pagerDuty,
-                        new IncidentKeys(vertx, store.serviceIncidents(), connector, clock),
-                        () -> Duration.between(clock.followedInstant(), clock.instant()),
-                        ports.pagerDuty(),
-                        monitor.queries(),
-                        ports.answers(),
-                        monitor.commands()));
-        List<PhoneSettings.Way> phones =
-                ofType(settings, PhoneSettings.Way.class, one -> one.phone().takesAnswers());
-        answering.keep(
-                "phone",
-                phones.isEmpty() ? null : phones,
-                () -> new PhoneAnswerVerticle(phones, testServices(), ports.answers(), ports.phone()));
-    }
-
-    /** The time as other services have it; may go backward. */
-    private Clock serviceTime() {
-        return ((InstantSource) clock::followedInstant).withZone(ZoneOffset.UTC);
-    }
-
-    private static <T extends ReceiverSettings> List<T> ofType(
-            NotifySettings settings, Class<T> type, Predicate<T> which) {
-        return settings.receivers().stream()
-                .filter(type::isInstance)
-                .map(type::cast)
-                .filter(which)
-                .toList();
+        running.membersChanged();
     }
 
     /** Takes no more answers; then the dispatchers finish their deliveries, all at the same time. */
     @Override
     public void close() {
+        ofKinds.close();
         answering.close();
         delivering.close();
     }
