@@ -21,6 +21,7 @@
  *   <li>{@link AlertFilter} has the filters of {@code alerts}, {@code ack} and others. {@link AlertSelection} acts on
  *       several alerts.
  *   <li>{@link WatchScreen} draws the screen of {@code watch}, and {@link WatchLines} writes its lines to a pipe.
+ *   <li>{@link RouteCommand} prints the result of {@code route test}.
  *   <li>{@link ReferenceCheck} finds the unknown receivers and actions that {@code check} warns about, and
  *       {@link RotaCheck} the gaps in rotas.
  * </ul>

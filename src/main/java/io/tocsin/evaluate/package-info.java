@@ -8,6 +8,8 @@
  * <ul>
  *   <li>{@link SessionFacts} keeps the facts of a session.
  *   <li>{@link TrendWindow} computes the mean, deviation and slope of a trend.
+ *   <li>{@link StateBlocks} divides the state that outlasts a restart into blocks, and {@link Savable} is one piece of
+ *       it.
  *   <li>{@link TimeOfDayFact}, {@link RecurrenceFacts} and {@link SilentNodeFacts} compute the facts of these names.
  *   <li>{@link SourceTable} decides when the data of a node or check is missing, and when it is gone.
  *   <li>{@link LabelSources} says which source gives a node which labels, and {@link NodeLabelTable} how long they are

@@ -3,6 +3,9 @@
  * a reason when one is given up. It knows no kind of receiver. Each kind has a package below this one, and {@code notify.part} runs
  * the kinds that it is given.
  *
+ * <p>This package may not import {@code api} or {@code config}. It delivers what was decided, so it may not import
+ * {@code monitor.plan} either.
+ *
  * <p>To add a kind:
  *
  * <ol>
@@ -16,5 +19,22 @@
  * </ol>
  *
  * <p>{@code docs/development/write-a-receiver.md} has an example.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Receiver} is what a kind of receiver implements, and {@link DispatchVerticle} sends what is due to one
+ *       receiver.
+ *   <li>{@link DeliveryDecision} decides whether a failed delivery is repeated or given up, and {@link Backoff} how
+ *       long the next attempt waits.
+ *   <li>{@link DeliveryThrottle}, {@link CircuitBreaker} and {@link DailyQuota} limit the rate, the failures and the
+ *       daily number of a receiver.
+ *   <li>{@link NotificationText} has the titles and lines that all receivers share, and the subject of a mail.
+ *       {@link MessageLinks} has the links.
+ *   <li>{@link Answer} lists the responses that people can give, with their captions.
+ *   <li>{@link TargetsByLabel} puts a label into the target of a receiver.
+ *   <li>{@link WebhookClient} has the time limits and statuses of all HTTP receivers.
+ *   <li>{@link TestMessageVerticle} sends test messages, and {@link DispatchMeters} exports the metrics of deliveries.
+ * </ul>
  */
 package io.tocsin.notify;

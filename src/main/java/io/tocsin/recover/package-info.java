@@ -8,7 +8,8 @@
  * <ul>
  *   <li>{@link CommandAction} runs a command, and {@link WebhookAction} sends a request. Each defines what the action
  *       receives.
- *   <li>{@link RecoveryVerticle} runs each action once, and {@link RecoveryReader} reads the settings.
+ *   <li>{@link RecoveryVerticle} runs each action once. {@link RecoveryReader} reads the settings, and
+ *       {@link RecoveryPart} applies them.
  * </ul>
  */
 package io.tocsin.recover;

@@ -13,7 +13,7 @@
  *   <li>{@link Sqlite} and {@link Postgres} connect to the database, and {@link StoreReader} reads the settings.
  *   <li>{@link CoalescedWriter} has the SQL that writes a step, and {@link GroupWriter} checks its epoch.
  *       {@link LeaseClaims} grants a claim.
- *   <li>{@link PackedLife} is the stored form of an alert.
+ *   <li>{@link PackedLife} is the stored form of an alert, and {@link SeriesStates} stores trends and windows.
  *   <li>{@link SqlHistory} lists and filters alerts, {@link SqlStats} computes statistics, and {@link SqlAudit} keeps
  *       the audit log.
  *   <li>{@link Retention} deletes what is too old.

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The pages for developers and the comments of packages name only files, packages and tests that exist. */
+/** The pages for developers and the comments of packages name only files, classes and packages that exist. */
 class ArchitectureDocTest {
     private static final Path PAGES = Path.of("docs/development");
     private static final Path ARCHITECTURE = PAGES.resolve("architecture.md");
@@ -20,8 +22,11 @@ class ArchitectureDocTest {
     private static final String PATH = "([\\w-]+(?:/[\\w.-]+)*(?:/|\\.(?:java|js|css|sql|md|drl|json|yaml)))";
     private static final Pattern PATH_ON_PAGE = Pattern.compile("`" + PATH + "`");
     private static final Pattern PATH_IN_COMMENT = Pattern.compile("\\{@code " + PATH + "}");
-    private static final Pattern CLASS_IN_COMMENT = Pattern.compile("\\{@link ([A-Z]\\w+)[}#]");
+    private static final Pattern CLASS_IN_COMMENT =
+            Pattern.compile("\\{@(?:code|link) (?:io\\.tocsin\\.(?:[a-z]+\\.)*)?([A-Z]\\w*[a-z]\\w*)[}#]");
     private static final Pattern PACKAGE_ON_PAGE = Pattern.compile("(?m)^\\*\\*`([a-z]+)`\\*\\* ");
+    private static final Pattern PACKAGE_IN_COMMENT = Pattern.compile("\\{@code ([a-z]+(?:\\.[a-z]+)*)}");
+    private static final Pattern ABOUT_IMPORTS = Pattern.compile("\\b[Ii]mports?\\b");
     private static final Pattern TEST = Pattern.compile("`(\\w+IT)`");
 
     private static List<String> named(Pattern pattern, String text) {
@@ -57,19 +62,52 @@ class ArchitectureDocTest {
     }
 
     @Test
-    void everyFileInTheCommentOfAPackageExists() throws IOException {
-        List<Path> comments = packageComments();
-        assertThat(comments.stream().flatMap(file -> files(file).stream())).hasSizeGreaterThan(250);
-        assertThat(comments.stream().flatMap(file -> missing(files(file), file)))
+    void everyPathInTheCommentOfAPackageExists() throws IOException {
+        assertThat(namedInComments(PATH_IN_COMMENT)).hasSizeGreaterThan(40);
+        assertThat(packageComments().stream().flatMap(file -> missing(named(PATH_IN_COMMENT, comment(file)), file)))
                 .isEmpty();
     }
 
-    /** The paths that a comment names, and the classes of its package that it links to. */
-    private static List<String> files(Path file) {
-        String text = comment(file);
-        return Stream.concat(
-                        named(PATH_IN_COMMENT, text).stream(),
-                        named(CLASS_IN_COMMENT, text).stream().map(name -> name + ".java"))
+    @Test
+    void everyClassInTheCommentOfAPackageExists() throws IOException {
+        List<String> named = namedInComments(CLASS_IN_COMMENT);
+        assertThat(named).hasSizeGreaterThan(250);
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            Set<String> present =
+                    files.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
+            assertThat(named)
+                    .filteredOn(name -> !present.contains(name + ".java"))
+                    .isEmpty();
+        }
+    }
+
+    private static List<String> namedInComments(Pattern pattern) throws IOException {
+        return packageComments().stream()
+                .flatMap(file -> named(pattern, comment(file)).stream())
+                .toList();
+    }
+
+    /** A package may call its neighbours by their last name. */
+    @Test
+    void everyPackageThatASentenceAboutImportsNamesExists() throws IOException {
+        assertThat(importedFolders(SOURCES.resolve("monitor/alert/package-info.java")))
+                .containsExactly("model");
+        assertThat(packageComments())
+                .allSatisfy(file -> assertThat(importedFolders(file))
+                        .as("in %s", file)
+                        .filteredOn(folder -> Stream.of(
+                                        SOURCES,
+                                        file.getParent(),
+                                        file.getParent().getParent())
+                                .noneMatch(root -> Files.isDirectory(root.resolve(folder))))
+                        .isEmpty());
+    }
+
+    private static List<String> importedFolders(Path file) {
+        return Stream.of(comment(file).split("\\. "))
+                .filter(ABOUT_IMPORTS.asPredicate())
+                .flatMap(sentence -> named(PACKAGE_IN_COMMENT, sentence).stream())
+                .map(name -> name.replace('.', '/'))
                 .toList();
     }
 

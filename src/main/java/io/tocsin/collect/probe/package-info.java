@@ -7,7 +7,7 @@
  * <p>To add a kind of probe, such as {@code redis}:
  *
  * <ol>
- *   <li>Declare its keys in the resource {@code io/tocsin/collect/probe/redis.yaml}, like those in {@code dns.yaml}.
+ *   <li>Declare its keys in a resource of that name beside {@code collect/probe/dns.yaml}, which is an example.
  *   <li>Write the check as a {@code Probe}, and a {@link io.tocsin.collect.probe.ProbeKind} that reads the keys into a record of its
  *       own and creates that check. {@link io.tocsin.collect.probe.DnsProbeKind} is the shortest example.
  *   <li>Add the kind to {@code PROBES} in {@code io.tocsin.config.Kinds}.

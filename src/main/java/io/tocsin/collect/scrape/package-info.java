@@ -9,7 +9,7 @@
  * <p>To add a kind of discovery, such as {@code consul}:
  *
  * <ol>
- *   <li>Declare its keys in the resource {@code io/tocsin/collect/scrape/consul.yaml}, like those in {@code http_sd.yaml}.
+ *   <li>Declare its keys in a resource of that name beside {@code collect/scrape/http_sd.yaml}, which is an example.
  *   <li>Write a {@link io.tocsin.collect.scrape.DiscoveryKind} that reads the keys into a record of its own, and creates a {@code
  *       TargetSource} for each list of targets. {@link io.tocsin.collect.scrape.FileDiscoveryKind} is the shortest example.
  *   <li>Add the kind to {@code DISCOVERIES} in {@code io.tocsin.config.Kinds}.

@@ -10,6 +10,7 @@
  *   <li>{@link ReloadRun} is one reload. {@link RuleReloader} and {@link ConfigReloader} check their files and put them
  *       in force.
  *   <li>{@link Reconfiguration} hands the reloaded settings to the parts.
+ *   <li>{@link RemovedReceivers} keeps a removed receiver running until open alerts have left it.
  *   <li>{@link FormerReceivers} remembers the incidents of receivers that were renamed or removed before a restart.
  * </ul>
  */

@@ -11,6 +11,7 @@
  *   <li>{@link ClusterAssignment} claims and releases clusters as ownership changes, and {@link ClusterRestorer}
  *       restores their monitors.
  *   <li>{@link ReadingReplicator} copies the latest readings to another member for a failover.
+ *   <li>{@link StateSaver} saves trends and windows for a restart or a failover.
  *   <li>{@link RuleRollout} takes a change of the rules through the clusters of a lane.
  *   <li>{@link LaneRecorder} feeds the recording, and {@link LaneMeters} exports the metrics of a lane.
  * </ul>

@@ -1,2 +1,11 @@
-/** The receiver {@code log} and how log lines look: coloured for people, JSON for machines. Imports what {@code notify} may. */
+/**
+ * The receiver {@code log}, which writes each change of an alert to the log. This package imports no other kind of
+ * receiver.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link LogReceiver} writes the line of an alert. The layout of the log is in {@code platform/log/}.
+ * </ul>
+ */
 package io.tocsin.notify.log;

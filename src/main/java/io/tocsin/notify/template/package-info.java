@@ -1,5 +1,12 @@
 /**
- * Templates of messages: what they can write, how values stay text in them, and finding their mistakes. Imports what {@code
- * notify} may, and the template engine.
+ * The templates of messages. This package defines what they can write, keeps values text in them, and finds their
+ * mistakes. It imports no kind of receiver.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link MessageFields} has the fields that templates can use, and {@link TemplateCheck} finds mistakes in a
+ *       template.
+ * </ul>
  */
 package io.tocsin.notify.template;

@@ -1,5 +1,13 @@
 /**
- * The receiver {@code webhook}: any service that takes HTTP requests, by a template. Imports what {@code notify} may, and the
- * template engine.
+ * The receiver {@code webhook}, which sends to any service that takes HTTP requests, by a template. This package
+ * imports no other kind of receiver.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>The message for a known service is a resource such as {@code notify/webhook/ntfy.yaml}. A new one is also named
+ *       in {@link Preset}.
+ *   <li>{@link WebhookReceiver} sends the request and interprets the response, and {@link Signature} signs it.
+ * </ul>
  */
 package io.tocsin.notify.webhook;

@@ -5,6 +5,7 @@
  * <h2>Where things are</h2>
  *
  * <ul>
+ *   <li>{@link OnCallPart} starts the verticles, and applies changed people and rotas.
  *   <li>{@link TakeoverRequest} checks who may override a shift, and for how long. {@link OnCallVerticle} creates and
  *       ends the override.
  *   <li>{@link WayChanges} lets a person choose and test contact methods, and confirm a number.
