@@ -20,6 +20,7 @@ public final class ApplianceClock extends TimerClock {
     private volatile AgreedClock agreed;
     private volatile TimerClock timers;
 
+    /** @param wall the wall clock, which may jump; a {@link TimerClock} also gives the timers and the elapsed time */
     public ApplianceClock(Clock wall) {
         this.wall = wall;
         this.nanos = wall instanceof TimerClock timed ? timed::nanos : System::nanoTime;

@@ -14,6 +14,7 @@ public final class HazelcastReader {
 
     private HazelcastReader() {}
 
+    /** Reads the section. Mistakes are reported to it. */
     public static HazelcastSettings read(ConfigSection section) {
         String serviceDns = section.section("kubernetes").text("service_dns");
         List<String> members = section.list("members");

@@ -636,7 +636,7 @@ public final class AlertRegistry {
     }
 
     /** How many alerts each key has had, where that is more than {@link #lifeFloor}. */
-    public Map<AlertKey, Long> lifeNumbers() {
+    Map<AlertKey, Long> lifeNumbers() {
         return numbers.counters();
     }
 
@@ -656,7 +656,7 @@ public final class AlertRegistry {
     }
 
     /** A copy of the alerts that were resolved by hand and whose keys do not open again yet. */
-    public List<Life> mutedLives() {
+    List<Life> mutedLives() {
         return List.copyOf(muted.values());
     }
 

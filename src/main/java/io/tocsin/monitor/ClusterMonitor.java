@@ -826,10 +826,12 @@ public final class ClusterMonitor implements AutoCloseable {
         return startedAt;
     }
 
+    /** What this monitor has counted since it was created. */
     public ClusterCounters counters() {
         return counters;
     }
 
+    /** The settings that this monitor runs with at present. */
     public MonitorSettings settings() {
         return settings;
     }

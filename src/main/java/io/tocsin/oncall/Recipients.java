@@ -300,7 +300,7 @@ public final class Recipients {
     }
 
     /** Whether a receiver is the way of a person who has not chosen it, or has not set it up. */
-    public boolean isUnusedWay(String receiver) {
+    boolean isUnusedWay(String receiver) {
         return WayKind.isWay(receiver) && !personal.containsKey(receiver);
     }
 

@@ -111,7 +111,7 @@ public final class Leases {
      *
      * @param present places that count although their heartbeat stands still, as their process may only be frozen
      */
-    public List<String> olderThan(int version, Collection<String> present) {
+    List<String> olderThan(int version, Collection<String> present) {
         Set<String> older = new TreeSet<>();
         Set<String> upgraded = new HashSet<>();
         schemas.forEach((name, known) -> {

@@ -21,12 +21,14 @@ public final class StoreUpkeep {
     private final Store store;
     private final Clock clock;
 
+    /** @param clock the time from which retention is counted back */
     public StoreUpkeep(Vertx vertx, Store store, Clock clock) {
         this.vertx = vertx;
         this.store = store;
         this.clock = clock;
     }
 
+    /** Purges after a minute and then every hour; trims and converts every minute. Ends when Vert.x is closed. */
     public void start() {
         long soon = TRIM_EVERY.toMillis();
         vertx.setPeriodic(soon, soon, any -> repeated(store::trimDiagnostics));

@@ -14,7 +14,7 @@ import java.time.Instant;
  */
 public record Identity(String name, Role role, Kind kind, String session, Instant until) {
     /** Every sender where there are no accounts. */
-    public static final Identity ANONYMOUS = new Identity(null, Role.ADMIN, Kind.ANONYMOUS, null, null);
+    static final Identity ANONYMOUS = new Identity(null, Role.ADMIN, Kind.ANONYMOUS, null, null);
 
     /** How a request was authenticated. */
     public enum Kind {

@@ -22,6 +22,7 @@ public final class ServiceAnswers implements ReceiverAnswers {
     private final AccessControl access;
     private final AuditWriter auditor;
 
+    /** @param auditor gets an entry for each response */
     public ServiceAnswers(Answers answers, AccessControl access, AuditWriter auditor) {
         this.answers = answers;
         this.access = access;

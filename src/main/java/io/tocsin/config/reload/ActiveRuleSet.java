@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The rule set in force, and earlier ones that a lane may still use. Closes each when no lane uses it any more. */
-public final class ActiveRuleSet implements AutoCloseable {
+final class ActiveRuleSet implements AutoCloseable {
     private final List<RuleSet> previous = new ArrayList<>();
     private RuleSet current;
     private Consumer<String> listener = hash -> {};
 
-    public ActiveRuleSet(RuleSet first) {
+    ActiveRuleSet(RuleSet first) {
         this.current = first;
     }
 
     /** Calls the listener with the hash of each following rule set. */
-    public synchronized void onChange(Consumer<String> newListener) {
+    synchronized void onChange(Consumer<String> newListener) {
         listener = newListener;
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * same for editors that write in place or rename, for symbolic links that change their target, and for a folder that was
  * missing for a while. Blocks.
  */
-public final class FileWatcher {
+final class FileWatcher {
     private static final String[] EXTENSIONS = {".drl", ".csv", ".scenario.yaml"};
 
     /** Larger files are compared by time and size. */
@@ -61,7 +61,7 @@ public final class FileWatcher {
     }
 
     /** Watches the rules, tables and scenarios of a folder; their present content is version 0. */
-    public static FileWatcher ofRules(Path folder, Supplier<Instant> clock) {
+    static FileWatcher ofRules(Path folder, Supplier<Instant> clock) {
         return new FileWatcher(
                 () -> {
                     RuleFolderListing found = RuleFolderListing.of(folder, EXTENSIONS);

@@ -36,7 +36,7 @@ public record ReloadDecision(Set<Part> heldBack, Objection objection, List<Strin
      * @param stranded the rows that have a working receiver, and would have none
      * @param leavesNobody whether critical alerts that notify somebody would notify nobody
      */
-    public record Objection(List<RouteRow> stranded, boolean leavesNobody) {
+    record Objection(List<RouteRow> stranded, boolean leavesNobody) {
         static final String FORCE = "\"tocsin reload --force\" puts it in force anyway";
 
         /** Whether it looks like half of an edit, such as of a rename, so that the other half may follow at any moment. */

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * Reloads the rules and the configuration when their files have changed or on request, one reload at a time. {@link ReloadSchedule}
  * says when saved files are read, and {@link ReloadDecision} what of them goes into force.
  */
-public final class ReloadVerticle extends VerticleBase implements RuleReloads {
+final class ReloadVerticle extends VerticleBase implements RuleReloads {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadVerticle.class);
 
     /** Short enough that a save is acknowledged within a second. */
@@ -73,7 +73,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
      * @param watcher created before the rules in force were read, so that no change is missed
      * @param lanes gives rules to every lane; completes within a minute
      */
-    public record Services(
+    record Services(
             FileWatcher watcher,
             RuleSetCheck check,
             Store store,
@@ -89,7 +89,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
      * @param atStart the configuration in force
      * @param target takes the following ones
      */
-    public ReloadVerticle(
+    ReloadVerticle(
             ReloadSettings settings,
             ActiveRuleSet activeRules,
             Settings atStart,
@@ -105,7 +105,7 @@ public final class ReloadVerticle extends VerticleBase implements RuleReloads {
     }
 
     /** The rules in force are not those in the folder, which had these errors when it was read for the start. */
-    public ReloadVerticle withErrorsAtStart(List<RuleProblem> errors) {
+    ReloadVerticle withErrorsAtStart(List<RuleProblem> errors) {
         rules.refusedAtStart(errors);
         return this;
     }

@@ -16,6 +16,7 @@ import io.tocsin.platform.call.Port;
 import io.tocsin.platform.settings.ShippedFiles;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -121,7 +122,15 @@ public final class RuleReload implements AutoCloseable {
                 : settings.rules().path().toString();
     }
 
-    public ReloadVerticle verticle(
+    /**
+     * Creates the verticle that watches the files and runs reloads. Call it after {@link #load} or {@link #fallBack}.
+     *
+     * @param port which the verticle serves, for reloads that are asked for
+     * @param commands takes the alert about refused rules
+     * @param target takes a changed configuration
+     * @param lanes puts changed rules in force
+     */
+    public VerticleBase verticle(
             Store store,
             MeterRegistry registry,
             Port<RuleReloads> port,

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 /** Checks compiled rules and runs their scenarios, before the rules are put in force. */
 @FunctionalInterface
-public interface RuleSetCheck {
+interface RuleSetCheck {
     /**
      * Checks rules. Blocks.
      *

@@ -32,6 +32,7 @@ public final class ClockJumps {
         this.problems = problems;
     }
 
+    /** Checks the clock for jumps from now on, until Vert.x is closed. */
     public static void start(Vertx vertx, AgreedClock clock, MemberProblems problems) {
         ClockJumps jumps = new ClockJumps(vertx, clock, problems);
         TimerClock.of(vertx, clock).every(EVERY, jumps::check);

@@ -32,6 +32,7 @@ public final class ClusterDirectory {
         known.addAll(configured);
     }
 
+    /** The index in {@link #lanes} of the lane that runs a cluster while this member owns it. */
     public int laneOf(String cluster) {
         return Math.floorMod(cluster.hashCode() * 0x9E3779B9, lanes.size());
     }

@@ -32,6 +32,7 @@ public final class ClusterRouter extends VerticleBase {
     private final Port<Commands> commandPort;
     private final Port<Queries> queryPort;
 
+    /** For one member. Once deployed, it serves both ports. */
     public ClusterRouter(
             ClusterDirectory directory,
             Store store,

@@ -75,6 +75,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     private OlderMembers older = OlderMembers.NONE;
     private MemberRefresh members;
 
+    /** For one member. Once deployed, it serves the requests about silences, and keeps {@code silences} up to date. */
     public SilenceVerticle(
             Silences silences,
             RecordStore<Silence> store,

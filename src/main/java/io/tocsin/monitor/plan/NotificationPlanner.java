@@ -35,7 +35,7 @@ import java.util.TreeSet;
  */
 public final class NotificationPlanner {
     /** After a maintenance, receivers of messages are notified this much later, of all alerts in one message. */
-    public static final Duration SUMMARY_DELAY = Duration.ofSeconds(5);
+    static final Duration SUMMARY_DELAY = Duration.ofSeconds(5);
 
     private static final String NEWLY_ROUTED = "the rules now route the alert to this receiver";
 
@@ -494,7 +494,7 @@ public final class NotificationPlanner {
     }
 
     /** When the message about a maintenance is due that is over at an instant. */
-    public static Instant summaryAt(Instant over) {
+    static Instant summaryAt(Instant over) {
         return over.truncatedTo(ChronoUnit.SECONDS).plus(SUMMARY_DELAY);
     }
 

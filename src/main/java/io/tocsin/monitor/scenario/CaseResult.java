@@ -31,6 +31,7 @@ public record CaseResult(
         fired = Map.copyOf(fired);
     }
 
+    /** Whether every expectation was met. */
     public boolean passed() {
         return mismatches.isEmpty();
     }

@@ -36,6 +36,7 @@ public final class ScenarioRunner {
     /** The shipped scenarios expect the shipped routing, which rows replace, so they run without tables of routes. */
     private final List<String> withoutRouteTables;
 
+    /** Runs cases against these rules. A case fails if a rule does not return within ten seconds. */
     public ScenarioRunner(RuleSet rules) {
         this(rules, new CaseThreads(MAX_ACTION_TIME));
     }
@@ -61,6 +62,11 @@ public final class ScenarioRunner {
         return scenario.cases().stream().map(one -> run(scenario.file(), one)).toList();
     }
 
+    /**
+     * Runs one case on a simulated clock. Blocks.
+     *
+     * @param file the name of the scenario file, for the result
+     */
     public CaseResult run(String file, Scenario.Case one) {
         long began = System.nanoTime();
         AtomicReference<Scenario.TimedAction> current = new AtomicReference<>();

@@ -41,6 +41,11 @@ public final class Deployments implements AutoCloseable {
         this.vertx = vertx;
     }
 
+    /**
+     * Deploys a verticle and waits until it has started, for a minute at most.
+     *
+     * @throws StartFailure with the reason of the verticle if it does not start
+     */
     public void deploy(Deployable verticle) throws StartFailure {
         deployed.push(await(vertx.deployVerticle(verticle), name(verticle)));
     }
@@ -75,6 +80,7 @@ public final class Deployments implements AutoCloseable {
         return "part " + verticle.getClass().getSimpleName().replace("Verticle", "");
     }
 
+    /** Waits for the result of a future, for a minute at most. Not on an event loop. */
     public static <T> T await(Future<T> future) throws StartFailure {
         return await(future, "answer");
     }
@@ -97,6 +103,7 @@ public final class Deployments implements AutoCloseable {
         }
     }
 
+    /** The message of a fault for users; the name of its class if it has none. */
     public static String reason(Throwable fault) {
         return fault.getMessage() == null ? fault.getClass().getSimpleName() : fault.getMessage();
     }

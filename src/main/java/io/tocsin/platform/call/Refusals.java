@@ -38,7 +38,7 @@ public final class Refusals {
     }
 
     /** A failure as another member gets it: a refusal as it is, anything else as {@link Failure#BUSY}. */
-    public static ReplyException forMember(Throwable failure) {
+    static ReplyException forMember(Throwable failure) {
         if (failure instanceof CompletionException && failure.getCause() != null) {
             // its own message begins with the name of a class
             return forMember(failure.getCause());
@@ -52,7 +52,7 @@ public final class Refusals {
     }
 
     /** The same for a client, to which {@link Failure#ELSEWHERE} is {@link Failure#BUSY} too. */
-    public static ReplyException forClient(Throwable failure) {
+    static ReplyException forClient(Throwable failure) {
         return code(failure) == Failure.ELSEWHERE ? of(Failure.BUSY, failure.getMessage()) : forMember(failure);
     }
 

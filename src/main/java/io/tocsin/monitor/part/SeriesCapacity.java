@@ -1,4 +1,4 @@
-package io.tocsin.monitor.health;
+package io.tocsin.monitor.part;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
