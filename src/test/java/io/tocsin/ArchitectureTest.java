@@ -200,12 +200,9 @@ class ArchitectureTest {
      * holds their settings. Only the latter may look into the packages of the sources. In {@code notify}, the released
      * {@code ReceiverSettings} and {@code WordingSettings} name each other.
      */
-    @ParameterizedTest
-    @ValueSource(strings = {"cli", "collect", "notify"})
-    void hasNoCycleWithThePackagesInsideIt(String area) {
-        holds(slices().matching("io.tocsin.(**)")
-                .that(DescribedPredicate.describe(
-                        "belong to " + area, slice -> (slice.getNamePart(1) + ".").startsWith(area + ".")))
+    @Test
+    void noPackagesFormACycle() {
+        holds(slices().matching("io.(**)")
                 .should()
                 .beFreeOfCycles()
                 .ignoreDependency(

@@ -8,7 +8,6 @@
  *   <li>{@link MemberProblems} raises an alert for each problem with which a member keeps running.
  *   <li>{@link MemberHealthReporter} announces this member's state, and {@link MemberStatusVerticle} answers which
  *       members there are.
- *   <li>{@link SeriesCapacity} decides how many series this process takes.
  *   <li>{@link SplitBrainDetector} finds processes that share the store without being members. {@link ClockJumps}
  *       follows a jump of the clock.
  * </ul>

@@ -25,19 +25,13 @@ public final class Deployments implements AutoCloseable {
 
     private final Deque<String> deployed = new ArrayDeque<>();
     private final Map<String, Kept> kept = new HashMap<>();
-    private Vertx vertx;
+    private final Vertx vertx;
 
     /** A deployed verticle, and what it was made of. */
     private record Kept(Object settings, String id) {}
 
     /** For verticles of this Vert.x. */
     public Deployments(Vertx vertx) {
-        this.vertx = vertx;
-    }
-
-    public Deployments() {}
-
-    public void on(Vertx vertx) {
         this.vertx = vertx;
     }
 
