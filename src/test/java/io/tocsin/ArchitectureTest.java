@@ -372,8 +372,6 @@ class ArchitectureTest {
         holds(noClasses()
                 .that()
                 .resideInAPackage("io.tocsin." + area + "..")
-                .and()
-                .resideOutsideOfPackage("io.tocsin.notify.health")
                 .should()
                 .callMethodWhere(target(owner(assignableTo(Vertx.class)))
                         .and(target(nameMatching("setTimer|setPeriodic|timer"))))

@@ -19,11 +19,11 @@ import io.tocsin.notify.health.FaultAttribution.Failure;
 import io.tocsin.notify.health.ReceiverChecks.Result;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -48,10 +48,10 @@ import java.util.stream.Stream;
  * members that were invalid.
  */
 public final class ReceiverHealthReporter {
-    private static final long EVERY_MS = 20_000;
+    private static final Duration EVERY = Duration.ofSeconds(20);
 
     /** How soon a mark, or a report of another member, shows in the checks. */
-    private static final long REVIEW_EVERY_MS = 1_000;
+    private static final Duration REVIEW_EVERY = Duration.ofSeconds(1);
 
     /** A receiver may get no message for a day; with a shorter time to live its check would be a silent source meanwhile. */
     private static final Duration TTL = Duration.ofHours(24);
@@ -61,7 +61,7 @@ public final class ReceiverHealthReporter {
     private final Vertx vertx;
     private final String cluster;
     private final String node;
-    private final Clock clock;
+    private final TimerClock clock;
     private final MeterRegistry registry;
     private final Predicate<String> sends;
     private final Map<String, ReceiverReport> known = new HashMap<>();
@@ -91,7 +91,7 @@ public final class ReceiverHealthReporter {
      * @param sends whether this member delivers to a receiver, or speaks for another check
      */
     ReceiverHealthReporter(
-            Vertx vertx, String cluster, String node, Clock clock, MeterRegistry registry, Predicate<String> sends) {
+            Vertx vertx, String cluster, String node, TimerClock clock, MeterRegistry registry, Predicate<String> sends) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.node = node;
@@ -102,10 +102,10 @@ public final class ReceiverHealthReporter {
 
     /** Starts one that shares its reports with other members and repeats them. */
     public static ReceiverHealthReporter start(
-            Vertx vertx, String cluster, String node, Clock clock, MeterRegistry registry, Predicate<String> sends) {
+            Vertx vertx, String cluster, String node, TimerClock clock, MeterRegistry registry, Predicate<String> sends) {
         ReceiverHealthReporter reporter = new ReceiverHealthReporter(vertx, cluster, node, clock, registry, sends);
         vertx.eventBus().<Object>consumer(Address.MEMBER_RECEIVERS, message -> reporter.receive(message.body()));
-        vertx.setPeriodic(EVERY_MS, any -> reporter.repeat());
+        reporter.schedule(EVERY, reporter::repeat);
         return reporter;
     }
 
@@ -117,7 +117,15 @@ public final class ReceiverHealthReporter {
     public synchronized void follow(Supplier<ContactMethods> inForce, Ways ways) {
         methods = inForce;
         marks = new FailureMarks(ways);
-        vertx.setPeriodic(REVIEW_EVERY_MS, any -> review());
+        schedule(REVIEW_EVERY, this::review);
+    }
+
+    /** Runs an action on an event loop until Vert.x is closed. Runs that were missed in a pause are not made up for. */
+    private void schedule(Duration interval, Runnable action) {
+        vertx.runOnContext(any -> clock.after(interval, () -> {
+            schedule(interval, action);
+            action.run();
+        }));
     }
 
     /** The port through which receivers report on ways. */
@@ -195,7 +203,7 @@ public final class ReceiverHealthReporter {
         vertx.executeBlocking(() -> history.alerts(open).alerts())
                 .onSuccess(this::endLeftovers)
                 // the store reports its own failure
-                .onFailure(unavailable -> vertx.setTimer(EVERY_MS, again -> endLeftovers(history)));
+                .onFailure(unavailable -> clock.after(EVERY, () -> endLeftovers(history)));
     }
 
     private synchronized void endLeftovers(List<Alert> open) {

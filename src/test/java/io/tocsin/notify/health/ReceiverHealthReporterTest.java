@@ -10,12 +10,12 @@ import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.notify.ReceiverHealth;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
-import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,10 +25,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(VertxExtension.class)
 class ReceiverHealthReporterTest {
-    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-01-02T03:04:05Z"), ZoneOffset.UTC);
     private static final ReceiverHealth DOWN = new ReceiverHealth("pagerduty", false, "HTTP 500", "a-1");
     private static final ReceiverHealth UP = new ReceiverHealth("pagerduty", true, null, null);
 
+    private final ManualClock clock = new ManualClock(Instant.parse("2026-01-02T03:04:05Z"));
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final List<HealthCheck> received = new CopyOnWriteArrayList<>();
     private Vertx vertx;
@@ -38,7 +38,7 @@ class ReceiverHealthReporterTest {
     void setUp(Vertx vertx) {
         this.vertx = vertx;
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
-        reporter = new ReceiverHealthReporter(vertx, "main", "here", CLOCK, registry, any -> true);
+        reporter = new ReceiverHealthReporter(vertx, "main", "here", clock, registry, any -> true);
     }
 
     private void listen() {
@@ -89,7 +89,7 @@ class ReceiverHealthReporterTest {
     void nextSenderRepeatsTheLatestReportUntilItHasItsOwn() {
         AtomicBoolean sending = new AtomicBoolean();
         ReceiverHealthReporter next =
-                ReceiverHealthReporter.start(vertx, "main", "here", CLOCK, registry, any -> sending.get());
+                ReceiverHealthReporter.start(vertx, "main", "here", clock, registry, any -> sending.get());
         listen();
         reporter.report(DOWN);
         awaitReceived(1);
@@ -114,10 +114,24 @@ class ReceiverHealthReporterTest {
     }
 
     @Test
+    void checkIsRepeatedAfterTwentySecondsOfItsClock() {
+        ReceiverHealthReporter started = ReceiverHealthReporter.start(vertx, "main", "here", clock, registry, any -> true);
+        listen();
+        started.report(DOWN);
+        awaitReceived(1);
+        await().until(() -> clock.next().isPresent());
+        assertThat(clock.next()).contains(clock.instant().plusSeconds(20));
+
+        clock.advance(Duration.ofSeconds(20));
+        awaitReceived(2);
+        assertThat(received).allMatch(check -> check.result() == CheckResult.FAIL);
+    }
+
+    @Test
     void invalidReportsAreCountedAndIgnored() {
         AtomicBoolean sending = new AtomicBoolean();
         ReceiverHealthReporter next =
-                ReceiverHealthReporter.start(vertx, "main", "here", CLOCK, registry, any -> sending.get());
+                ReceiverHealthReporter.start(vertx, "main", "here", clock, registry, any -> sending.get());
         listen();
         List<Object> garbage = List.of(
                 17,
