@@ -16,6 +16,7 @@ public final class ReceiverTemplates {
 
     private ReceiverTemplates() {}
 
+    /** Adds the inherited keys in the tree of the whole configuration, before it is read. */
     public static void apply(YamlNode.Mapping tree) {
         if (!(tree.get("receivers") instanceof YamlNode.Mapping receivers)) {
             return;

@@ -11,7 +11,6 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Suppression;
-import io.tocsin.notify.pagerduty.PagerDutyReceiver;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
 import io.tocsin.notify.slack.SlackSettings;
 import io.tocsin.notify.sms.SmsReceiver;
@@ -118,7 +117,8 @@ class ReceiverContractTest {
         Suppression maintenance = new Suppression(
                 Suppression.Kind.MAINTENANCE, "backup", null, "", SampleNotifications.T0, SampleNotifications.T0);
         Notification missed = over.with(over.alert().suppressed(maintenance)).because(Reason.DURING_MAINTENANCE);
-        assertThat(receiver.skips(missed).isPresent()).isEqualTo(receiver instanceof PagerDutyReceiver);
+        assertThat(receiver.skips(missed).isPresent())
+                .isEqualTo(receiver.getClass().getPackage().equals(PagerDutySettings.class.getPackage()));
         assertThat(NotificationText.title(missed)).isEqualTo("Resolved during maintenance backup: n1: memory at 96 %");
     }
 

@@ -91,7 +91,12 @@ public final class ReceiverHealthReporter {
      * @param sends whether this member delivers to a receiver, or speaks for another check
      */
     ReceiverHealthReporter(
-            Vertx vertx, String cluster, String node, TimerClock clock, MeterRegistry registry, Predicate<String> sends) {
+            Vertx vertx,
+            String cluster,
+            String node,
+            TimerClock clock,
+            MeterRegistry registry,
+            Predicate<String> sends) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.node = node;
@@ -102,7 +107,12 @@ public final class ReceiverHealthReporter {
 
     /** Starts one that shares its reports with other members and repeats them. */
     public static ReceiverHealthReporter start(
-            Vertx vertx, String cluster, String node, TimerClock clock, MeterRegistry registry, Predicate<String> sends) {
+            Vertx vertx,
+            String cluster,
+            String node,
+            TimerClock clock,
+            MeterRegistry registry,
+            Predicate<String> sends) {
         ReceiverHealthReporter reporter = new ReceiverHealthReporter(vertx, cluster, node, clock, registry, sends);
         vertx.eventBus().<Object>consumer(Address.MEMBER_RECEIVERS, message -> reporter.receive(message.body()));
         reporter.schedule(EVERY, reporter::repeat);

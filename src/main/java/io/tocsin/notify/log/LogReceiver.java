@@ -18,7 +18,7 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** Logs each change of an alert as one line, with its fields for machine-readable logs. */
-public final class LogReceiver implements Receiver {
+final class LogReceiver implements Receiver {
     private static final Logger LOG = LoggerFactory.getLogger("tocsin.alerts");
 
     @Override

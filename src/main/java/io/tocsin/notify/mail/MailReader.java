@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads a receiver of type {@code mail}. The keys that are set in {@code oauth} decide on the grant and the provider. */
-public final class MailReader {
+final class MailReader {
     private static final int TLS_PORT = 465;
     private static final Set<String> MICROSOFT_365 = Set.of("smtp.office365.com", "smtp-legacy.office365.com");
     private static final String MICROSOFT_URL = "https://login.microsoftonline.com/%s/oauth2/v2.0/token";
@@ -29,7 +29,7 @@ public final class MailReader {
     private MailReader() {}
 
     /** @param keys has what all receivers have */
-    public static MailSettings read(ConfigSection entry, RecordBuilder keys) {
+    static MailSettings read(ConfigSection entry, RecordBuilder keys) {
         entry.parsedBy("from", MailReader::address).parsedBy("to", MailReader::address);
         entry.byDefault("job_output", true);
         if (entry.<Boolean>value("allow_http") && !entry.has("oauth")) {

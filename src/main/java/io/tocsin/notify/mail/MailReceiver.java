@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Sends mail to one or several addresses. All messages of an alert are one thread. A repetition after an unknown result has
  * the same message id, by which many mailboxes recognize it.
  */
-public final class MailReceiver implements Receiver {
+final class MailReceiver implements Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(MailReceiver.class);
 
     /** Enough to report a storm in one message, few enough to hold in memory. */
@@ -57,7 +57,7 @@ public final class MailReceiver implements Receiver {
     private final Set<String> refused = new HashSet<>();
 
     /** For one mail server. */
-    public MailReceiver(MailSettings settings, ReceiverServices services) {
+    MailReceiver(MailSettings settings, ReceiverServices services) {
         this.settings = settings;
         this.wording = new Wording(settings.name(), settings.wording(), services.links(settings.link()));
         this.progress = services.progress();

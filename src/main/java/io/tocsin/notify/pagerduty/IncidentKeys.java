@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * It knows the incidents that PagerDuty has reported as opened to any member, and asks the REST API if a receiver has a key
  * for it. For one event loop.
  */
-public final class IncidentKeys {
+final class IncidentKeys {
     private static final Logger log = LoggerFactory.getLogger(IncidentKeys.class);
     private static final JsonFactory JSON = new JsonFactory();
 
@@ -57,7 +57,7 @@ public final class IncidentKeys {
     private final Map<String, String> remembered = BoundedMap.lastAdded(REMEMBERED);
 
     /** For one member. */
-    public IncidentKeys(Vertx vertx, RecordStore<ServiceIncident> store, Connector connector, TimerClock clock) {
+    IncidentKeys(Vertx vertx, RecordStore<ServiceIncident> store, Connector connector, TimerClock clock) {
         this.vertx = vertx;
         this.store = store;
         this.connector = connector;

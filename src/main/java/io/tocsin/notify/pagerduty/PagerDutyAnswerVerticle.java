@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * when PagerDuty does. An event that is repeated, or older than another one of its incident, changes nothing.
  * PagerDuty sends an event again if it could not be carried out in time; the work on it goes on meanwhile.
  */
-public final class PagerDutyAnswerVerticle extends VerticleBase {
+final class PagerDutyAnswerVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(PagerDutyAnswerVerticle.class);
     private static final int REMEMBERED_INCIDENTS = 10_000;
 
@@ -78,7 +78,7 @@ public final class PagerDutyAnswerVerticle extends VerticleBase {
      *
      * @param ahead how far the times of alerts are ahead of the clock of this host, after that was set back
      */
-    public PagerDutyAnswerVerticle(
+    PagerDutyAnswerVerticle(
             List<PagerDutySettings> receivers,
             IncidentKeys keys,
             Supplier<Duration> ahead,

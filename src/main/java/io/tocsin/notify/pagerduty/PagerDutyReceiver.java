@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Opens, acknowledges and resolves incidents at PagerDuty through its Events API v2. */
-public final class PagerDutyReceiver implements Receiver {
+final class PagerDutyReceiver implements Receiver {
     /**
      * The progress of a delivery that closed the old incident but did not open the new one: the next attempt must not close again.
      * Stored in databases.
@@ -55,8 +55,7 @@ public final class PagerDutyReceiver implements Receiver {
      *
      * @throws IllegalArgumentException if its address is invalid or not allowed
      */
-    public PagerDutyReceiver(
-            Connector connector, PagerDutySettings settings, Supplier<Instant> now, FencingCheck fence) {
+    PagerDutyReceiver(Connector connector, PagerDutySettings settings, Supplier<Instant> now, FencingCheck fence) {
         this(
                 settings,
                 WebhookClient.ofRepeatable(

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes the provider's requests on every member: the turns of calls, delivery reports, and the SMS that people send. */
-public final class PhoneAnswerVerticle extends VerticleBase implements Callback {
+final class PhoneAnswerVerticle extends VerticleBase implements Callback {
     private static final Logger LOG = LoggerFactory.getLogger(PhoneAnswerVerticle.class);
 
     /** Each response costs an SMS, and a phone may answer automatically. */
@@ -52,7 +52,7 @@ public final class PhoneAnswerVerticle extends VerticleBase implements Callback 
      *
      * @param receivers at least one
      */
-    public PhoneAnswerVerticle(
+    PhoneAnswerVerticle(
             List<PhoneSettings.Way> receivers,
             ReceiverServices services,
             PhoneLogs logs,

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * The {@link PhoneLog} of each receiver, and the state of alerts, for one member. No future fails: without the store, the member
  * goes on with the logs as it knows them, and writes them with their next change. Thread-safe.
  */
-public final class PhoneLogs {
+final class PhoneLogs {
     private static final Logger LOG = LoggerFactory.getLogger(PhoneLogs.class);
 
     /** A storm can slow the store down that much; a provider waits for 15 seconds in all. */
@@ -51,7 +51,7 @@ public final class PhoneLogs {
     private record Copy(long version, String document) {}
 
     /** For one member. */
-    public PhoneLogs(Vertx vertx, PhoneStore store, Port<Queries> owners, TimerClock clock) {
+    PhoneLogs(Vertx vertx, PhoneStore store, Port<Queries> owners, TimerClock clock) {
         this.vertx = vertx;
         this.store = store;
         this.owners = new AlertRefresher(owners, clock::instant);

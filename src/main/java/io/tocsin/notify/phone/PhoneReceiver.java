@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * alerts that wait for the receiver, however many; those that it was not handed get its result when their turn comes. A call names
  * what waits when it is taken, so the first alert of a storm rings at once and the same call stands for the rest.
  */
-public final class PhoneReceiver implements Receiver {
+final class PhoneReceiver implements Receiver {
     private static final int DIGEST = 10_000;
 
     private final PhoneSettings.Way settings;
@@ -50,7 +50,7 @@ public final class PhoneReceiver implements Receiver {
     private final boolean takesAnswers;
 
     /** @throws IllegalArgumentException naming the config key, if the provider's address is invalid or not allowed */
-    public PhoneReceiver(PhoneSettings.Way settings, ReceiverServices services, PhoneLogs logs, Ways ways) {
+    PhoneReceiver(PhoneSettings.Way settings, ReceiverServices services, PhoneLogs logs, Ways ways) {
         this.settings = settings;
         this.services = services;
         this.logs = logs;

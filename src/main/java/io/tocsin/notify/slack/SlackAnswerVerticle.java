@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * The message itself changes with the next notification; a person whose click has no effect gets the reason in a message to
  * that person alone.
  */
-public final class SlackAnswerVerticle extends VerticleBase {
+final class SlackAnswerVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(SlackAnswerVerticle.class);
     private static final int REMEMBERED_CLICKS = 1000;
 
@@ -74,7 +74,7 @@ public final class SlackAnswerVerticle extends VerticleBase {
      * @param clock the time as Slack has it
      * @param servedHere whether this member serves a receiver; only one holds the connection of an app
      */
-    public SlackAnswerVerticle(
+    SlackAnswerVerticle(
             List<SlackSettings> receivers,
             Connector connector,
             Clock clock,
@@ -120,7 +120,7 @@ public final class SlackAnswerVerticle extends VerticleBase {
     }
 
     /** Opens and closes connections after a change of the members; on any thread. */
-    public void recheck() {
+    void recheck() {
         if (context != null) {
             context.runOnContext(
                     any -> sockets.forEach((receiver, socket) -> socket.keepOpen(servedHere.test(receiver))));

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * changes that need attention are shown in the channel too. An alert gets a new message if the old one cannot be
  * updated or is not in the configured channel. After an unknown result a message or reply may appear twice.
  */
-public final class SlackAppReceiver implements Receiver {
+final class SlackAppReceiver implements Receiver {
     /** The channel and time stamp of a message, by which Slack finds it. Stored in databases. */
     private static final String CHANNEL = "channel";
 
@@ -66,7 +66,7 @@ public final class SlackAppReceiver implements Receiver {
      * @param progress of the notifications of an alert that Slack accepted, newest first
      * @throws IllegalArgumentException if the address of the API is invalid or not allowed
      */
-    public SlackAppReceiver(
+    SlackAppReceiver(
             Connector connector,
             SlackSettings settings,
             Supplier<Instant> now,

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * Posts to an incoming webhook of Slack. Slack cannot detect repeated messages, so after an unknown result a message
  * may appear twice.
  */
-public final class SlackReceiver implements Receiver {
+final class SlackReceiver implements Receiver {
     /** Enough to report a storm within seconds, few enough to hold in memory. */
     static final int MAX_DIGEST = 5000;
 
@@ -58,7 +58,7 @@ public final class SlackReceiver implements Receiver {
      *
      * @throws IllegalArgumentException if its address is invalid or not allowed
      */
-    public SlackReceiver(Connector connector, SlackSettings settings, Supplier<Instant> now, FencingCheck fence) {
+    SlackReceiver(Connector connector, SlackSettings settings, Supplier<Instant> now, FencingCheck fence) {
         this(
                 settings,
                 new WebhookClient(

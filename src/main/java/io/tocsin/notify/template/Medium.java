@@ -14,6 +14,7 @@ public enum Medium {
     /** Plain text. */
     TEXT;
 
+    /** The medium of a body with this value of {@code Content-Type}. */
     public static Medium of(String contentType) {
         String type = contentType.toLowerCase(Locale.ROOT);
         if (type.contains("json")) {

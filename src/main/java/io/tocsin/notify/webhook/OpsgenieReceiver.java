@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * can be repeated. Requests are processed later, so a delivery waits a few seconds for the result of a creation: an end that overtook
  * it would close nothing.
  */
-public final class OpsgenieReceiver implements Receiver {
+final class OpsgenieReceiver implements Receiver {
     private static final String REQUEST = "request";
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final int STATUS_REQUESTS = 5;
@@ -57,7 +57,7 @@ public final class OpsgenieReceiver implements Receiver {
      * @param timers for the pauses while the service processes a request
      * @throws IllegalArgumentException if the address is invalid or not allowed
      */
-    public OpsgenieReceiver(WebhookSettings settings, ReceiverServices services, TimerClock timers) {
+    OpsgenieReceiver(WebhookSettings settings, ReceiverServices services, TimerClock timers) {
         this.timers = timers;
         this.settings = settings;
         this.services = services;

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Sends messages to a web address as templates say. If a template fails or the service refuses what it wrote, a plain text is
  * sent. Most services cannot detect repeated messages, so after an unknown result a message may appear twice.
  */
-public final class WebhookReceiver implements Receiver {
+final class WebhookReceiver implements Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookReceiver.class);
     private static final Duration DEFAULT_RETRY_AFTER = Duration.ofSeconds(30);
 
@@ -69,7 +69,7 @@ public final class WebhookReceiver implements Receiver {
      *
      * @throws IllegalArgumentException if it is invalid or not allowed
      */
-    public WebhookReceiver(WebhookSettings settings, ReceiverServices services) {
+    WebhookReceiver(WebhookSettings settings, ReceiverServices services) {
         this.settings = settings;
         this.services = services;
         this.now = services.now();

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * The key of this installation and the devices of people, in the store that all members share. Deliveries go on with what was
  * read last while the store is unavailable. Thread-safe; futures complete on the context of the caller.
  */
-public final class DeviceStore {
+final class DeviceStore {
     /** The name of the key's document; the others are named by the id of their device. */
     private static final String KEY = "key";
 
@@ -39,7 +39,7 @@ public final class DeviceStore {
     private volatile VapidKey key;
 
     /** For one member. */
-    public DeviceStore(Vertx vertx, DocumentStore documents) {
+    DeviceStore(Vertx vertx, DocumentStore documents) {
         this.vertx = vertx;
         this.documents = documents;
     }

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Checks and carries out what the API asks about devices. Every member serves it. */
-public final class DeviceVerticle extends VerticleBase implements PushDevices {
+final class DeviceVerticle extends VerticleBase implements PushDevices {
     @Limit("devices of a person that get push notifications")
     private static final int MOST_DEVICES = 10;
 
@@ -40,7 +40,7 @@ public final class DeviceVerticle extends VerticleBase implements PushDevices {
      *
      * @param receivers those in force, one for each person
      */
-    public DeviceVerticle(
+    DeviceVerticle(
             Supplier<List<PushWaySettings>> receivers,
             DeviceStore store,
             TimerClock clock,

@@ -24,7 +24,7 @@ import java.util.Optional;
  * Notifies all devices of one person at once. A message counts as delivered when a push service has accepted it; Web Push does not
  * tell whether a device has shown it.
  */
-public final class WebPushReceiver implements Receiver {
+final class WebPushReceiver implements Receiver {
     /** Enough to report a storm within seconds, few enough to hold in memory. */
     private static final int MAX_DIGEST = 5000;
 
@@ -39,7 +39,7 @@ public final class WebPushReceiver implements Receiver {
     private final Map<Subscription, DeviceClient> clients = new HashMap<>();
 
     /** For one person. */
-    public WebPushReceiver(PushWaySettings settings, ReceiverServices services, DeviceStore store, Ways ways) {
+    WebPushReceiver(PushWaySettings settings, ReceiverServices services, DeviceStore store, Ways ways) {
         this.settings = settings;
         this.services = services;
         this.store = store;

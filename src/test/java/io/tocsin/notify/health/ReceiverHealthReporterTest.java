@@ -115,7 +115,8 @@ class ReceiverHealthReporterTest {
 
     @Test
     void checkIsRepeatedAfterTwentySecondsOfItsClock() {
-        ReceiverHealthReporter started = ReceiverHealthReporter.start(vertx, "main", "here", clock, registry, any -> true);
+        ReceiverHealthReporter started =
+                ReceiverHealthReporter.start(vertx, "main", "here", clock, registry, any -> true);
         listen();
         started.report(DOWN);
         awaitReceived(1);

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Calls and SMS by Twilio's REST API: https://www.twilio.com/docs/voice/api/call-resource, /docs/messaging/api/message-resource. */
-public final class TwilioProvider implements PhoneProvider {
+final class TwilioProvider implements PhoneProvider {
     private static final String TOKEN = "about=";
     private static final String FORM = "application/x-www-form-urlencoded";
 
@@ -52,7 +52,7 @@ public final class TwilioProvider implements PhoneProvider {
      * @param callbacks the address at which Twilio reaches {@link Callback#PATH}; null if it does not
      * @throws IllegalArgumentException if the address of the API is not allowed
      */
-    public TwilioProvider(TwilioSettings settings, String callbacks, ReceiverServices services) {
+    TwilioProvider(TwilioSettings settings, String callbacks, ReceiverServices services) {
         this.settings = settings;
         this.callbacks = callbacks;
         this.services = services;
