@@ -10,6 +10,7 @@ import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeOfDay;
@@ -26,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Facts that rules matched, as they are stored and shown. Readings, sources, topologies and trends survive a round
+ * Facts that rules matched, as they are stored and shown. Readings, sources, topologies, trends, windows and totals survive a round
  * trip.
  */
 final class FactJson {
@@ -65,6 +66,10 @@ final class FactJson {
         if (fact instanceof Trend trend) {
             return trend(trend);
         }
+        if (fact instanceof Statistics statistics) {
+            // earlier releases refuse a type that they do not know, and show the text of a value
+            return value(fact).put("statistics", StatisticsJson.encode(statistics));
+        }
         if (fact instanceof TimeOfDay time) {
             return of("time_of_day")
                     .put("hour", time.hour())
@@ -86,6 +91,10 @@ final class FactJson {
         if (fact instanceof Map<?, ?> map && "alert".equals(map.get("type"))) {
             return new JsonObject(JsonValues.map(map));
         }
+        return value(fact);
+    }
+
+    private static JsonObject value(Object fact) {
         return of("value").put("text", Text.cut(Text.clean(String.valueOf(fact)), Fields.MAX_TEXT));
     }
 
@@ -190,7 +199,8 @@ final class FactJson {
                         f.time("first"),
                         f.time("last"));
             case "alert" -> JsonValues.map(map);
-            case "value" -> f.text("text");
+            case "value" ->
+                map.containsKey("statistics") ? StatisticsJson.decode(f.object("statistics")) : f.text("text");
             default -> telemetry(map);
         };
     }

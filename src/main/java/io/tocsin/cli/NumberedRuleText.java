@@ -44,7 +44,9 @@ final class NumberedRuleText {
      */
     static Set<Integer> matched(String text, int first, JsonNode facts) {
         Set<String> types = new HashSet<>();
-        facts.forEach(fact -> types.add(Json.text(fact, "type").replace("_", "").toLowerCase(Locale.ROOT)));
+        facts.forEach(fact -> types.add(Json.text(fact.has("statistics") ? fact.get("statistics") : fact, "type")
+                .replace("_", "")
+                .toLowerCase(Locale.ROOT)));
         Set<Integer> found = new HashSet<>();
         Set<Integer> when = new HashSet<>();
         List<String> lines = text.lines().toList();

@@ -164,6 +164,9 @@ final class WhyCommand extends RemoteCommand {
          * @param limit the text to print beside the value; may be empty
          */
         List<String> lines(JsonNode fact, Double value, String limit) {
+            if (fact.has("statistics")) {
+                return lines(fact.get("statistics"), value, limit);
+            }
             if (Json.text(fact, "type").equals("value")) {
                 return List.of(ansi.cyan("counted") + "  " + Json.text(fact, "text"));
             }
@@ -178,12 +181,24 @@ final class WhyCommand extends RemoteCommand {
             for (Map.Entry<String, JsonNode> field : fact.properties()) {
                 JsonNode one = field.getValue();
                 boolean empty = one.isNull() || one.isContainerNode() && one.isEmpty();
-                if (!empty && !HEAD.contains(field.getKey()) && !TIMES.contains(field.getKey())) {
+                if (field.getKey().equals("contributors")) {
+                    lines.addAll(contributors(one));
+                } else if (!empty && !HEAD.contains(field.getKey()) && !TIMES.contains(field.getKey())) {
                     boolean is = value != null && one.isNumber() && Math.abs(one.asDouble() - value) < 1e-9;
                     String shown = Json.text(fact, field.getKey());
                     lines.add("  " + Columns.pad(Text.clean(field.getKey()), 18)
                             + (is ? ansi.bold(shown) + "  " + ansi.amber(limit) : shown));
                 }
+            }
+            return lines;
+        }
+
+        /** A line for each of the series that add most to a total. */
+        private static List<String> contributors(JsonNode amounts) {
+            List<String> lines = new ArrayList<>();
+            for (Map.Entry<String, JsonNode> one : amounts.properties()) {
+                lines.add("  " + Columns.pad(lines.isEmpty() ? "contributors" : "", 18)
+                        + Columns.pad(Text.number(one.getValue().asDouble()), 10) + " " + Text.clean(one.getKey()));
             }
             return lines;
         }

@@ -239,6 +239,9 @@ final class WhyNotCommand extends RemoteCommand {
 
         /** {@code resource_usage of n1, received 12s ago, fresh until …}. */
         private String brief(JsonNode fact) {
+            if (fact.has("statistics")) {
+                return Json.text(fact, "text") + (fact.at("/statistics/fresh").asBoolean() ? "" : ", not fresh");
+            }
             String node = Json.text(fact, "node");
             StringBuilder text = new StringBuilder(Json.text(fact, "type"));
             text.append(node.isEmpty() ? "" : " of " + node);

@@ -4,6 +4,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.Because;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Trend;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,6 +65,8 @@ public final class AwaitedEvidence {
                 names.add(reading.key());
             } else if (fact instanceof Trend trend) {
                 names.add(TREND + trend.key());
+            } else if (fact instanceof Statistics statistics) {
+                names.add(statistics.key());
             }
         }
         if (names.isEmpty()) {
@@ -107,6 +110,11 @@ public final class AwaitedEvidence {
     /** A trend was updated; the reading alone is no evidence while there are too few for a trend. */
     void trendUpdated(String series) {
         arrived(TREND + series);
+    }
+
+    /** A series of a total has reported. */
+    void totalUpdated(String key) {
+        arrived(key);
     }
 
     /** A series was removed for want of news, so that waiting for it is pointless. */

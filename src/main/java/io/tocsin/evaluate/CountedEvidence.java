@@ -3,6 +3,7 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.CountedSeries;
 import io.tocsin.model.Standing;
+import io.tocsin.model.Total;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class CountedEvidence {
 
     private final SessionFacts facts;
 
+    private final WindowEvidence windows;
     private final Supplier<RuleSet> rules;
 
     private final Instant sessionStart;
@@ -40,7 +42,8 @@ public final class CountedEvidence {
     /** The fresh series by kind; looked up once for all alerts that are evaluated between two firings of the rules. */
     private Map<String, List<Series>> freshByKind;
 
-    CountedEvidence(SessionFacts facts, Supplier<RuleSet> rules, Instant sessionStart) {
+    CountedEvidence(SessionFacts facts, WindowEvidence windows, Supplier<RuleSet> rules, Instant sessionStart) {
+        this.windows = windows;
         this.facts = facts;
         this.rules = rules;
         this.sessionStart = sessionStart;
@@ -77,7 +80,11 @@ public final class CountedEvidence {
     }
 
     private boolean isEvidence(CountedSeries counted, String rule, List<Standing> again, long lostAt, Instant now) {
-        List<String> named = keys(counted).toList();
+        List<String> named = keys(counted).filter(key -> !Total.isKey(key)).toList();
+        if (named.isEmpty()) {
+            // a total waits for its own series
+            return keys(counted).anyMatch(total -> windows.hasReported(total, Instant.ofEpochMilli(lostAt)));
+        }
         List<String> countedAgain = again.stream()
                 .map(Standing::counted)
                 .filter(Objects::nonNull)

@@ -6,6 +6,8 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
+import io.tocsin.model.Statistics;
+import io.tocsin.model.Total;
 import io.tocsin.model.Trend;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,10 +19,17 @@ import java.util.function.Consumer;
 public final class FactLookup {
     private final SessionFacts facts;
     private final Conclusions conclusions;
+    private final WindowEvidence windows;
 
-    FactLookup(SessionFacts facts, Conclusions conclusions) {
+    FactLookup(SessionFacts facts, Conclusions conclusions, WindowEvidence windows) {
+        this.windows = windows;
         this.facts = facts;
         this.conclusions = conclusions;
+    }
+
+    /** What is known of windows and totals. */
+    public WindowEvidence windows() {
+        return windows;
     }
 
     private Series series(String key) {
@@ -90,10 +99,11 @@ public final class FactLookup {
         return facts.continuedBy(Because.series(fact));
     }
 
-    /** Whether a series is fresh. */
+    /** Whether a series is fresh, or any series of a total. */
     public boolean fresh(String key) {
         Series one = series(key);
-        return one != null && one.fresh;
+        Tally group = one == null ? facts.windows().group(key) : null;
+        return one != null && one.fresh || group != null && group.freshMembers > 0;
     }
 
     /** Whether any series that the facts are about is fresh; null if they are about none. */
@@ -128,7 +138,7 @@ public final class FactLookup {
         boolean any = false;
         for (Object fact : facts) {
             String key = Because.series(fact);
-            if (key != null && !fresh(key)) {
+            if (fact instanceof Statistics one ? !windows.isCurrent(one) : key != null && !fresh(key)) {
                 return false;
             }
             // a recurrence is counted by the session itself, so it is always fresh
@@ -142,6 +152,10 @@ public final class FactLookup {
         if (fact instanceof Source source) {
             SourceState state = facts.sources().get(source.node(), source.check());
             return state != null && (source.silent() ? state.answers(state.silent) : state.isHeardFrom(!state.heard));
+        }
+        if (fact instanceof Total total) {
+            Tally group = facts.windows().tally(total);
+            return group != null && group.freshMembers > 0 && group.lastReport >= since.toEpochMilli();
         }
         String key = Because.series(fact);
         Series one = key == null ? null : series(key);
@@ -168,6 +182,12 @@ public final class FactLookup {
             String key = Because.series(fact);
             Series one = key == null ? null : series(key);
             last = one == null ? last : Math.max(last, one.expiresAt);
+            Tally tally = one == null && fact instanceof Statistics statistics
+                    ? facts.windows().tally(statistics)
+                    : null;
+            if (tally != null) {
+                last = Math.max(last, tally.freshMembers > 0 ? tally.freshUntil : tally.lastReport);
+            }
         }
         return last == Long.MIN_VALUE ? null : Instant.ofEpochMilli(last);
     }
@@ -202,8 +222,12 @@ public final class FactLookup {
             Series one = series(reading.key());
             return one == null ? reading.receivedAt() : Instant.ofEpochMilli(one.lastReport);
         }
-        if (fact instanceof Trend trend) {
-            Series one = series(trend.key());
+        Tally tally = fact instanceof Statistics statistics ? facts.windows().tally(statistics) : null;
+        if (tally != null) {
+            return Instant.ofEpochMilli(tally.lastReport);
+        }
+        if (fact instanceof Trend || fact instanceof Statistics) {
+            Series one = series(Because.series(fact));
             return one == null ? null : Instant.ofEpochMilli(one.lastReport);
         }
         if (fact instanceof Source source) {

@@ -82,8 +82,8 @@ public final class RuleSession implements AutoCloseable {
                 rules, settings.cluster(), new CountedSeriesNames(key -> lookup().reading(key), settings.defaultTtl()));
         this.evidence = new AwaitedEvidence(conclusions::mark);
         this.facts = new SessionFacts(settings, conclusions, evidence);
-        this.lookup = new FactLookup(facts, conclusions);
-        this.counted = new CountedEvidence(facts, this::rules, now);
+        this.lookup = new FactLookup(facts, conclusions, new WindowEvidence(facts.windows(), this::rules));
+        this.counted = new CountedEvidence(facts, lookup.windows(), this::rules, now);
         this.routeRows = new RouteRows(rules.routes(), conclusions, settings.zone());
         this.disks = new DiskAlerts(conclusions);
         quarantined = Set.copyOf(excluded);
@@ -153,6 +153,7 @@ public final class RuleSession implements AutoCloseable {
             facts.renew(series, reading);
         }
         series.round = round;
+        facts.windows().add(series);
         if (rules.wantsTrends()
                 && rules.wantsTrend(reading.metric())
                 && facts.trends().add(series, reading)) {
@@ -250,6 +251,7 @@ public final class RuleSession implements AutoCloseable {
     /** Removes the series of a node whose newest reading passes a test, as {@link #forget(String)} does. */
     public void forget(String node, Predicate<Reading> gone) {
         facts.sources().labels().restoredGone(node, gone);
+        facts.windows().forgetRestored(node, gone);
         facts.forget(facts.sources().seriesOf(node).stream()
                 .filter(one -> gone.test(one.reading))
                 .toList());
@@ -391,6 +393,7 @@ public final class RuleSession implements AutoCloseable {
             updateLabels();
             facts.sources().countSilentNodes(relabelled);
             facts.noteReturnedNodes();
+            facts.windows().publish();
             if (session.fireAllRules(FIRINGS_PER_SLICE) < FIRINGS_PER_SLICE) {
                 return;
             }
@@ -561,6 +564,16 @@ public final class RuleSession implements AutoCloseable {
         return facts.series();
     }
 
+    /** The state of the windows and totals, to be saved and restored. */
+    public WindowStates windows() {
+        return facts.windows().states();
+    }
+
+    /** Says which windows and totals leave series out, as a limit is reached. */
+    public WindowLimits windowLimits() {
+        return facts.windows().limits();
+    }
+
     /** The labels that take a new value in each reading. */
     public VaryingLabels varyingLabels() {
         return facts.varyingLabels();
@@ -589,6 +602,7 @@ public final class RuleSession implements AutoCloseable {
     @Override
     public void close() {
         settings.limit().release(facts.series().size());
+        facts.windows().limits().releaseAll();
         session.dispose();
     }
 }

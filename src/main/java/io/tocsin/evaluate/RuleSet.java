@@ -18,6 +18,7 @@ import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.rules.WindowNeeds;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
@@ -68,6 +69,10 @@ public final class RuleSet implements AutoCloseable {
     private final Set<String> trends;
 
     private final boolean everyTrend;
+
+    /** By the names of the rules that name windows or totals. */
+    private final Map<String, List<WindowNeeds>> windows;
+
     private final List<LimitGroup> limits;
 
     /** By the names of the rows of limit tables. */
@@ -111,6 +116,7 @@ public final class RuleSet implements AutoCloseable {
                 .collect(Collectors.toUnmodifiableSet());
         this.trends = Set.copyOf(files.trends());
         this.everyTrend = trends.contains("*");
+        this.windows = files.windows();
         this.limits = files.limits();
         limits.forEach(group -> group.rules().forEach(row -> groups.put(row, group)));
         this.reviewProblems = files.reviewProblemsWhileRunning();
@@ -132,6 +138,7 @@ public final class RuleSet implements AutoCloseable {
         this.onStaleReadings = other.onStaleReadings;
         this.trends = other.trends;
         this.everyTrend = other.everyTrend;
+        this.windows = other.windows;
         this.limits = other.limits;
         this.groups.putAll(other.groups);
         this.reviewProblems = other.reviewProblems;
@@ -349,6 +356,16 @@ public final class RuleSet implements AutoCloseable {
     /** Whether some rule asks for the trend of a metric. */
     boolean wantsTrend(String metric) {
         return metric != null && (everyTrend || trends.contains(metric));
+    }
+
+    /** What all patterns of windows and totals ask for. */
+    List<WindowNeeds> windowNeeds() {
+        return windows.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** What those of one rule ask for. */
+    List<WindowNeeds> windowNeeds(String rule) {
+        return windows.getOrDefault(rule, List.of());
     }
 
     /** Whether some rule matches facts of a type. */

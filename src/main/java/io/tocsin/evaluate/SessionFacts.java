@@ -9,6 +9,7 @@ import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Trend;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,7 @@ final class SessionFacts {
     private final TrendFacts trends;
     private final RecurrenceFacts recurrences = new RecurrenceFacts(expiries);
     private final TimeOfDayFact timeOfDay;
+    private final WindowFacts windows;
     private KieSession session;
     private AlphaFilter.SessionReadings readings;
 
@@ -69,6 +71,11 @@ final class SessionFacts {
                 .key();
         this.sources = new SourceTable(settings, expiries);
         this.timeOfDay = new TimeOfDayFact(settings.zone(), expiries);
+        this.windows = new WindowFacts(settings, conclusions, evidence, key -> {
+            forgotten.add(key);
+            conclusions.markKeysOf(key);
+            evidence.removed(key);
+        });
     }
 
     void attach(KieSession session, AlphaFilter filter) {
@@ -76,6 +83,7 @@ final class SessionFacts {
         this.readings = filter.in(session);
         sources.attach(session);
         trends.attach(session);
+        windows.attach(session);
         recurrences.attach(session);
         timeOfDay.attach(session);
     }
@@ -92,6 +100,7 @@ final class SessionFacts {
     /** Provides the facts that the rules of a set ask for. */
     void use(RuleSet rules, Instant now) {
         trends.dropUnwanted(rules, series.all());
+        windows.use(rules, series);
         timeOfDay.use(rules, now.toEpochMilli());
         recurrences.use(rules);
         sources.silentNodes().use(rules);
@@ -115,6 +124,7 @@ final class SessionFacts {
             session.insert(settings.topology());
         }
         timeOfDay.refill();
+        windows.refill();
         recurrences.refill();
         sources.refill();
         for (Series one : series.all()) {
@@ -128,6 +138,7 @@ final class SessionFacts {
             other.insert(settings.topology());
         }
         timeOfDay.copyInto(other);
+        windows.copyInto(other);
         recurrences.copyInto(other);
         sources.copyInto(other);
         for (Series one : series.all()) {
@@ -292,7 +303,7 @@ final class SessionFacts {
 
     /** When to call {@link #expire} next, milliseconds since 1970; {@link Long#MAX_VALUE} for never. */
     long nextExpiry() {
-        return expiries.next();
+        return Math.min(expiries.next(), windows.nextExpiry());
     }
 
     /** Does all that is due at an instant: readings turn stale, sources silent, and what is too old is removed. */
@@ -310,6 +321,7 @@ final class SessionFacts {
                 recurrences.expire(due, at);
             }
         }
+        windows.expire(at);
     }
 
     private void expire(Series one, long at) {
@@ -322,6 +334,7 @@ final class SessionFacts {
             one.reading = one.reading.with(one.reading.head().fresh(false));
             readings.update(one);
             trends.stale(one);
+            windows.stale(one);
             sources.stale(one, at);
             conclusions.markKeysOf(one.key);
             one.expiry = expiries.push(Math.max(removal, at), one);
@@ -343,6 +356,7 @@ final class SessionFacts {
         settings.limit().release(1);
         readings.delete(one);
         trends.remove(one);
+        windows.remove(one, forgotten(one.key) || renamed(one.key));
         sources.disconnect(one);
     }
 
@@ -357,6 +371,7 @@ final class SessionFacts {
                 .toList());
         all.forEach(sources::remove);
         recurrences.forget(node);
+        windows.forgetRestored(node, any -> true);
         state.removeRestored(saved -> node.equals(saved.node()));
     }
 
@@ -402,6 +417,8 @@ final class SessionFacts {
                 remove(one);
             } else if (fact instanceof Source source) {
                 removeSilent(sources.get(source.node(), source.check()));
+            } else if (fact instanceof Statistics statistics) {
+                windows.hideIfStale(statistics);
             }
         }
     }
@@ -465,6 +482,10 @@ final class SessionFacts {
 
     TrendFacts trends() {
         return trends;
+    }
+
+    WindowFacts windows() {
+        return windows;
     }
 
     RecurrenceFacts recurrences() {

@@ -10,6 +10,7 @@ import io.tocsin.model.Recurrence;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
@@ -293,6 +294,7 @@ final class StandingFindings {
                 || fact instanceof Source
                 || fact instanceof Topology
                 || fact instanceof Trend
+                || fact instanceof Statistics
                 || fact instanceof TimeOfDay
                 || fact instanceof Recurrence
                 || fact instanceof Number

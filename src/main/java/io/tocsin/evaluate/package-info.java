@@ -10,6 +10,8 @@
  *   <li>{@link TrendWindow} computes the mean, deviation and slope of a trend.
  *   <li>{@link StateBlocks} divides the state that outlasts a restart into blocks, and {@link Savable} is one piece of
  *       it.
+ *   <li>{@link WindowFacts} keeps windows and totals in {@link Buckets}, and {@link WindowEvidence} says when the end of
+ *       a finding on them is evidence.
  *   <li>{@link TimeOfDayFact}, {@link RecurrenceFacts} and {@link SilentNodeFacts} compute the facts of these names.
  *   <li>{@link SourceTable} decides when the data of a node or check is missing, and when it is gone.
  *   <li>{@link LabelSources} says which source gives a node which labels, and {@link NodeLabelTable} how long they are

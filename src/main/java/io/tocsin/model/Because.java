@@ -13,7 +13,7 @@ import java.util.List;
  * @param holdFor how long the finding must hold before the alert fires
  * @param quietFor how long it must be gone before the alert resolves
  * @param facts the matched facts: {@link Reading}, {@link Source}, {@link Topology}, {@link Trend}, {@link Alert},
- *     {@link TimeOfDay}, {@link Recurrence} or plain values; at most 16
+ *     {@link Statistics}, {@link TimeOfDay}, {@link Recurrence} or plain values; at most 16
  * @param omitted how many further facts there were
  * @param ruleHash the rule set of the rule; null if it is the alert's own
  * @param lostAt when the finding ended without evidence because a reading is missing; null while it holds
@@ -139,10 +139,13 @@ public record Because(
         return facts.stream().anyMatch(fact -> series.equals(series(fact)));
     }
 
-    /** The series of a fact; null if it has none. */
+    /** The key of the series of a fact, or of the group of a total; null if it has none. */
     public static String series(Object fact) {
         if (fact instanceof Reading reading) {
             return isDerived(reading) ? null : reading.key();
+        }
+        if (fact instanceof Statistics statistics) {
+            return statistics.key();
         }
         return fact instanceof Trend trend ? trend.key() : null;
     }

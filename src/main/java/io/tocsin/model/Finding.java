@@ -72,6 +72,11 @@ public record Finding(
         return start(alertType, trend.subject(), trend.node(), Map.of());
     }
 
+    /** A finding about the series of a window, or about the group of a total; takes over its labels. */
+    public static Finding of(String alertType, Statistics windowOrTotal) {
+        return start(alertType, windowOrTotal.subject(), windowOrTotal.node(), windowOrTotal.labels());
+    }
+
     /** A finding about a silent node or check; takes over the labels of a node. */
     public static Finding of(String alertType, Source source) {
         Finding finding = start(alertType, source.name(), source.node(), source.labels());

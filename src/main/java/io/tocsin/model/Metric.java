@@ -8,13 +8,19 @@ import java.util.Map;
  * @param head common fields
  * @param name the metric, such as {@code jvm_threads}
  * @param value the value, in the unit that the name implies
+ * @param counter the samples that the value is the rate of; null if it is not that of a counter which Tocsin has read
  */
-public record Metric(Head head, String name, double value) implements Reading {
+public record Metric(Head head, String name, double value, CounterStep counter) implements Reading {
     /** Its name on the wire. */
     public static final String TYPE = "metric";
 
     public Metric {
         head = head.keyedByLabels(TYPE, name);
+    }
+
+    /** A value that is not the rate of a counter which Tocsin has read. */
+    public Metric(Head head, String name, double value) {
+        this(head, name, value, null);
     }
 
     @Override
@@ -24,7 +30,7 @@ public record Metric(Head head, String name, double value) implements Reading {
 
     @Override
     public Metric with(Head head) {
-        return new Metric(head, name, value);
+        return new Metric(head, name, value, counter);
     }
 
     @Override

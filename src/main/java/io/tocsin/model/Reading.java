@@ -22,7 +22,7 @@ public sealed interface Reading extends Telemetry
     /** The subject of an alert about this reading: the node and what distinguishes its series. */
     String subject();
 
-    /** The name under which a {@link Trend} of this series is requested; null if the reading has no value. */
+    /** The name under which a {@link Trend}, {@link Window} or {@link Total} of this series is requested; null if the reading has no value. */
     default String metric() {
         return null;
     }

@@ -20,6 +20,7 @@ import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Trend;
+import io.tocsin.model.Window;
 import io.tocsin.monitor.alert.Lifecycle;
 import io.tocsin.monitor.alert.Signal;
 import java.time.Duration;
@@ -254,7 +255,9 @@ public final class AlertEvidence {
     /** The longest time to live of the readings under an alert; zero if there are none. */
     Duration ttl(Life life) {
         return Stream.concat(facts(life).stream(), failedChecks(life).stream())
-                .map(fact -> fact instanceof Trend trend ? session.lookup().reading(trend.key()) : fact)
+                .map(fact -> fact instanceof Trend || fact instanceof Window
+                        ? session.lookup().reading(Because.series(fact))
+                        : fact)
                 .filter(Reading.class::isInstance)
                 .map(reading -> ((Reading) reading).head().ttl())
                 .map(ttl -> ttl == null ? settings.session().defaultTtl() : ttl)

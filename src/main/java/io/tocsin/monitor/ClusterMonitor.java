@@ -208,6 +208,10 @@ public final class ClusterMonitor implements AutoCloseable {
                 VaryingLabel label = InternalFindings.label(life.alert());
                 session.varyingLabels().add(label, now.toEpochMilli());
                 evidence.labelVaries(label, true);
+            } else if (life.alert().alertType().equals(InternalFindings.WINDOW_LIMIT)) {
+                long until = now.plus(settings.session().defaultTtl()).toEpochMilli();
+                session.windowLimits()
+                        .report(life.alert().subject(), life.alert().message(), until);
             } else if (InternalFindings.isReported(life.alert())) {
                 evidence.restoreReported(life.alert(), now);
             }
@@ -246,7 +250,7 @@ public final class ClusterMonitor implements AutoCloseable {
         session.endForgetting();
     }
 
-    /** Adds findings about the names in telemetry: labels that vary, and nodes that differ in letter case only. */
+    /** Adds findings about the names in telemetry: labels that vary or make too many groups, and nodes that differ in letter case only. */
     private void updateNameFindings() {
         for (VaryingLabel label : session.varyingLabels().drainFound()) {
             Collection<Reading> newest = session.forget(label);
@@ -267,6 +271,14 @@ public final class ClusterMonitor implements AutoCloseable {
             evidence.replace(
                     Set.of(InternalFindings.SIMILAR_NODES),
                     similar.stream().map(InternalFindings::similar).toList());
+        }
+        Map<String, String> limited = session.windowLimits().drainReports();
+        if (limited != null) {
+            evidence.replace(
+                    Set.of(InternalFindings.WINDOW_LIMIT),
+                    limited.entrySet().stream()
+                            .map(one -> InternalFindings.windowLimit(one.getKey(), one.getValue()))
+                            .toList());
         }
         List<Standing> doubts = nodeResolver.drainDoubts();
         if (doubts != null) {

@@ -28,6 +28,9 @@ final class InternalFindings {
     /** A label takes a new value in each reading and distinguishes no series any more. */
     static final String LABEL_VARIES = "label_varies";
 
+    /** A window or total leaves series out, as a limit is reached. The subject describes it. */
+    static final String WINDOW_LIMIT = "window_limit";
+
     /** Nodes have names that differ in letter case only. */
     static final String SIMILAR_NODES = "similar_nodes";
 
@@ -40,8 +43,15 @@ final class InternalFindings {
     /** A person keeps recovery actions from a node. The subject is the node. */
     static final String RECOVERY_OFF = "recovery_off";
 
-    private static final Set<String> TYPES =
-            Set.of(QUARANTINED, REJECTED, LABEL_VARIES, SIMILAR_NODES, DOUBTFUL_NODE, MEMBER_PROBLEM, RECOVERY_OFF);
+    private static final Set<String> TYPES = Set.of(
+            QUARANTINED,
+            REJECTED,
+            LABEL_VARIES,
+            WINDOW_LIMIT,
+            SIMILAR_NODES,
+            DOUBTFUL_NODE,
+            MEMBER_PROBLEM,
+            RECOVERY_OFF);
     static final RuleRef TELEMETRY = new RuleRef("Tocsin checks telemetry", "(built in)", 0);
 
     private InternalFindings() {}
@@ -97,6 +107,11 @@ final class InternalFindings {
                         ? nodes.stream().map(Object::toString).collect(Collectors.toSet())
                         : Set.of(),
                 (int) Rules.num(context, "values"));
+    }
+
+    static Standing windowLimit(String subject, String message) {
+        Finding finding = Finding.ofCluster(WINDOW_LIMIT, subject).warning(message);
+        return new Standing(finding, TELEMETRY, List.of(), 0);
     }
 
     static Standing similar(Set<String> nodes) {

@@ -12,6 +12,7 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
+import io.tocsin.model.Statistics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -147,11 +148,17 @@ record LostEvidence(
         if (rules.rule(rule) == null || cause == Cause.RULES && !needsFreshReadings(because)) {
             return null;
         }
+        if (cause != Cause.RESTORE && lookup.windows().eventHasLeft(because)) {
+            return null;
+        }
+        if (lookup.windows().lacksCoverage(because)) {
+            return because.lost(now, because.facts());
+        }
         boolean reading = cause == Cause.READING;
         if (!hasSeries(because)) {
             return reading ? null : because.lost(now, because.facts());
         }
-        if (reading && because.facts().stream().anyMatch(this::fresh)) {
+        if (reading && because.facts().stream().anyMatch(fact -> isCurrent(fact, because))) {
             return null;
         }
         boolean complete = because.omitted() == 0;
@@ -159,7 +166,7 @@ record LostEvidence(
                 because,
                 now,
                 fact -> covered(fact, because, standing)
-                        || complete && fresh(fact)
+                        || complete && isCurrent(fact, because)
                         || forgotten(fact)
                         || expired(fact, because, now));
     }
@@ -181,11 +188,14 @@ record LostEvidence(
         if (!hasSeries(because)) {
             return sourceReported(because, cause) || expired(because.lostAt(), now) ? null : because;
         }
+        if (lookup.windows().lacksCoverage(because) && !expired(because.lostAt(), now)) {
+            return because;
+        }
         return missing(
                 because,
                 because.lostAt(),
                 fact -> covered(fact, because, standing)
-                        || lookup.reportedSince(fact, because.lostAt())
+                        || hasReported(fact, because)
                         || forgotten(fact)
                         || expired(fact, because, now));
     }
@@ -256,6 +266,18 @@ record LostEvidence(
 
     private static boolean atLeast(Standing one, Because because) {
         return one.finding().severity().compareTo(because.severity()) >= 0;
+    }
+
+    /** Whether no reading of a fact under a reason is missing at present. */
+    private boolean isCurrent(Object fact, Because because) {
+        return fact instanceof Statistics one ? lookup.windows().isCurrent(one, because) : fresh(fact);
+    }
+
+    /** Whether a fact under a lost reason has reported since. */
+    private boolean hasReported(Object fact, Because because) {
+        return fact instanceof Statistics one
+                ? lookup.windows().hasReported(one, because)
+                : lookup.reportedSince(fact, because.lostAt());
     }
 
     private boolean fresh(Object fact) {

@@ -1,5 +1,6 @@
 package io.tocsin.record;
 
+import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
 import io.tocsin.platform.binary.BinaryReader;
 import io.tocsin.platform.binary.BinaryWriter;
@@ -14,6 +15,8 @@ import java.util.zip.CRC32C;
  * The binary format of telemetry between members: the version (one byte), the CRC-32C of the rest (four bytes, big-endian),
  * an instant, the number of messages, and the messages as in a recording. Compared to JSON, it takes a tenth of the space
  * and of the CPU time.
+ *
+ * <p>The samples of counters follow all messages, each after the position of its message, where earlier releases do not read.
  */
 public final class PackedTelemetry {
     private static final int VERSION = 1;
@@ -29,6 +32,14 @@ public final class PackedTelemetry {
         TelemetryWriter writer = new TelemetryWriter(out, new StringTable(), false);
         for (Telemetry message : messages) {
             writer.write(message, at);
+        }
+        int position = 0;
+        for (Telemetry message : messages) {
+            if (message instanceof Metric metric && metric.counter() != null) {
+                out.writeVarint(position);
+                writer.write(metric.counter());
+            }
+            position++;
         }
         byte[] packed = new byte[HEADER_BYTES + out.size()];
         System.arraycopy(out.bytes(), 0, packed, HEADER_BYTES, out.size());
@@ -58,6 +69,10 @@ public final class PackedTelemetry {
             List<Telemetry> messages = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 messages.add(reader.read(at));
+            }
+            while (in.hasMore()) {
+                int position = (int) in.readVarint();
+                messages.set(position, reader.readCounter(messages.get(position)));
             }
             return messages;
         } catch (RuntimeException invalid) {

@@ -3,6 +3,7 @@ package io.tocsin.record;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
+import io.tocsin.model.CounterStep;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
@@ -41,6 +42,7 @@ final class TelemetryReader {
     private static final Map<String, HealthStatus> HEALTH_STATUSES = byWireName(HealthStatus.values());
     private static final Map<String, QuorumStatus> QUORUM_STATUSES = byWireName(QuorumStatus.values());
     private static final Map<String, Origin> ORIGINS = byWireName(Origin.values());
+    private static final List<CounterStep.Kind> COUNTER_KINDS = List.of(CounterStep.Kind.values());
 
     /** A template with the enum constant that it names, and the series key that its messages share. */
     private static final class Series {
@@ -95,15 +97,28 @@ final class TelemetryReader {
             series.add(new Series(MessageTemplate.read(in, strings)));
         }
         Series one = series.get(number == 0 ? series.size() - 1 : (int) number - 1);
-        Telemetry telemetry = readMessage(one, readHead(one, batchAt));
+        int flags = in.readByte();
+        Telemetry telemetry = readMessage(one, readHead(one, flags, batchAt));
+        if ((flags & TelemetryWriter.COUNTER) != 0) {
+            telemetry = readCounter(telemetry);
+        }
         if (one.key == null) {
             one.key = telemetry.head().key();
         }
         return telemetry;
     }
 
-    private Head readHead(Series one, Instant batchAt) {
-        int flags = in.readByte();
+    /** A metric with the samples of its counter, which come next. */
+    Metric readCounter(Telemetry of) {
+        int kind = in.readByte();
+        if (!(of instanceof Metric metric) || kind >= COUNTER_KINDS.size()) {
+            throw new IllegalStateException("the samples of a counter are misplaced");
+        }
+        CounterStep counter = new CounterStep(in.readDouble(), in.readDouble(), COUNTER_KINDS.get(kind));
+        return new Metric(metric.head(), metric.name(), metric.value(), counter);
+    }
+
+    private Head readHead(Series one, int flags, Instant batchAt) {
         Instant receivedAt = (flags & TelemetryWriter.RECEIVED_WITH_BATCH) != 0
                 ? batchAt
                 : (flags & TelemetryWriter.RECEIVED_WITH_PREVIOUS) != 0 ? lastReceivedAt : in.readDeltaInstant();

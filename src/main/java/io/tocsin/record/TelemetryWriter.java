@@ -2,6 +2,7 @@ package io.tocsin.record;
 
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
+import io.tocsin.model.CounterStep;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
@@ -36,17 +37,20 @@ final class TelemetryWriter {
     /** The message was received with the previous one. */
     static final int RECEIVED_WITH_PREVIOUS = 16;
 
+    /** The samples of a counter follow the value of a metric. Only recordings have it, see {@link PackedTelemetry}. */
+    static final int COUNTER = 32;
+
     private final BinaryWriter out;
     private final StringTable strings;
-    private final boolean reuseTemplates;
+    private final boolean recording;
     private final Map<MessageTemplate, Integer> templates = new HashMap<>();
     private Instant lastReceivedAt;
 
-    /** Without {@code reuseTemplates}, each message contains its template in full: cheaper if series do not repeat. */
-    TelemetryWriter(BinaryWriter out, StringTable strings, boolean reuseTemplates) {
+    /** @param recording whether it writes a recording; otherwise each message contains its template in full, as series do not repeat */
+    TelemetryWriter(BinaryWriter out, StringTable strings, boolean recording) {
         this.out = out;
         this.strings = strings;
-        this.reuseTemplates = reuseTemplates;
+        this.recording = recording;
     }
 
     /** The number of templates written so far. */
@@ -56,16 +60,26 @@ final class TelemetryWriter {
 
     void write(Telemetry telemetry, Instant batchAt) {
         MessageTemplate template = MessageTemplate.of(telemetry);
-        Integer known = reuseTemplates ? templates.putIfAbsent(template, templates.size() + 1) : null;
+        Integer known = recording ? templates.putIfAbsent(template, templates.size() + 1) : null;
         out.writeVarint(known == null ? 0 : known);
         if (known == null) {
             template.write(out, strings);
         }
-        writeHead(telemetry.head(), batchAt);
+        CounterStep counter = recording && telemetry instanceof Metric metric ? metric.counter() : null;
+        writeHead(telemetry.head(), batchAt, counter == null ? 0 : COUNTER);
         writeMessage(template.kind(), telemetry);
+        if (counter != null) {
+            write(counter);
+        }
     }
 
-    private void writeHead(Head head, Instant batchAt) {
+    void write(CounterStep counter) {
+        out.writeByte(counter.kind().ordinal());
+        out.writeDouble(counter.from());
+        out.writeDouble(counter.to());
+    }
+
+    private void writeHead(Head head, Instant batchAt, int more) {
         Instant receivedAt = head.receivedAt() == null ? batchAt : head.receivedAt();
         Instant timestamp = head.timestamp();
         int flags = (receivedAt.equals(timestamp) ? TIMESTAMP_IS_RECEIPT : 0)
@@ -73,7 +87,8 @@ final class TelemetryWriter {
                         ? RECEIVED_WITH_BATCH
                         : receivedAt.equals(lastReceivedAt) ? RECEIVED_WITH_PREVIOUS : 0)
                 | (timestamp == null ? NO_TIMESTAMP : 0)
-                | (head.fresh() ? 0 : STALE);
+                | (head.fresh() ? 0 : STALE)
+                | more;
         out.writeByte(flags);
         if ((flags & (RECEIVED_WITH_BATCH | RECEIVED_WITH_PREVIOUS)) == 0) {
             out.writeDeltaInstant(receivedAt);

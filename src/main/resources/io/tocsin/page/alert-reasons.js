@@ -10,7 +10,8 @@ import { ruleLink, ruleText } from './rule-text.js';
 import { serverNow } from './server-clock.js';
 
 /** Fields of a fact that are not shown among its values. */
-const HIDDEN_FIELDS = new Set(['type', 'node', 'cluster', 'key', 'id', 'timestamp', 'received_at', 'ttl', 'fresh', 'fresh_until']);
+const HIDDEN_FIELDS = new Set(['type', 'node', 'cluster', 'key', 'id', 'timestamp', 'received_at', 'ttl', 'fresh', 'fresh_until',
+  'contributors']);
 
 const SUPPRESSIONS = {
   hold: 'Pending', quiet: 'Clearing', receiver: 'Nobody notified', address: 'Nobody notified', quarantine: 'Quarantined',
@@ -56,7 +57,7 @@ export function reasons(alert, why) {
 
 /** The indexes of the lines whose patterns match the types of the facts; all conditions if there is none. */
 function matchedLines(text, facts) {
-  const types = facts.map((each) => String(each?.type ?? '').replaceAll('_', '').toLowerCase()).filter(Boolean);
+  const types = facts.map((each) => String((each?.statistics ?? each)?.type ?? '').replaceAll('_', '').toLowerCase()).filter(Boolean);
   const lines = text.split('\n');
   const from = lines.findIndex((line) => line.trim() === 'when') + 1;
   const until = lines.findIndex((line) => line.trim().startsWith('then'));
@@ -72,6 +73,7 @@ function hasPattern(line, type) {
 
 function fact(one, alert) {
   if (one === null || typeof one !== 'object') return html`<li class="fact"><b>${String(one)}</b></li>`;
+  if (one.statistics) return fact(one.statistics, alert);
   if (one.type === 'value') return html`<li class="fact"><b>computed value</b> ${one.text}</li>`;
   const fields = Object.entries(one).filter(([name, value]) => !HIDDEN_FIELDS.has(name) && value !== null
     && (typeof value !== 'object' || Object.keys(value).length));
@@ -81,7 +83,15 @@ function fact(one, alert) {
       ${one.fresh === false ? html`<span class="flag">stale</span>` : nothing}</div>
     <dl>${fields.map(([name, value]) => html`<div><dt>${humanize(name)}</dt><dd>${fieldValue(value)}
       ${value === alert.value && typeof alert.limit === 'number'
-    ? html`<span class="tone-crit">${comparedToLimit(alert)}</span>` : nothing}</dd></div>`)}</dl></li>`;
+    ? html`<span class="tone-crit">${comparedToLimit(alert)}</span>` : nothing}</dd></div>`)}</dl>${contributors(one)}</li>`;
+}
+
+/** The series that add most to a total. */
+function contributors(total) {
+  const largest = Object.entries(total.contributors ?? {});
+  if (!largest.length) return nothing;
+  return html`<p class="small">Largest contributors</p>
+    <dl>${largest.map(([subject, amount]) => html`<div><dt>${subject}</dt><dd>${formatNumber(amount ?? NaN)}</dd></div>`)}</dl>`;
 }
 
 /** An alert that predicts a value has not passed its limit yet. */

@@ -7,6 +7,7 @@ import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.collect.metrics.ExporterSettings.Type;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
+import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
@@ -159,7 +160,7 @@ final class ComputedGroup extends SeriesGroup {
             found |= member.role;
             double value = member.value;
             if ((counters & member.role) != 0) {
-                double increase = Counters.increase(member.before, value);
+                double increase = CounterStep.increase(member.before, value);
                 value = Double.isNaN(increase) && member.before > 0 ? 0 : increase * 1000 / (at - before);
             }
             for (int term = 0; term < sums.length; term++) {

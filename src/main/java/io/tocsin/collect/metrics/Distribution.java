@@ -1,5 +1,7 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.model.CounterStep;
+
 /** The series of a classic histogram or of a summary. */
 final class Distribution extends SeriesGroup {
     static final int COUNT = 0;
@@ -29,9 +31,9 @@ final class Distribution extends SeriesGroup {
         } else if (count == null) {
             quantiles(members, size, Double.NaN, at, batch);
         } else if (before > 0) {
-            double operations = Counters.increase(count.before, count.value);
+            double operations = CounterStep.increase(count.before, count.value);
             if (operations >= 0) {
-                readings.rate(operations, at - before, at, batch);
+                readings.rate(CounterStep.of(count.before, count.value, count.appeared), at - before, at, batch);
             }
             if (operations > 0) {
                 statistics(members, size, operations, at, batch);
@@ -47,7 +49,7 @@ final class Distribution extends SeriesGroup {
             quantiles(members, size, operations, at, batch);
         } else if (members[size - 1].role == SUM) {
             readings.average(
-                    Counters.increase(members[size - 1].before, members[size - 1].value), operations, at, batch);
+                    CounterStep.increase(members[size - 1].before, members[size - 1].value), operations, at, batch);
         }
     }
 
@@ -64,7 +66,7 @@ final class Distribution extends SeriesGroup {
         double sum = Double.NaN;
         while (members[first].role != BUCKET) {
             if (members[first].role == SUM) {
-                sum = Counters.increase(members[first].before, members[first].value);
+                sum = CounterStep.increase(members[first].before, members[first].value);
             }
             first++;
         }

@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Metric;
@@ -60,12 +61,14 @@ final class DistributionReadings {
     }
 
     /** Adds the number of operations a second; while there are none, also that the latency has ended, every few minutes. */
-    void rate(double operations, long millis, long at, SampleBatch batch) {
+    void rate(CounterStep counted, long millis, long at, SampleBatch batch) {
+        double operations = counted.increase();
         add(
                 new Metric(
                         head(at, batch, keys.length - 1),
                         Counters.rateName(name + "_count"),
-                        operations * 1000 / millis),
+                        operations * 1000 / millis,
+                        counted),
                 keys.length - 1,
                 batch);
         if (operation != null) {

@@ -27,6 +27,9 @@ final class GroupMember {
 
     boolean joined;
 
+    /** Whether its two values are the first of a counter that is new on its target. */
+    boolean appeared;
+
     GroupMember(SeriesGroup group, long id, int role, double bound) {
         this.group = group;
         this.id = id;

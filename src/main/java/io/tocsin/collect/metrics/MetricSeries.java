@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.model.CounterStep;
 import io.tocsin.model.Metric;
 import java.time.Duration;
 
@@ -26,6 +27,16 @@ public final class MetricSeries {
 
     private String key;
     private double last = Double.NaN;
+
+    /** The sample before the last. */
+    private double before = Double.NaN;
+
+    /** Whether these are the first two samples of a counter that is new on its target. */
+    private boolean appeared;
+
+    /** Whether the samples are sums of the increases that the source tells. */
+    private boolean summed;
+
     private double lastRate = Double.NaN;
     private long lastAt;
 
@@ -62,13 +73,36 @@ public final class MetricSeries {
         return now - stampedSince > limit.toMillis();
     }
 
+    /**
+     * Says, before its first sample, that the series is new on a target which was known without it. A counter has then begun at
+     * zero, so its first value counts as an increase, with the rate that its second sample gives.
+     */
+    public void appeared() {
+        synchronized (this) {
+            appeared = true;
+        }
+        for (int i = 0; members != null && i < members.length; i++) {
+            members[i].group.appeared(members[i]);
+        }
+        if (histogram != null) {
+            histogram.appeared();
+        }
+    }
+
     /** Adds the reading of a sample to its batch, if it has become one. */
     void read(double value, long at, SampleBatch batch) {
         // a counter without readings of its own, too: its increases are added to the last value
-        double read = counter ? rate(value, at) : value;
+        double read = value;
+        CounterStep step = null;
+        if (counter) {
+            synchronized (this) {
+                read = rate(value, at);
+                step = summed ? CounterStep.delta(last - before) : CounterStep.of(before, last, appeared);
+            }
+        }
         if (name != null && Double.isFinite(read)) {
             Metric reading =
-                    new Metric(origin.head(batch.observed(at), batch.receivedAt(), batch.ttl(), key), name, read);
+                    new Metric(origin.head(batch.observed(at), batch.receivedAt(), batch.ttl(), key), name, read, step);
             if (key == null) {
                 key = reading.key();
             }
@@ -77,14 +111,16 @@ public final class MetricSeries {
     }
 
     /** The increase a second; NaN if there is none. A repeated sample has the same one again, as its request may have failed. */
-    private synchronized double rate(double value, long at) {
+    private double rate(double value, long at) {
         if (at == lastAt && value == last) {
             return lastRate;
         }
         if (at < lastAt + Counters.CLOSEST || Double.isNaN(value)) {
             return Double.NaN;
         }
-        lastRate = Counters.increase(last, value) * 1000 / (at - lastAt);
+        lastRate = CounterStep.increase(last, value) * 1000 / (at - lastAt);
+        appeared &= Double.isNaN(before);
+        before = last;
         last = value;
         lastAt = at;
         return lastRate;
@@ -97,6 +133,7 @@ public final class MetricSeries {
      * @param at when it ended
      */
     synchronized double sum(double increase, long since, long at) {
+        summed = true;
         if (at == lastAt && !Double.isNaN(last)) {
             return last;
         }
@@ -111,6 +148,7 @@ public final class MetricSeries {
     void end() {
         synchronized (this) {
             last = Double.NaN;
+            appeared = false;
         }
         if (members != null) {
             for (GroupMember member : members) {

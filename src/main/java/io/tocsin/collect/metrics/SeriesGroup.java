@@ -86,6 +86,11 @@ abstract class SeriesGroup {
         return true;
     }
 
+    /** Notes that a member without samples is new on a target that was known before. */
+    synchronized void appeared(GroupMember member) {
+        member.appeared = Double.isNaN(member.value);
+    }
+
     synchronized void leave(GroupMember member) {
         if (!member.joined) {
             return;
@@ -100,6 +105,7 @@ abstract class SeriesGroup {
         member.joined = false;
         member.reported = false;
         member.before = Double.NaN;
+        member.appeared = false;
         registry.release(this, size == 0);
         if (size == 0) {
             emptied();
@@ -143,6 +149,7 @@ abstract class SeriesGroup {
         boolean fresh = complete || time - waitingSince > ENDED_AFTER;
         for (int i = 0; i < size; i++) {
             GroupMember member = members[i];
+            member.appeared &= !complete || Double.isNaN(member.before);
             member.before = complete ? member.value : member.before;
             member.seen &= !fresh;
             member.reported = false;

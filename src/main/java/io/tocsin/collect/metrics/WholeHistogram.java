@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.model.CounterStep;
 import java.util.Arrays;
 
 /** A histogram whose buckets arrive together. Thread-safe. */
@@ -11,11 +12,18 @@ final class WholeHistogram {
 
     private Sample before = last;
 
+    /** Whether these are the first two samples of a histogram that is new on its target. */
+    private boolean appeared;
+
     /** @param counts for each bound the number of observations up to it, and then of all; empty if there is no sample */
     private record Sample(long[] counts, double sum, long at) {}
 
     WholeHistogram(DistributionReadings readings) {
         this.readings = readings;
+    }
+
+    synchronized void appeared() {
+        appeared = true;
     }
 
     synchronized void add(double[] bounds, long[] counts, double sum, long at, boolean delta, SampleBatch batch) {
@@ -25,6 +33,7 @@ final class WholeHistogram {
             return;
         }
         if (!repeated) {
+            appeared &= before.counts.length == 0;
             before = last;
             last = new Sample(counts.clone(), sum, at);
         }
@@ -39,7 +48,10 @@ final class WholeHistogram {
             increases[i] = delta || restarted ? counts[i] : counts[i] - before.counts[i];
         }
         if (known) {
-            readings.rate(increases[all], at - before.at, at, batch);
+            CounterStep counted = delta
+                    ? CounterStep.delta(increases[all])
+                    : CounterStep.of(counts[all] - increases[all], counts[all], appeared);
+            readings.rate(counted, at - before.at, at, batch);
         }
         double added = delta || restarted ? sum : sum - before.sum;
         if (increases[all] > 0 && all > 0) {
@@ -53,6 +65,7 @@ final class WholeHistogram {
 
     /** Forgets the samples so far. */
     synchronized void end() {
+        appeared = false;
         last = new Sample(new long[0], 0, last.at);
         before = last;
     }

@@ -6,6 +6,7 @@ import io.tocsin.collect.metrics.MetricSeries;
 final class KnownSeries {
     private final MetricSeries series;
     private final ScrapedTargets.Up up;
+    private final PushingTarget target;
     private final String fault;
 
     // Written by the requests of the series, which its sender sends one after the other. A lost update costs a wrong
@@ -13,7 +14,8 @@ final class KnownSeries {
     private long lastAt;
     private long interval;
 
-    private KnownSeries(MetricSeries series, ScrapedTargets.Up up, String fault) {
+    private KnownSeries(MetricSeries series, ScrapedTargets.Up up, PushingTarget target, String fault) {
+        this.target = target;
         this.series = series;
         this.up = up;
         this.fault = fault;
@@ -24,8 +26,8 @@ final class KnownSeries {
      *
      * @param up the same series, if it tells whether a target answers; null for most series
      */
-    static KnownSeries of(MetricSeries series, ScrapedTargets.Up up) {
-        return new KnownSeries(series, up, null);
+    static KnownSeries of(MetricSeries series, ScrapedTargets.Up up, PushingTarget target) {
+        return new KnownSeries(series, up, target, null);
     }
 
     /**
@@ -34,7 +36,7 @@ final class KnownSeries {
      * @param fault what was found and what is allowed; safe to print
      */
     static KnownSeries refused(String fault) {
-        return new KnownSeries(null, null, fault);
+        return new KnownSeries(null, null, null, fault);
     }
 
     /** Null if it is refused. */
@@ -50,6 +52,13 @@ final class KnownSeries {
     /** Why it is refused; null if it is not. */
     String fault() {
         return fault;
+    }
+
+    /** Takes note that a sample has arrived, before {@link #intervalAt}; the first one may show that the series is new on its target. */
+    void arrived(long receivedAt) {
+        if (target.wasKnownAt(receivedAt) && lastAt == 0 && !series.ignored()) {
+            series.appeared();
+        }
     }
 
     /** Takes note of a sample; returns the milliseconds since the one before, 0 if there was none. */

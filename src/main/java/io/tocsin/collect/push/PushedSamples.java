@@ -135,6 +135,7 @@ final class PushedSamples {
     }
 
     private SampleBatch batch(KnownSeries series, long timestamp) {
+        series.arrived(receivedAt.toEpochMilli());
         long interval = series.intervalAt(timeMs(timestamp));
         long needed = 3 * (interval == 0 ? UNKNOWN_INTERVAL_MS : interval);
         int i = 0;

@@ -6,9 +6,13 @@ import io.tocsin.bus.SeriesChecks;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -22,10 +26,17 @@ public final class SeriesFinder {
     private static final int FIELD_2 = 18;
     private static final int SHOWN = 100;
 
+    /** Of a target beyond it, the first value of a new counter is no increase. */
+    private static final int MOST_TARGETS = 100_000;
+
     private final MetricsMapper mapper;
     private final MappingSettings mapping;
     private final ScrapedTargets targets;
     private final SeriesCache cache;
+
+    /** By cluster, node, job and instance. */
+    private final Map<List<String>, PushingTarget> senders =
+            Collections.synchronizedMap(BoundedMap.lastUsed(MOST_TARGETS));
 
     /** With the labels that name clusters and nodes. */
     public SeriesFinder(MetricsMapper mapper, MappingSettings mapping) {
@@ -33,6 +44,7 @@ public final class SeriesFinder {
         this.mapping = mapping;
         this.targets = new ScrapedTargets(mapper);
         this.cache = new SeriesCache(mapper.places(), System::nanoTime);
+        mapper.onChange(senders::clear);
         mapper.onChange(cache::clear);
     }
 
@@ -119,7 +131,10 @@ public final class SeriesFinder {
                 SeriesChecks.name(where, "labels", named);
             }
         }
-        return KnownSeries.of(mapper.series(valid, type, safe), targets.up(valid, safe, mapping));
+        PushingTarget target = senders.computeIfAbsent(
+                Arrays.asList(mapping.clusterOf(safe), mapping.nodeOf(safe), safe.get("job"), safe.get("instance")),
+                any -> new PushingTarget());
+        return KnownSeries.of(mapper.series(valid, type, safe), targets.up(valid, safe, mapping), target);
     }
 
     private static String shown(Object value) {

@@ -72,6 +72,9 @@ final class TargetScraper {
     private ExpositionParser<MetricSeries> parser;
     private boolean outdated;
 
+    /** Whether the parser has read all of the last answer, so that a series which it does not know is new on the target. */
+    private boolean knowsAllSeries;
+
     // what people are shown of the last scrape
     private Instant lastScrape;
     private double tookMs;
@@ -190,6 +193,7 @@ final class TargetScraper {
         if (outdated) {
             outdated = false;
             end();
+            knowsAllSeries = false;
             describesHost = false;
             parser = newParser();
         }
@@ -219,6 +223,7 @@ final class TargetScraper {
         Instant now = scope.collector().now();
         SampleBatch batch = scope.mapper().batch(now, ttl).scraped();
         ParsedScrape parsed = parser.parse(text.bytes(), text.length(), openMetrics, now.toEpochMilli(), batch::add);
+        knowsAllSeries = parsed.limit() == null && (knowsAllSeries || parsed.samples() > 0 || parsed.problem() == null);
         return new Scraped(batch.telemetry(), parsed);
     }
 
@@ -349,6 +354,9 @@ final class TargetScraper {
             labels.put(Head.RELAYED, "");
         }
         MetricSeries series = scope.mapper().series(name, type, labels);
+        if (knowsAllSeries && !series.ignored()) {
+            series.appeared();
+        }
         return series.ignored() ? null : series;
     }
 

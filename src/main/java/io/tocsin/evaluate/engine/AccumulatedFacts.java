@@ -4,6 +4,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Trend;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -130,6 +131,9 @@ public final class AccumulatedFacts {
             names.add(source.node());
         } else if (fact instanceof Trend trend) {
             names.add(trend.node());
+        } else if (fact instanceof Statistics statistics) {
+            names.add(statistics.node());
+            names.addAll(statistics.labels().values());
         } else if (fact instanceof Collection<?> parts) {
             parts.forEach(part -> addNames(part, names));
         } else if (fact instanceof String text) {

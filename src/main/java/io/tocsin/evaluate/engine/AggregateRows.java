@@ -2,6 +2,7 @@ package io.tocsin.evaluate.engine;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Reading;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Trend;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -45,6 +46,9 @@ final class AggregateRows {
                 } else if (fact instanceof Trend trend) {
                     series++;
                     fresh += trend.fresh() ? 1 : 0;
+                } else if (fact instanceof Statistics statistics) {
+                    series++;
+                    fresh += statistics.fresh() ? 1 : 0;
                 }
             }
         }

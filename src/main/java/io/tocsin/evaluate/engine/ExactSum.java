@@ -7,7 +7,7 @@ import java.math.BigInteger;
  * A sum of finite numbers without any rounding: a whole number times a power of two. Subtracting what was added therefore
  * leaves exactly what was there before. {@code BigDecimal} could do the same, but takes microseconds to convert a number.
  */
-final class ExactSum implements Serializable {
+public final class ExactSum implements Serializable {
     private static final long serialVersionUID = 1;
 
     /** Bits after the point in the mantissa of a {@code double}. */
@@ -20,7 +20,7 @@ final class ExactSum implements Serializable {
     private int exponent;
 
     /** Adds a finite number raised to a power, or subtracts it if {@code sign} is -1. */
-    void add(double value, int power, int sign) {
+    public void add(double value, int power, int sign) {
         if (value != 0) {
             int scale = Math.getExponent(value) - FRACTION_BITS;
             BigInteger term =
@@ -41,7 +41,7 @@ final class ExactSum implements Serializable {
     }
 
     /** The nearest {@code double} to the sum divided by a positive number; infinite if that is too large. */
-    double dividedBy(long divisor) {
+    public double dividedBy(long divisor) {
         if (mantissa.signum() == 0) {
             return 0;
         }

@@ -1,7 +1,10 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Statistics;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -61,10 +64,7 @@ public final class Alternatives {
                 "match a fact, and test its lists and maps in a constraint: nodes contains $n, labels[\"env\"] == \"prod\"");
         add("collect", "write accumulate($m : Metric(…); $all : collectList($m))");
         add("entry-point", "leave out from entry-point, and tell sources apart by name or by a label");
-        add(
-                "over window",
-                "match a Trend instead for the mean and slope of a series, add .holdFor(\"5m\") for a condition that must"
-                        + " last, or match Recurrence for an alert that comes again");
+        add("over window", window("queue_depth", "5m", "mean > 100"));
         add(
                 TEMPORAL,
                 "facts are states and not events: match both with fresh, add .holdFor(\"5m\") for a delay, or match"
@@ -86,6 +86,37 @@ public final class Alternatives {
         for (String word : words.split(" ")) {
             BY_WORD.put(word, hint);
         }
+    }
+
+    private static String window(String metric, String period, String condition) {
+        return "match a Window instead: $w : Window(metric == \"" + metric + "\", over == \"" + period + "\", "
+                + condition
+                + "); it also has the count, minimum, maximum and increase, and a Total adds up several series";
+    }
+
+    /** What to write instead of a pattern with {@code over window:time(…)}: the window of the same metric and period. */
+    static String toWindow(FactPattern pattern) {
+        String period = pattern.tree().getBehaviors().stream()
+                .filter(window -> "time".equals(window.getSubType()))
+                .flatMap(window -> window.getParameters().stream())
+                .findFirst()
+                .orElse("5m")
+                .strip();
+        if (pattern.type() == HealthCheck.class) {
+            return window(Statistics.HEALTH_CHECK, period, "failures >= 3");
+        }
+        String metric = pattern.comparisons("name")
+                .map(FactPattern.Comparison::literal)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("queue_depth");
+        String condition = pattern.comparisons("value")
+                .filter(one -> one.numeric() && one.operator().matches("[<>]=?"))
+                .map(one ->
+                        (one.operator().startsWith(">") ? "maximum " : "minimum ") + one.operator() + " " + one.value())
+                .findFirst()
+                .orElse("mean > 100");
+        return window(metric, period, condition);
     }
 
     /** What to write instead of a keyword or attribute. */

@@ -4,6 +4,7 @@ import io.tocsin.evaluate.rules.FactPattern.Role;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Topology;
+import io.tocsin.model.Total;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -49,11 +50,13 @@ final class CrossProductCheck {
         return null;
     }
 
-    /** Whether many facts can match; a pattern for one node matches few. */
+    /** Whether many facts can match; a pattern for one node matches few, and a total without groups is one fact. */
     private static boolean matchesMany(FactPattern pattern) {
         return pattern.role() == Role.EACH
                 && pattern.type() != null
                 && !SINGLE.contains(pattern.type())
+                && (pattern.type() != Total.class
+                        || pattern.comparisons("by").findAny().isPresent())
                 && pattern.comparisons("node").noneMatch(one -> one.operator().equals("==") && one.literal() != null);
     }
 

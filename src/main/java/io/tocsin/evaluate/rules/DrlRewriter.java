@@ -26,6 +26,8 @@ import java.util.stream.Collectors;
  *     <td>round the share of two counts down to 0</td></tr>
  * <tr><td>{@code $mb : value / 1024}</td><td>{@code $mb : (value / 1024)}</td><td>bind {@code value} alone</td></tr>
  * </table>
+ *
+ * <p>It also {@linkplain WindowPattern#completions completes} the patterns of windows and totals.
  */
 public final class DrlRewriter {
     private static final String EXACT_DIVISION = "*1.00/";
@@ -62,6 +64,7 @@ public final class DrlRewriter {
     }
 
     private void rewrite(Section left) {
+        edits.addAll(WindowPattern.completions(text, left));
         List<AggregateText> aggregates = AggregateText.in(text, left);
         for (AggregateText aggregate : aggregates) {
             aggregate.arguments().stream()

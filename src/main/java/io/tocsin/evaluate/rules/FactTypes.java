@@ -17,7 +17,9 @@ import io.tocsin.model.Text;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Topology;
+import io.tocsin.model.Total;
 import io.tocsin.model.Trend;
+import io.tocsin.model.Window;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -55,6 +57,8 @@ public final class FactTypes {
                 SilentNodes.class,
                 Topology.class,
                 Trend.class,
+                Window.class,
+                Total.class,
                 Alert.class,
                 Recurrence.class,
                 TimeOfDay.class)) {

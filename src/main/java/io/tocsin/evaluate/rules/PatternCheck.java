@@ -115,10 +115,14 @@ final class PatternCheck {
         }
         if (!pattern.tree().getBehaviors().isEmpty()) {
             int over = text.find("over", pattern.at(), rule.section().end());
-            add(Math.max(pattern.at(), over), "readings have no windows", Alternatives.to("over"));
+            add(Math.max(pattern.at(), over), "readings have no windows", Alternatives.toWindow(pattern));
         }
         ConstraintRanges ranges = new ConstraintRanges(pattern.type());
+        int before = problems.size();
         pattern.constraints().forEach(constraint -> checkConstraint(pattern.type(), constraint, ranges));
+        if (WindowPattern.is(pattern) && problems.size() == before) {
+            problems.addAll(new WindowPattern(pattern, text).problems());
+        }
     }
 
     private void checkConstraint(Class<?> type, FactPattern.Constraint constraint, ConstraintRanges ranges) {

@@ -44,10 +44,6 @@ final class RouteRowParser {
     private static final Pattern STEP =
             Pattern.compile("(?i)(\\S.*?)(?<!\\s)\\s++after\\s++(\\S++)(?:\\s++every\\s++(\\S++))?");
 
-    /** One matcher: it ends at a comma or space that is neither in quotes nor beside its operator. */
-    private static final Pattern MATCHER = Pattern.compile("(?:\"(?:[^\"\\\\]|\\\\.)*+\"?"
-            + "|(?:(?<!\\s)\\s++)?(?:=~|!~|!=|=)(?:\\s++(?![^\\s,\"=!]++\\s*+[=!]))?|[^\\s,\"])++");
-
     /** The matchers of one exception: they end at a semicolon that is not in quotes. */
     private static final Pattern EXCEPTION = Pattern.compile("(?:\"(?:[^\"\\\\]|\\\\.)*+\"?|[^;\"])++");
 
@@ -158,19 +154,7 @@ final class RouteRowParser {
     }
 
     private List<LabelMatcher> labels(RouteColumn column, String cell) {
-        if (cell.replaceAll("\"(?:[^\"\\\\]|\\\\.)*+\"", "\"\"").matches(".*[=~]\\s*['‘’“”„].*")) {
-            throw new IllegalArgumentException("a value is in single or typographic quotes; write \" or no quotes");
-        }
-        List<LabelMatcher> matchers = new ArrayList<>();
-        Matcher next = MATCHER.matcher(cell.replaceFirst("^\\{(.*)}$", "$1"));
-        while (next.find()) {
-            LabelMatcher matcher = LabelMatcher.parse(next.group());
-            if (!matcher.isRegex()
-                    && !next.group().endsWith("\"")
-                    && matcher.value().matches("[=~].*|(?>.*?[|*]).*")) {
-                throw new IllegalArgumentException(next.group() + " compares with the text " + matcher.value()
-                        + "; write = before a value and =~ before an expression, or put the text into quotes");
-            }
+        return MatcherList.parse(cell, (matcher, quoted) -> {
             if (RowCondition.isAlwaysTrue(matcher)) {
                 problems.add(problem(
                                 RouteColumn.LABELS,
@@ -178,12 +162,10 @@ final class RouteRowParser {
                                         + matcher.name() + "=~.+ for those that have it, or leave it out")
                         .asWarning());
             }
-            if (!next.group().endsWith("\"")) {
+            if (!quoted) {
                 warn(column, CellSpelling.ofMatcher(matcher, cell));
             }
-            matchers.add(matcher);
-        }
-        return matchers;
+        });
     }
 
     private static Set<Severity> severities(String cell) {

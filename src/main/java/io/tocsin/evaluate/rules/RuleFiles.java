@@ -219,6 +219,18 @@ public final class RuleFiles {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** What the patterns of windows and totals ask for, by the names of the enabled rules that have some; only without errors. */
+    public Map<String, List<WindowNeeds>> windows() {
+        Map<String, List<WindowNeeds>> windows = new TreeMap<>();
+        enabled()
+                .forEach(rule -> rule.patterns().stream()
+                        .filter(WindowPattern::is)
+                        .forEach(pattern -> windows.computeIfAbsent(
+                                        rule.info().ref().name(), any -> new ArrayList<>())
+                                .add(new WindowPattern(pattern, rule.text()).needs())));
+        return windows;
+    }
+
     private static String trendMetric(FactPattern trend) {
         return trend.constraints().stream()
                 .filter(constraint -> !constraint.alternatives())

@@ -4,8 +4,10 @@ import io.tocsin.evaluate.rules.FactPattern.Role;
 import io.tocsin.evaluate.rules.InputSelector.Operator;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.HealthCheck;
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Trend;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -99,15 +101,19 @@ public final class RuleInputs {
         for (int i = 0; i < rule.patterns().size(); i++) {
             FactPattern pattern = rule.patterns().get(i);
             boolean needed = pattern.role() == Role.EACH || pattern.role() == Role.EXISTS && plain;
-            of(pattern, needed ? i : -1).forEach(input -> distinct.putIfAbsent(input.text(), input));
+            of(rule, pattern, needed ? i : -1).forEach(input -> distinct.putIfAbsent(input.text(), input));
         }
         return List.copyOf(distinct.values());
     }
 
-    private static Stream<RuleInput> of(FactPattern pattern, int position) {
+    private static Stream<RuleInput> of(RuleOutline rule, FactPattern pattern, int position) {
         Class<?> fact = pattern.type();
         // rules derive the health of a cluster, also if none is received
         boolean reading = fact != null && Reading.class.isAssignableFrom(fact) && fact != ClusterHealth.class;
+        if (WindowPattern.is(pattern)) {
+            WindowPattern named = new WindowPattern(pattern, rule.text());
+            return named.problems().isEmpty() ? Stream.of(of(named.spec(), pattern, position)) : Stream.empty();
+        }
         if (!reading && fact != Trend.class && fact != Source.class) {
             return Stream.empty();
         }
@@ -128,6 +134,34 @@ public final class RuleInputs {
                         fact == Trend.class,
                         pattern.role() == Role.NOT,
                         position));
+    }
+
+    /** The series of a window or total: those of its metric, with the labels that it asks for by name. */
+    private static RuleInput of(WindowSpec spec, FactPattern pattern, int position) {
+        boolean checks = spec.metric().equals(Statistics.HEALTH_CHECK);
+        List<InputSelector> selectors = new ArrayList<>();
+        if (!checks) {
+            selectors.add(InputSelector.equalTo("metric", spec.metric()));
+        }
+        for (LabelMatcher matcher : spec.matchers()) {
+            if (matcher.isRegex() || !matcher.isEqual() || matcher.value().isEmpty()) {
+                continue;
+            }
+            if (checks && matcher.name().equals("check")) {
+                selectors.add(InputSelector.equalTo("checkName", matcher.value()));
+            } else if (!Set.of("node", "cluster", "check", "operation").contains(matcher.name())) {
+                selectors.add(new InputSelector(
+                        InputSelector.LABELS, matcher.name(), Operator.EQUALS, List.of(matcher.value())));
+            }
+        }
+        String where = spec.where().isEmpty() ? "" : ", where == \"" + spec.where() + "\"";
+        return new RuleInput(
+                pattern.name() + "(metric == \"" + spec.metric() + "\"" + where + ")",
+                checks ? HealthCheck.class : Reading.class,
+                selectors,
+                false,
+                pattern.role() == Role.NOT,
+                position);
     }
 
     private static boolean asksForCheck(List<Condition> conditions) {

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.why;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Trend;
 import java.util.HashMap;
@@ -46,6 +47,7 @@ final class FactBase {
         return Telemetry.class.isAssignableFrom(type)
                 || type == Source.class
                 || type == Trend.class
+                || Statistics.class.isAssignableFrom(type)
                 || type == Alert.class;
     }
 
@@ -58,6 +60,9 @@ final class FactBase {
         }
         if (fact instanceof Trend trend) {
             return trend.node();
+        }
+        if (fact instanceof Statistics statistics) {
+            return statistics.node();
         }
         return fact instanceof Alert alert ? alert.node() : null;
     }

@@ -9,9 +9,10 @@ import java.util.regex.Pattern;
  * another series is no near miss: its value says nothing about the rule.
  */
 public final class SeriesSelector {
-    private static final Pattern SELECTOR = Pattern.compile(
-            "(?<![\\w$.])(?:resourceType|name|operation|percentile|checkName"
-                    + "|component|analysisType|metricName|metric|check|type)\\s*==\\s*(?:\"[^\"]*\"|[A-Z]\\w*\\.[A-Z]\\w*)(?![\\w.(])");
+    private static final Pattern SELECTOR =
+            Pattern.compile("(?<![\\w$.])(?:resourceType|name|operation|percentile|checkName"
+                    + "|component|analysisType|metricName|metric|check|type|where|by|over)\\s*==\\s*"
+                    + "(?:\"(?:[^\"\\\\]|\\\\.)*+\"|[A-Z]\\w*\\.[A-Z]\\w*)(?![\\w.(])");
 
     private SeriesSelector() {}
 

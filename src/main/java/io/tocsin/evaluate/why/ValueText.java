@@ -3,6 +3,7 @@ package io.tocsin.evaluate.why;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
@@ -59,6 +60,11 @@ public final class ValueText {
         }
         if (fact instanceof Trend trend) {
             return trend.subject() + " " + trend.metric();
+        }
+        if (fact instanceof Statistics statistics) {
+            return statistics.subject()
+                    + (statistics.where().isEmpty() ? "" : " where " + statistics.where())
+                    + (statistics.over().isEmpty() ? "" : " over " + statistics.over());
         }
         if (fact instanceof Alert alert) {
             return alert.alertType() + " of " + alert.subject();

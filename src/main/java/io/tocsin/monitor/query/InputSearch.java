@@ -117,10 +117,16 @@ final class InputSearch {
                 .filter(name -> name.length() <= LONGEST_NAME)
                 .toList();
         return wanted.stream()
-                .flatMap(one -> DidYouMean.of(one, names).or(() -> extended(one, names)).stream())
+                .flatMap(one ->
+                        rateOf(one, names).or(() -> DidYouMean.of(one, names)).or(() -> extended(one, names)).stream())
                 .findFirst()
                 .map(Text::clean)
                 .orElse(null);
+    }
+
+    /** The name under which the readings of a counter arrive, if there are some. */
+    private static Optional<String> rateOf(String counter, Collection<String> names) {
+        return Optional.of(counter.replaceFirst("_total$", "") + "_per_second").filter(names::contains);
     }
 
     /** The shortest name that differs in case, or by a prefix or suffix such as {@code _total}. */

@@ -6,6 +6,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
+import io.tocsin.model.Statistics;
 import io.tocsin.monitor.ClusterMonitor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * What open alerts say at present. An alert is stored and published when it changes, not with every reading, so its figures
@@ -103,6 +105,10 @@ final class PresentFigures {
     }
 
     private static Object newest(ClusterMonitor monitor, Object fact) {
+        if (fact instanceof Statistics statistics) {
+            return Objects.requireNonNullElse(
+                    monitor.session().lookup().windows().present(statistics), statistics);
+        }
         Reading newest =
                 fact instanceof Reading reading ? monitor.session().lookup().reading(reading.key()) : null;
         return newest == null ? fact : newest;

@@ -193,7 +193,7 @@ final class WhyNotAnswer {
 
         /** Facts that are no readings of a node. */
         private static final Set<String> NOT_REPORTED =
-                Set.of("Alert", "Recurrence", "Source", "TimeOfDay", "Topology", "Trend");
+                Set.of("Alert", "Recurrence", "Source", "TimeOfDay", "Topology", "Total", "Trend", "Window");
 
         private final WhyNotRequest request;
 
@@ -339,6 +339,8 @@ final class WhyNotAnswer {
         private static String hint(TraceStep step) {
             return switch (step.type()) {
                 case "Trend" -> "; a trend needs 10 recent readings and 10 before them that span 10 minutes";
+                case "Window" -> "; a window needs a reading within its period";
+                case "Total" -> "; a total needs a fresh series that it selects, or a reading of one within its period";
                 case "Topology" -> "; the configuration lists no nodes of this cluster under clusters:";
                 case "Alert" -> "; no alert is open";
                 default -> "";

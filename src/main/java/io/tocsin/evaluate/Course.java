@@ -1,0 +1,166 @@
+package io.tocsin.evaluate;
+
+import io.tocsin.model.CheckResult;
+import io.tocsin.model.CounterStep;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Metric;
+import io.tocsin.model.Reading;
+import io.tocsin.model.Statistics;
+import io.tocsin.model.ThroughputMetric;
+import io.tocsin.platform.binary.BinaryReader;
+import io.tocsin.platform.binary.BinaryWriter;
+import java.util.Map;
+
+/**
+ * The course of one series whose metric a window or total names: its last reading, from which the next one's increase follows,
+ * and the tallies that it belongs to. Instants are milliseconds since 1970.
+ */
+final class Course extends SavedState {
+    /** A reading whose timestamp is further back counts as of its receipt, as it repeats a state or has a long time to live. */
+    private static final long PRESENT_MS = 60_000;
+
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    final String metric;
+    final String key;
+
+    /** Its windows and groups, and at the same positions its shares in the groups; a share is null for a window. */
+    Tally[] tallies = {};
+
+    Contributors.Share[] shares = {};
+
+    /** The labels by which the tallies were chosen; null until they are. */
+    Map<String, String> labels;
+
+    /** Whether a limit has kept it from a tally. */
+    boolean refused;
+
+    boolean fresh;
+
+    private long lastAt = NEVER;
+    private long freshUntil = NEVER;
+    private double value = Double.NaN;
+
+    /** The newest sample of the counter behind a rate; NaN if it is not known. */
+    private double counter = Double.NaN;
+
+    private boolean wasEvent;
+
+    /** Up to when it knows all readings of its series: when it was saved if it is restored, until its next reading. */
+    private long knownUntil = NEVER;
+
+    Course(String metric, String key) {
+        this.metric = metric;
+        this.key = key;
+    }
+
+    /** The value of a reading under its metric; not finite if it has none. */
+    double valueOf(Reading reading) {
+        return isCheck(reading) ? ((HealthCheck) reading).result() == CheckResult.PASS ? 1 : 0 : reading.figure();
+    }
+
+    private boolean isCheck(Reading reading) {
+        return reading instanceof HealthCheck && metric.equals(Statistics.HEALTH_CHECK);
+    }
+
+    /**
+     * Takes the newest reading of its series, which has a finite value.
+     *
+     * @param again whether the session has had the reading before, so that no period counts it now
+     */
+    Sample take(Series series, boolean relabelled, boolean again, long now) {
+        Reading reading = series.reading;
+        long receivedAt = Math.min(series.lastReport, now);
+        long observed = Math.min(reading.head().order().toEpochMilli(), now);
+        long at = receivedAt - observed > PRESENT_MS ? receivedAt : observed;
+        double next = valueOf(reading);
+        // a series whose labels change may be several counters that no label tells apart
+        counter = relabelled ? Double.NaN : counter;
+        // readings without a timestamp of their own may arrive together, and each counts
+        boolean repeated = again || knownUntil != Long.MAX_VALUE
+                ? at <= lastAt
+                : at == lastAt && at != receivedAt && next == value && !relabelled;
+        long elapsed = Math.max(0, at - lastAt);
+        boolean unbroken = receivedAt <= freshUntil;
+        CounterStep step = reading instanceof Metric one ? one.counter() : null;
+        boolean changed = !Double.isNaN(value) && next != value;
+        double own = Double.NaN;
+        double events;
+        if (isCheck(reading)) {
+            own = 1 - next;
+            events = own;
+        } else if (step != null) {
+            events = step.increaseSince(counter);
+            own = Double.isNaN(counter) ? events : step.increase();
+        } else if (reading instanceof ThroughputMetric || metric.endsWith("_per_second")) {
+            Long count = reading instanceof ThroughputMetric throughput ? throughput.count() : null;
+            own = unbroken ? Double.NaN : count == null ? 0 : count;
+            events = unbroken ? next * elapsed / 1000 : own;
+        } else {
+            double increase = CounterStep.increase(value, next);
+            events = Double.isNaN(increase) ? 0 : Math.max(0, increase);
+        }
+        boolean isEvent = events > 0 || changed && step == null && !isCheck(reading);
+        long interval = unbroken && !repeated ? elapsed : series.expiresAt - receivedAt;
+        Sample sample = new Sample(
+                reading,
+                next,
+                new Sample.Times(at, receivedAt, series.expiresAt, elapsed, interval),
+                new Sample.Events(events, own, changed, isEvent && wasEvent),
+                repeated || again,
+                knownUntil);
+        freshUntil = series.expiresAt;
+        if (!repeated) {
+            lastAt = Math.max(lastAt, at);
+            value = next;
+            counter = step == null || step.kind() == CounterStep.Kind.DELTA ? Double.NaN : step.to();
+            wasEvent = isEvent;
+            knownUntil = Long.MAX_VALUE;
+            unsaved = true;
+        }
+        return sample;
+    }
+
+    /** The position of a tally among its own; -1 if it does not belong to it. */
+    int indexOf(Tally tally) {
+        for (int i = 0; i < tallies.length; i++) {
+            if (tallies[i] == tally) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Whether a tally over a period needs what it knows after a restart. */
+    boolean isWorthSaving() {
+        for (Tally tally : tallies) {
+            if (tally instanceof PeriodTally) {
+                return true;
+            }
+        }
+        return labels == null;
+    }
+
+    long lastAt() {
+        return lastAt;
+    }
+
+    void write(BinaryWriter out, long now) {
+        out.writeSigned(Math.min(now, knownUntil));
+        out.writeSigned(lastAt);
+        out.writeSigned(freshUntil);
+        out.writeDouble(value);
+        out.writeDouble(counter);
+        out.writeByte(wasEvent ? 1 : 0);
+    }
+
+    /** Takes over what {@link #write} wrote, with all instants later by a shift. */
+    void read(BinaryReader in, long shift) {
+        knownUntil = in.readSigned() + shift;
+        lastAt = in.readSigned() + shift;
+        freshUntil = in.readSigned() + shift;
+        value = in.readDouble();
+        counter = in.readDouble();
+        wasEvent = in.readByte() == 1;
+    }
+}

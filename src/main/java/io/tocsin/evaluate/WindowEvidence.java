@@ -1,0 +1,127 @@
+package io.tocsin.evaluate;
+
+import io.tocsin.evaluate.rules.WindowNeeds;
+import io.tocsin.evaluate.rules.WindowSpec;
+import io.tocsin.model.Because;
+import io.tocsin.model.Statistics;
+import io.tocsin.model.Total;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Decides whether a finding on windows or totals has ended on evidence, or only because readings are missing. Old readings leave a
+ * period whether or not new ones arrive, so the end of such a finding is evidence in these cases only:
+ *
+ * <ul>
+ *   <li>The series report on time, and cover as much of the period as the rule asks for.
+ *   <li>The rule counts events, and one has left the period that was over before its series fell silent.
+ *   <li>The series are gone for good.
+ * </ul>
+ *
+ * <p>Totals over a period in one rule vouch for one another: a counter of errors is often absent until the first error, and its
+ * absence is no gap while the counter of all requests reports.
+ */
+public final class WindowEvidence {
+    private final WindowFacts windows;
+    private final Supplier<RuleSet> rules;
+
+    WindowEvidence(WindowFacts windows, Supplier<RuleSet> rules) {
+        this.windows = windows;
+        this.rules = rules;
+    }
+
+    /** The present state of an earlier fact; null if it is no fact now. */
+    public Statistics present(Statistics fact) {
+        Tally tally = windows.tally(fact);
+        return tally == null ? null : tally.fact;
+    }
+
+    /** Whether no reading of a fact is missing at present. */
+    boolean isCurrent(Statistics fact) {
+        Tally tally = windows.tally(fact);
+        if (tally == null) {
+            return windows.named(WindowSpec.of(fact)) == null;
+        }
+        return tally.ended || tally.fact != null && tally.freshMembers > 0 && tally.isComplete(windows.now());
+    }
+
+    /** Whether no reading is missing of a fact under a reason, or of a total that vouches for it. */
+    public boolean isCurrent(Statistics fact, Because because) {
+        return holdsForAny(fact, because, this::isCurrent);
+    }
+
+    /**
+     * Whether a fact under a lost reason, or a total that vouches for it, has reported since. After a silence of a whole total, all
+     * its series must be back, or have had one time to live for that.
+     */
+    public boolean hasReported(Statistics fact, Because because) {
+        return holdsForAny(fact, because, one -> {
+            Tally tally = windows.tally(one);
+            if (tally == null) {
+                return windows.named(WindowSpec.of(one)) == null;
+            }
+            int before = one instanceof Total total ? total.series() : 1;
+            return tally.ended || hasReported(tally, because.lostAt(), before);
+        });
+    }
+
+    /** The same for a total that is known by its key alone. */
+    boolean hasReported(String total, Instant since) {
+        Tally tally = windows.group(total);
+        return tally != null && (tally.ended || hasReported(tally, since, 0));
+    }
+
+    /** @param before how many series it had; 0 if that is not known */
+    private boolean hasReported(Tally tally, Instant since, int before) {
+        boolean allBack = before > 0 && tally.freshMembers >= Math.max(before, tally.members);
+        return tally.freshMembers > 0
+                && tally.lastReport >= since.toEpochMilli()
+                && (allBack || tally.lastReport - tally.freshSince >= tally.freshUntil - tally.lastReport);
+    }
+
+    private static boolean holdsForAny(Statistics fact, Because because, Predicate<Statistics> test) {
+        if (!isTotalOverPeriod(fact)) {
+            return test.test(fact);
+        }
+        return because.facts().stream().anyMatch(other -> isTotalOverPeriod(other) && test.test((Total) other));
+    }
+
+    private static boolean isTotalOverPeriod(Object fact) {
+        return fact instanceof Total total && !total.over().isEmpty();
+    }
+
+    /** Whether an event that the rule of a reason counts has left its period just now. */
+    public boolean eventHasLeft(Because because) {
+        return anyPattern(
+                because,
+                (needs, tally) -> needs.countsEvents()
+                        && tally instanceof PeriodTally period
+                        && period.eventHasLeft(windows.now()));
+    }
+
+    /** Whether the rule of a reason cannot judge, as a gap has left less coverage than it asks for. */
+    public boolean lacksCoverage(Because because) {
+        return anyPattern(
+                because,
+                (needs, tally) -> tally.fact != null && tally.fact.fresh() && tally.fact.coverage() < needs.coverage());
+    }
+
+    private boolean anyPattern(Because because, BiPredicate<WindowNeeds, Tally> test) {
+        List<WindowNeeds> patterns = rules.get().windowNeeds(because.rule().name());
+        for (WindowNeeds needs : patterns) {
+            for (Object fact : because.facts()) {
+                Tally tally =
+                        fact instanceof Statistics one && WindowSpec.of(one).equals(needs.spec())
+                                ? windows.tally(one)
+                                : null;
+                if (tally != null && test.test(needs, tally)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

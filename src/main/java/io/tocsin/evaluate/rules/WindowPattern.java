@@ -1,0 +1,157 @@
+package io.tocsin.evaluate.rules;
+
+import io.tocsin.evaluate.rules.FactPattern.Comparison;
+import io.tocsin.evaluate.rules.FactPattern.Constraint;
+import io.tocsin.model.Text;
+import io.tocsin.model.Total;
+import io.tocsin.model.Window;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Reads which windows or totals a pattern names. The engine has to know that before any fact exists, so {@code metric},
+ * {@code where}, {@code by} and {@code over} may only be compared with one text each.
+ */
+final class WindowPattern {
+    private static final Pattern NAMING =
+            Pattern.compile("(?<![\\w$.])(?:this\\s*\\.\\s*)?(metric|where|by|over)(?![\\w$])");
+    private static final Pattern BINDING = Pattern.compile("\\s*\\$?\\w+\\s*:\\s*\\w+\\s*");
+    private static final Pattern FIELD = Pattern.compile("(?<![\\w$])[a-z]\\w*");
+    private static final Pattern OPENING = Pattern.compile("(?<![\\w$.])(Window|Total)\\s*\\(");
+    private static final Map<String, String> EXAMPLES =
+            Map.of("metric", "restarts_per_second", "where", "code=~5..", "by", "service", "over", "1h");
+
+    private final FactPattern pattern;
+    private final DrlText text;
+    private final Map<String, Comparison> named = new HashMap<>();
+    private final List<RuleProblem> problems = new ArrayList<>();
+    private final WindowSpec spec;
+
+    /** Reads a pattern for which {@link #is} holds. */
+    WindowPattern(FactPattern pattern, DrlText text) {
+        this.pattern = pattern;
+        this.text = text;
+        pattern.constraints().forEach(this::read);
+        spec = new WindowSpec(
+                pattern.type() == Total.class, literal("metric"), literal("where"), literal("by"), literal("over"));
+        if (problems.isEmpty()) {
+            check();
+        }
+    }
+
+    /** Whether a pattern is one of a window or total. */
+    static boolean is(FactPattern pattern) {
+        return pattern.type() == Window.class || pattern.type() == Total.class;
+    }
+
+    private void read(Constraint constraint) {
+        Matcher field = NAMING.matcher(constraint.code());
+        while (!BINDING.matcher(constraint.code()).matches() && field.find()) {
+            String name = field.group(1);
+            int at = constraint.at() + field.start(1);
+            Comparison comparison = constraint.comparisons().stream()
+                    .filter(one -> one.at() == at && one.operator().equals("==") && one.literal() != null)
+                    .findFirst()
+                    .orElse(null);
+            if (comparison == null || constraint.alternatives()) {
+                problems.add(text.problem(
+                        at,
+                        name + " says which " + pattern.name() + " is kept, so it has to equal one text, but found "
+                                + Text.quoted(RuleElement.oneLine(constraint.written()), 80),
+                        "write " + example(name) + " as a constraint of its own"));
+                return;
+            }
+            named.put(name, comparison);
+        }
+    }
+
+    private static String example(String field) {
+        return field + " == \"" + EXAMPLES.get(field) + "\"";
+    }
+
+    private String literal(String field) {
+        String written = named.containsKey(field) ? named.get(field).literal() : "";
+        try {
+            return written.translateEscapes();
+        } catch (IllegalArgumentException invalid) {
+            problems.add(text.problem(
+                    named.get(field).valueAt(),
+                    field + ": found a single \\ in " + Text.quoted(written, 80),
+                    "write \\\\ for the backslash of an expression"));
+            return "";
+        }
+    }
+
+    private void check() {
+        if (spec.metric().isBlank()) {
+            problems.add(text.problem(
+                    pattern.at(),
+                    pattern.name() + " names no metric",
+                    "add a constraint such as " + example("metric")));
+        }
+        if (!spec.total() && spec.over().isEmpty()) {
+            problems.add(text.problem(
+                    pattern.at(), "Window names no period", "add a constraint such as " + example("over")));
+        } else {
+            check("over", spec::periodMillis);
+        }
+        check("where", spec::selector);
+        check("by", spec::groupLabels);
+    }
+
+    private void check(String field, Supplier<?> parse) {
+        try {
+            parse.get();
+        } catch (IllegalArgumentException invalid) {
+            problems.add(text.problem(named.get(field).valueAt(), field + ": " + invalid.getMessage(), ""));
+        }
+    }
+
+    List<RuleProblem> problems() {
+        return problems;
+    }
+
+    /** What it names; valid only if there are no {@link #problems}. */
+    WindowSpec spec() {
+        return spec;
+    }
+
+    WindowNeeds needs() {
+        double coverage = pattern.comparisons("coverage")
+                .filter(one -> one.numeric() && List.of(">", ">=", "==").contains(one.operator()))
+                .mapToDouble(one -> one.operator().equals(">") ? Math.nextUp(one.number()) : one.number())
+                .max()
+                .orElse(0);
+        Set<String> fields = pattern.constraints().stream()
+                .flatMap(constraint -> FIELD.matcher(constraint.code()).results())
+                .map(MatchResult::group)
+                .collect(Collectors.toUnmodifiableSet());
+        return new WindowNeeds(spec, coverage, fields);
+    }
+
+    /** The edits by which a {@code where}, {@code by} or {@code over} that a pattern leaves out means none, and not any. */
+    static List<TextEdit> completions(DrlText text, DrlText.Section left) {
+        List<TextEdit> edits = new ArrayList<>();
+        Matcher opening = OPENING.matcher(text.code()).region(left.start(), left.end());
+        while (opening.find()) {
+            CharSequence inside = text.code().subSequence(opening.end(), text.closing(opening.end() - 1, left.end()));
+            String omitted = (opening.group(1).equals("Total") ? List.of("where", "by", "over") : List.of("where"))
+                    .stream()
+                            .filter(field -> !Pattern.compile("(?<![\\w$.])" + field + "\\s*==")
+                                    .matcher(inside)
+                                    .find())
+                            .map(field -> field + " == \"\", ")
+                            .collect(Collectors.joining());
+            edits.add(new TextEdit(opening.end(), opening.end(), omitted));
+        }
+        return edits;
+    }
+}

@@ -1,0 +1,71 @@
+package io.tocsin.model;
+
+/**
+ * The two samples of a counter that a rate was computed from. A {@link Window} adds up the counter itself, so its increase is
+ * exact even if readings are lost or repeated.
+ *
+ * @param from the earlier sample
+ * @param to the later sample
+ * @param kind how the samples relate to those of other readings
+ */
+public record CounterStep(double from, double to, Kind kind) {
+    /** A counter that appears with more than this has a past, as when a part of an exporter works again. */
+    @Limit("value with which a new counter of a known target counts as an increase")
+    private static final int MAX_FIRST_VALUE = 1000;
+
+    /** How the samples of a step relate to those of other readings. Recordings have the position of each constant. */
+    public enum Kind {
+        /** They are values of the counter, and nothing is known of what came before them. */
+        CUMULATIVE,
+        /** They are the first two values of a counter that its target did not have before, so it began at zero. */
+        APPEARED,
+        /** The source tells increases only, so the step begins at zero and is independent of others. */
+        DELTA
+    }
+
+    /** Two values of a counter, which may be the first two of one that is new on a target that was known before. */
+    public static CounterStep of(double from, double to, boolean appeared) {
+        return new CounterStep(from, to, appeared && from <= MAX_FIRST_VALUE ? Kind.APPEARED : Kind.CUMULATIVE);
+    }
+
+    /** An increase that the source has told as such. */
+    public static CounterStep delta(double increase) {
+        return new CounterStep(0, increase, Kind.DELTA);
+    }
+
+    /**
+     * How much a counter grew between two samples. It begins at zero again when its source restarts.
+     *
+     * @return NaN if it cannot be told: there is no sample before, or the counter stepped back by less than half, which is a
+     *     correction and no restart
+     */
+    public static double increase(double before, double now) {
+        if (now >= before) {
+            return now - before;
+        }
+        return now <= before / 2 ? now : Double.NaN;
+    }
+
+    /** How much the counter grew between the two samples. */
+    public double increase() {
+        return to >= from ? to - from : to;
+    }
+
+    /**
+     * How much the counter grew since an earlier reading, whichever readings came between them.
+     *
+     * @param known the {@link #to} of that reading; NaN if there is none
+     */
+    public double increaseSince(double known) {
+        if (kind == Kind.DELTA || Double.isNaN(known)) {
+            return kind == Kind.APPEARED ? from + increase() : increase();
+        }
+        if (to < from && known > from / 2) {
+            return Math.max(0, from - known) + to;
+        }
+        if (to >= known) {
+            return to - known;
+        }
+        return from <= known / 2 ? to : increase();
+    }
+}
