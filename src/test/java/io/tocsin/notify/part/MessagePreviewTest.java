@@ -4,18 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.AlertJson;
 import io.tocsin.config.Kinds;
+import io.tocsin.fake.FakeTwilio;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.SampleNotifications;
+import io.tocsin.notify.WayServiceSettings;
 import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.mail.MailSettings;
 import io.tocsin.notify.pagerduty.PagerDutySettings;
+import io.tocsin.notify.phone.PhoneSettings;
+import io.tocsin.notify.phone.twilio.TwilioSettings;
 import io.tocsin.notify.slack.SlackSettings;
+import io.tocsin.notify.template.SampleAlert;
 import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.notify.webpush.WebPushSettings;
 import io.vertx.core.json.JsonObject;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -63,6 +70,23 @@ class MessagePreviewTest {
                 MessagePreview.of(Kinds.RECEIVERS, receivers(wording), alert, SampleNotifications.T0);
         assertThat(messages.values()).noneMatch(message -> message.contains("SECRETMARK"));
         return messages;
+    }
+
+    @Test
+    void contactMethodsArePreviewedWithoutAStore() {
+        var account = new TwilioSettings(
+                FakeTwilio.ACCOUNT, Secret.of(FakeTwilio.TOKEN), FakeTwilio.FROM, "https://api.twilio.com");
+        List<WayServiceSettings> services = List.of(
+                new PhoneSettings(account, "https://tocsin.example.org", 6, 20), new WebPushSettings(null, List.of()));
+        List<ReceiverSettings> ways = List.copyOf(WayServiceSettings.settings(services, "ann", ZoneOffset.UTC));
+
+        Map<String, String> messages = MessagePreview.of(Kinds.RECEIVERS, ways, null, SampleNotifications.T0);
+
+        assertThat(messages).containsOnlyKeys("ann/sms", "ann/call", "ann/push");
+        assertThat(messages.get("ann/sms")).contains("https://tocsin.example.org/answer/TOKEN");
+        assertThat(messages.get("ann/call")).containsIgnoringCase("press");
+        assertThat(messages.get("ann/push"))
+                .contains(SampleAlert.firing(SampleNotifications.T0).message());
     }
 
     @Test
