@@ -1,50 +1,37 @@
 package io.tocsin;
 
 import java.time.Duration;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Sets the defaults of Awaitility. The timeout is long enough that a wait fails only if the condition never holds,
- * however slow the machine is; a test sets its own only where the time is the behaviour. A condition that throws an
- * exception does not hold yet: what it reads may be incomplete, such as a cluster without an owner. The last exception
- * is the cause of the timeout.
+ * however slow the machine is; a test sets its own only where the time is the behaviour.
  *
- * <p>Awaitility would fail any wait if a thread of this process ends with an exception. As classes run at the same time, the
- * next one that ends fails instead, and the exception names its thread.
+ * <p>A wait ends early if its condition runs into one of the {@link ProductBugs}, or if a thread of its test has ended with an
+ * exception. Any other exception means that the condition does not hold yet: a connection is refused, the product says
+ * that a cluster has no owner, or the test reads the first element of a list that is still empty. The last such exception
+ * is the cause of the timeout.
  */
-public final class AwaitilityDefaults implements BeforeAllCallback, AfterAllCallback {
+public final class AwaitilityDefaults implements BeforeAllCallback {
     private static final Duration LONG = Duration.ofMinutes(2);
 
-    private static final Queue<AssertionError> UNCAUGHT = new ConcurrentLinkedQueue<>();
+    /** Each wait evaluates its condition on a thread of its own. */
+    private static final ThreadLocal<ProductBugs> BUGS =
+            ThreadLocal.withInitial(() -> new ProductBugs(System::nanoTime));
 
     static {
         Awaitility.setDefaultTimeout(LONG);
-        Awaitility.ignoreExceptionsByDefaultMatching(Exception.class::isInstance);
+        Awaitility.ignoreExceptionsByDefaultMatching(
+                thrown -> thrown instanceof Exception && !BUGS.get().test(thrown));
+        // Awaitility would fail a wait for the threads of all tests that run at the same time
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
-        Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
-            // what a thread does that a test has abandoned finds its pool closed
-            if (!(thrown instanceof RejectedExecutionException)) {
-                UNCAUGHT.add(new AssertionError("uncaught in thread " + thread.getName(), thrown));
-            }
-        });
+        Awaitility.setDefaultFailFastCondition(UncaughtExceptions::assertNone);
     }
 
     @Override
     public void beforeAll(ExtensionContext context) {
         // the static part does it, once
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) {
-        AssertionError uncaught = UNCAUGHT.poll();
-        if (uncaught != null) {
-            throw uncaught;
-        }
     }
 }

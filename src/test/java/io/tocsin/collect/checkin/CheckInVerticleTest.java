@@ -251,7 +251,8 @@ class CheckInVerticleTest {
         deploy(Map.of("backup", daily.with("node", "db2")), OFTEN);
         awaitEnd(former);
         org.awaitility.Awaitility.await()
-                .until(() -> CheckIn.decode(stored.get("backup")).place().node().equals("db2"));
+                .until(() -> stored.containsKey("backup")
+                        && CheckIn.decode(stored.get("backup")).place().node().equals("db2"));
     }
 
     @Test

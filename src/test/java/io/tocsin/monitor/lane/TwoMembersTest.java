@@ -500,7 +500,8 @@ class TwoMembersTest {
             return alerts().stream().noneMatch(one -> one.id().equals(id) && one.open());
         });
         // what an owner leaves that dies
-        await().until(() -> PackedTelemetry.read(blocks.get("c10")).size() == 1);
+        await().until(() -> blocks.containsKey("c10")
+                && PackedTelemetry.read(blocks.get("c10")).size() == 1);
 
         ownership.assign("c1", west.name());
 
