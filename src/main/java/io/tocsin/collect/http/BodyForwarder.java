@@ -17,8 +17,6 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -49,9 +47,6 @@ final class BodyForwarder extends VerticleBase {
     private final TimerClock clock;
     private final Counter forwarded;
     private final Counter returned;
-    private final Map<Promise<JsonObject>, Destination> awaited = new ConcurrentHashMap<>();
-
-    private record Destination(String cluster, String owner) {}
 
     /**
      * For one member.
@@ -71,17 +66,9 @@ final class BodyForwarder extends VerticleBase {
         this.returned = registry.counter("tocsin_relayed_total", "outcome", "left to this member");
     }
 
-    /** Starts to check whether the members that have not responded still own their clusters. */
     @Override
     public Future<?> start() {
         vertx.eventBus().consumer(Address.MEMBER_BODY + self, received);
-        clock.every(
-                OWNER_CHECK,
-                () -> awaited.forEach((answer, destination) -> {
-                    if (!destination.owner().equals(ownerOf.apply(destination.cluster()))) {
-                        answer.tryFail(destination.owner() + " no longer owns " + destination.cluster());
-                    }
-                }));
         return Future.succeededFuture();
     }
 
@@ -101,20 +88,23 @@ final class BodyForwarder extends VerticleBase {
         if (owner == null || owner.equals(self)) {
             return null;
         }
-        Destination destination = new Destination(cluster, owner);
         DeliveryOptions options = new DeliveryOptions()
                 .setSendTimeout(ANSWER_MS)
                 .addHeader("format", format.name())
                 .addHeader("at", receivedAt.toString());
         Promise<JsonObject> answer = Promise.promise();
-        awaited.put(answer, destination);
+        Runnable stopChecks = clock.every(OWNER_CHECK, () -> {
+            if (!owner.equals(ownerOf.apply(cluster))) {
+                answer.tryFail(owner + " no longer owns " + cluster);
+            }
+        });
         vertx.eventBus()
-                .<JsonObject>request(Address.MEMBER_BODY + destination.owner(), body, options)
+                .<JsonObject>request(Address.MEMBER_BODY + owner, body, options)
                 .map(Message::body)
                 .onSuccess(answer::tryComplete)
                 .onFailure(answer::tryFail);
         return answer.future()
-                .onComplete(any -> awaited.remove(answer))
+                .onComplete(any -> stopChecks.run())
                 .onSuccess(any -> forwarded.increment())
                 .onFailure(any -> returned.increment());
     }

@@ -89,6 +89,11 @@ public final class ClusterDirectory {
                 .toList();
     }
 
+    /** Whether this member monitors as many clusters as are known; quick, as it compares the numbers only. */
+    boolean allMonitored() {
+        return monitored.size() == known.size();
+    }
+
     void remove(String cluster) {
         known.remove(cluster);
     }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -66,6 +67,7 @@ final class ClusterMonitors {
     private RuleSet rules;
     private RuleRollout rollout;
     private boolean closed;
+    private volatile long uses;
 
     /**
      * A cluster that is being opened.
@@ -150,6 +152,7 @@ final class ClusterMonitors {
      * @param first runs before these changes are applied
      */
     Future<Boolean> run(String cluster, Consumer<ClusterMonitor> first, Consumer<ClusterMonitor> work) {
+        uses++;
         if (closed || !ownership.owns(cluster)) {
             stopRetrying(cluster);
             return Future.failedFuture(new NotOwnerException(cluster, closed ? null : ownership.ownerOf(cluster)));
@@ -191,6 +194,29 @@ final class ClusterMonitors {
         return silencesChanged(monitor)
                 || monitor.recipients() != receivers.recipients()
                 || monitor.differsFrom(receivers.recipients(), receivers.outputs());
+    }
+
+    /** Tells from now on, on any thread, whether the silences, receivers and actions in force are still the present ones. */
+    BooleanSupplier settingsUnchanged() {
+        RuleSet running = rules;
+        SilenceIndex present = silences.get();
+        ReceiverHold.Receivers before = settings.receiversUnder(running);
+        return () -> {
+            ReceiverHold.Receivers now = settings.receiversUnder(running);
+            return silences.get() == present
+                    && now.recipients() == before.recipients()
+                    && now.outputs().equals(before.outputs());
+        };
+    }
+
+    /** A number that grows with each {@link #run}, which may change deadlines. Any thread may read it. */
+    long uses() {
+        return uses;
+    }
+
+    /** Whether no cluster is being opened or waits for that, and no step waits for its commit. */
+    boolean isSettled() {
+        return opening.isEmpty() && backoff.waiting().isEmpty() && uncommitted() == 0;
     }
 
     private void applyReceivers(ClusterMonitor monitor) {

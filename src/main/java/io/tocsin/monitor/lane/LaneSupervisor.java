@@ -85,6 +85,7 @@ public final class LaneSupervisor extends VerticleBase {
             return thread;
         });
         slots.forEach(slot -> startWorker(slot, settings.rules(), StuckRules.NONE));
+        vertx.setPeriodic(LaneTicks.CHECK_MS, timer -> slots.forEach(slot -> slot.verticle.wakeIfDue()));
         long interval = new StuckWorkDetector(stuckAfter).interval().toMillis();
         // after the process was suspended, missed checks must not follow at once: two checks prove a rule stuck
         watchdog.scheduleWithFixedDelay(this::checkLanes, interval, interval, TimeUnit.MILLISECONDS);

@@ -38,8 +38,10 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -53,8 +55,6 @@ public final class LaneVerticle extends VerticleBase {
     /** After this time the rules change without a completed warm-up. */
     private static final Duration MAX_WARMUP = Duration.ofSeconds(10);
 
-    private static final long TICK_MS = 100;
-    private static final long FLUSH_MS = 250;
     private static final long REPORT_MS = 1000;
     private static final int MAX_UNCOMMITTED = 2000;
     private static final long MAX_START_MS = 5000;
@@ -75,6 +75,8 @@ public final class LaneVerticle extends VerticleBase {
     private RouteTestService routeTests;
     private TimeLimitedExecutor sideExecutor;
     private RecentHistory history;
+    /** Null until the lane has started. */
+    private volatile LaneTicks ticks;
     /** By the steady time; null before the first sample. */
     private Instant nextSample;
 
@@ -120,6 +122,7 @@ public final class LaneVerticle extends VerticleBase {
 
     /** Stops the timers of a lane whose thread was replaced. Called from another thread. */
     void disconnect() {
+        stopTicks();
         // only the hooks: tasks that wait for the thread are discarded when it returns
         ((ContextInternal) context).closeFuture().close();
     }
@@ -136,7 +139,7 @@ public final class LaneVerticle extends VerticleBase {
 
     private void createParts() {
         MeterRegistry registry = services.registry();
-        publisher = new Publisher(vertx.eventBus(), services.hasSubscribers(), registry);
+        publisher = new Publisher(vertx, services.hasSubscribers(), registry);
         meters = new LaneMeters(registry, lane);
         monitors = new ClusterMonitors(worker, settings, services, clock, context, publisher);
         assignment = new ClusterAssignment(lane, services, monitors);
@@ -150,12 +153,55 @@ public final class LaneVerticle extends VerticleBase {
     }
 
     private void startTimers() {
-        vertx.setPeriodic(TICK_MS, timer -> {
-            tick();
-            sampleIfDue();
+        ticks = new LaneTicks(tick -> context.runOnContext(turn -> tick.run()), this::now, this::tickAndSleep);
+        vertx.setPeriodic(REPORT_MS, timer -> {
+            report();
+            // also if the clock stands still, and for changes that do not end a sleep
+            ticks.run();
         });
-        vertx.setPeriodic(FLUSH_MS, timer -> publisher.flush());
-        vertx.setPeriodic(REPORT_MS, timer -> report());
+    }
+
+    /** Wakes the lane if it has something to do. Has to be called every {@link LaneTicks#CHECK_MS}, on any thread. */
+    void wakeIfDue() {
+        if (ticks != null) {
+            ticks.check();
+        }
+    }
+
+    private void stopTicks() {
+        if (ticks != null) {
+            ticks.stop();
+        }
+    }
+
+    private LaneTicks.Sleep tickAndSleep() {
+        // read before the tick, so that a change during it is followed by another one
+        BooleanSupplier sameSettings = monitors.settingsUnchanged();
+        tick();
+        sampleIfDue();
+        // a replay with other rules meets their deadlines only as precisely as ticks were recorded
+        if (!isAlone() || !monitors.isSettled() || services.recorder() != null) {
+            return null;
+        }
+        long uses = monitors.uses();
+        Instant due = monitors.byCluster().values().stream()
+                .map(ClusterMonitor::nextDue)
+                .filter(Objects::nonNull)
+                .reduce(nextSample.plus(clock.jumps()), (one, other) -> one.isBefore(other) ? one : other);
+        return new LaneTicks.Sleep(
+                due,
+                () -> monitors.uses() == uses
+                        && sameSettings.getAsBoolean()
+                        && clock.jumps().equals(services.clockJumps().get())
+                        && !services.store().full()
+                        && isAlone());
+    }
+
+    /** With other members a lane does not sleep: ownership and leases change without a notice, and failover waits for it. */
+    private boolean isAlone() {
+        return !services.ownership().hasOthers()
+                && !services.ownership().minority()
+                && services.directory().allMonitored();
     }
 
     private void sampleIfDue() {
@@ -168,6 +214,7 @@ public final class LaneVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
+        stopTicks();
         if (worker.replaced()) {
             monitors.close();
             return Future.succeededFuture();

@@ -23,6 +23,7 @@ import io.tocsin.model.ThroughputMetric;
 import io.tocsin.monitor.Step;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -31,11 +32,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Publishes alert changes on the bus at once, and telemetry in arrays, but only to addresses that have subscribers. */
 final class Publisher {
     private static final int MAX_WAITING = 10_000;
+    private static final long FLUSH_MS = 250;
     private static final Map<String, String> ADDRESSES = Map.ofEntries(
             Map.entry(ComponentHealth.TYPE, Address.COMPONENT_HEALTH),
             Map.entry(ClusterHealth.TYPE, Address.CLUSTER_HEALTH),
@@ -51,6 +54,7 @@ final class Publisher {
 
     private static final Set<ChangeKind> CRITICAL_CHANGES = EnumSet.of(ChangeKind.FIRED, ChangeKind.RAISED);
 
+    private final Vertx vertx;
     private final EventBus bus;
     private final Predicate<String> hasSubscribers;
     private final Counter dropped;
@@ -59,8 +63,9 @@ final class Publisher {
     private int inFlight;
     private Promise<Void> idle;
 
-    Publisher(EventBus bus, Predicate<String> hasSubscribers, MeterRegistry registry) {
-        this.bus = bus;
+    Publisher(Vertx vertx, Predicate<String> hasSubscribers, MeterRegistry registry) {
+        this.vertx = vertx;
+        this.bus = vertx.eventBus();
         this.hasSubscribers = hasSubscribers;
         this.dropped =
                 registry.counter("tocsin_publish_dropped_total", "reason", "more than " + MAX_WAITING + " waited");
@@ -91,6 +96,9 @@ final class Publisher {
     private void queue(Telemetry message) {
         String address = ADDRESSES.get(message.type());
         if (address != null && hasSubscribers.test(address)) {
+            if (waiting.isEmpty()) {
+                flushSoon();
+            }
             JsonArray array = waiting.computeIfAbsent(address, a -> new JsonArray());
             if (array.size() < MAX_WAITING) {
                 array.add(TelemetryJson.encode(message));
@@ -98,6 +106,12 @@ final class Publisher {
                 dropped.increment();
             }
         }
+    }
+
+    /** Flushes at the next multiple of the interval; no timer runs while nothing waits. */
+    private void flushSoon() {
+        long passed = Math.floorMod(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), FLUSH_MS);
+        vertx.setTimer(FLUSH_MS - passed, timer -> flush());
     }
 
     void flush() {

@@ -65,6 +65,9 @@ final class TestLanes {
                 .setThreadingModel(ThreadingModel.WORKER)
                 .setWorkerPoolName("lane-" + lane)
                 .setWorkerPoolSize(1);
-        return vertx.deployVerticle(new LaneVerticle(worker, settings, services), options);
+        LaneVerticle verticle = new LaneVerticle(worker, settings, services);
+        // as the supervisor does
+        vertx.setPeriodic(LaneTicks.CHECK_MS, timer -> verticle.wakeIfDue());
+        return vertx.deployVerticle(verticle, options);
     }
 }
