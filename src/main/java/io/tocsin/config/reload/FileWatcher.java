@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -32,18 +33,25 @@ final class FileWatcher {
 
     private final Supplier<Listing> listing;
     private final Supplier<Instant> clock;
-    private Map<String, FileState> files = new HashMap<>();
-    private String lastSeen;
+    private Map<String, FileState> files = Map.of();
+    private List<String> problems = List.of();
     private long version;
     private volatile List<String> changed = List.of();
 
     /**
      * A file when it was last examined.
      *
-     * @param attributes its identity, time and size
+     * @param attributes null if it could not be read
      * @param content its hash
      */
-    private record FileState(String attributes, String content) {}
+    private record FileState(BasicFileAttributes attributes, String content) {
+        boolean hasAttributes(BasicFileAttributes now) {
+            return attributes != null
+                    && Objects.equals(attributes.fileKey(), now.fileKey())
+                    && attributes.lastModifiedTime().equals(now.lastModifiedTime())
+                    && attributes.size() == now.size();
+        }
+    }
 
     /**
      * The files to watch at present.
@@ -57,31 +65,29 @@ final class FileWatcher {
     FileWatcher(Supplier<Listing> listing, Supplier<Instant> clock) {
         this.listing = listing;
         this.clock = clock;
-        this.lastSeen = fingerprint();
+        look();
     }
 
     /** Watches the rules, tables and scenarios of a folder; their present content is version 0. */
     static FileWatcher ofRules(Path folder, Supplier<Instant> clock) {
-        return new FileWatcher(
-                () -> {
-                    RuleFolderListing found = RuleFolderListing.of(folder, EXTENSIONS);
-                    return new Listing(found.files(), found.problems());
-                },
-                clock);
+        return new FileWatcher(new CachedRuleListing(() -> RuleFolderListing.of(folder, EXTENSIONS)), clock);
     }
 
     /** Looks at the files, and returns a number that has grown if they differ from the last look. */
     synchronized long version() {
         Map<String, FileState> before = files;
-        String current = fingerprint();
-        if (!current.equals(lastSeen)) {
-            lastSeen = current;
+        List<String> problemsBefore = problems;
+        look();
+        Set<String> names = new TreeSet<>();
+        files.forEach((name, state) -> {
+            FileState former = before.get(name);
+            if (former == null || !former.content().equals(state.content())) {
+                names.add(name);
+            }
+        });
+        before.keySet().stream().filter(name -> !files.containsKey(name)).forEach(names::add);
+        if (!names.isEmpty() || !problems.equals(problemsBefore)) {
             version++;
-            Set<String> names = new TreeSet<>(before.keySet());
-            names.addAll(files.keySet());
-            names.removeIf(name -> before.containsKey(name)
-                    && files.containsKey(name)
-                    && before.get(name).content().equals(files.get(name).content()));
             changed = List.copyOf(names);
         }
         return version;
@@ -91,7 +97,7 @@ final class FileWatcher {
     synchronized void relist(Runnable action) {
         version();
         action.run();
-        lastSeen = fingerprint();
+        look();
     }
 
     /** The names of the files in which the latest version differs from the one before. Does not block. */
@@ -99,36 +105,31 @@ final class FileWatcher {
         return changed;
     }
 
-    private String fingerprint() {
+    private void look() {
         Map<String, FileState> next = new HashMap<>();
-        StringBuilder all = new StringBuilder();
         Listing found = listing.get();
-        found.files().forEach((name, file) -> {
-            FileState state = state(file, files.get(name));
-            next.put(name, state);
-            all.append(name).append('\0').append(state.content).append('\0');
-        });
-        found.problems().forEach(problem -> all.append(problem).append('\0'));
+        Instant settled = clock.get().minus(TIMESTAMP_RESOLUTION);
+        found.files().forEach((name, file) -> next.put(name, state(file, files.get(name), settled)));
         files = next;
-        return all.toString();
+        problems = found.problems().stream().map(String::valueOf).toList();
     }
 
-    /** Reads a file only if its attributes changed. */
-    private FileState state(Path file, FileState before) {
+    /** Reads a file only if its attributes changed, or if it was not written before {@code settled}. */
+    private static FileState state(Path file, FileState before, Instant settled) {
         try {
             BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-            String attributes = now.fileKey() + " " + now.lastModifiedTime() + " " + now.size();
-            boolean unchanged = before != null
-                    && attributes.equals(before.attributes())
-                    && now.lastModifiedTime().toInstant().isBefore(clock.get().minus(TIMESTAMP_RESOLUTION));
-            String content = unchanged
-                    ? before.content
-                    : now.size() > MAX_HASHED_BYTES || !now.isRegularFile()
-                            ? attributes
-                            : Sha256.hex(Files.readAllBytes(file));
-            return new FileState(attributes, content);
+            if (before != null
+                    && before.hasAttributes(now)
+                    && now.lastModifiedTime().toInstant().isBefore(settled)) {
+                return before;
+            }
+            return new FileState(
+                    now,
+                    now.size() > MAX_HASHED_BYTES || !now.isRegularFile()
+                            ? now.fileKey() + " " + now.lastModifiedTime() + " " + now.size()
+                            : Sha256.hex(Files.readAllBytes(file)));
         } catch (IOException unreadable) {
-            return new FileState("", "cannot be read");
+            return new FileState(null, "cannot be read");
         }
     }
 }

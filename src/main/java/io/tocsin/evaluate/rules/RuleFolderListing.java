@@ -30,6 +30,7 @@ public final class RuleFolderListing {
     private final Path folder;
     private final String[] endings;
     private final SortedMap<String, Path> files = new TreeMap<>();
+    private final List<Path> folders = new ArrayList<>();
     private final List<RuleProblem> problems = new ArrayList<>();
 
     private RuleFolderListing(Path folder, String... endings) {
@@ -67,6 +68,11 @@ public final class RuleFolderListing {
         return files;
     }
 
+    /** The folders that were entered. */
+    public List<Path> folders() {
+        return folders;
+    }
+
     /** The files and folders that cannot be read or followed. */
     public List<RuleProblem> problems() {
         return problems;
@@ -98,7 +104,11 @@ public final class RuleFolderListing {
                 add(directory, "is a folder with the name of a rule file", "rename it");
                 return FileVisitResult.SKIP_SUBTREE;
             }
-            return isHidden(directory) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            if (isHidden(directory)) {
+                return FileVisitResult.SKIP_SUBTREE;
+            }
+            folders.add(directory);
+            return FileVisitResult.CONTINUE;
         }
 
         @Override
