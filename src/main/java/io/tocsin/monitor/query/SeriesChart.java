@@ -11,7 +11,6 @@ import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Wire;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,7 @@ final class SeriesChart {
     private static final int MAX_LIMITS = 8;
 
     private final Map<String, JsonObject> limits = new TreeMap<>();
-    private final double[] figures;
+    private final ChartFigures figures;
     private final String keyHash;
     private Reading latest;
     private long latestSample;
@@ -33,9 +32,9 @@ final class SeriesChart {
     /** Begins a chart with its first reading. */
     SeriesChart(Reading first, int slots, long sample) {
         this.keyHash = hash(first.key());
-        this.figures = new double[slots];
-        Arrays.fill(figures, Double.NaN);
-        set(first, sample);
+        this.figures = new ChartFigures(slots, (int) (sample % slots), first.figure());
+        this.latest = first;
+        this.latestSample = sample;
     }
 
     /**
@@ -65,31 +64,31 @@ final class SeriesChart {
         if (newest != null && newest.receivedAt().isAfter(latest.receivedAt())) {
             set(newest, sample);
         } else {
-            figures[slot(sample)] = Double.NaN;
+            figures.set(slot(sample), Double.NaN);
         }
     }
 
     /** Adds a reading that arrived late, unless there is a figure for its time. */
     void addPast(Reading reading, long sample) {
-        if (Double.isNaN(figures[slot(sample)])) {
-            figures[slot(sample)] = reading.figure();
+        if (figures.isEmpty(slot(sample))) {
+            figures.set(slot(sample), reading.figure());
             latestSample = Math.max(latestSample, sample);
         }
     }
 
     private void set(Reading reading, long sample) {
-        figures[slot(sample)] = reading.figure();
+        figures.set(slot(sample), reading.figure());
         latest = reading;
         latestSample = sample;
     }
 
     private int slot(long sample) {
-        return (int) (sample % figures.length);
+        return (int) (sample % figures.slots());
     }
 
     /** Whether all slots are empty. */
     boolean isEmpty(long sample) {
-        return sample - latestSample >= figures.length;
+        return sample - latestSample >= figures.slots();
     }
 
     Reading latest() {
@@ -118,7 +117,7 @@ final class SeriesChart {
     }
 
     Snapshot snapshot() {
-        return new Snapshot(latest, figures.clone(), limits.values().toArray(JsonObject[]::new));
+        return new Snapshot(latest, figures.copy(), limits.values().toArray(JsonObject[]::new));
     }
 
     /** An immutable copy of a chart. */
