@@ -6,6 +6,7 @@ import io.tocsin.config.Settings;
 import io.tocsin.platform.files.TemporaryFolders;
 import io.tocsin.platform.log.ColourMode;
 import io.tocsin.platform.log.LogOutput;
+import io.tocsin.platform.process.HeapShrinker;
 import io.tocsin.platform.process.JarOverwriteDetector;
 import io.tocsin.platform.process.SighupHandler;
 import io.tocsin.platform.process.SystemdNotifier;
@@ -48,6 +49,7 @@ final class ApplianceProcess {
             SighupHandler.install(appliance::reload);
             systemd.ready(appliance.vertx(), appliance.address(), appliance::healthy);
             TemporaryFolders.deleteLeftovers(settings.store().data());
+            HeapShrinker.watch();
             ended.await();
             return 0;
         } catch (StartException fault) {

@@ -1,0 +1,102 @@
+package io.tocsin.platform.process;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.VMOption;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * Returns to the system the heap that the start or a storm has needed, once the process is idle. G1 shrinks its heap only
+ * after it has marked all objects, and an idle process gives it no reason to. Its own periodic collection does not help:
+ * with a long interval it never runs, as scrapes cause a young collection first, and with a short one it costs a percent
+ * of a core for ever.
+ */
+public final class HeapShrinker {
+    static final Duration CHECK_EVERY = Duration.ofSeconds(20);
+
+    /** A heap that keeps growing back is needed, so it is not shrunk again and again. */
+    static final Duration AT_MOST_EVERY = Duration.ofMinutes(10);
+
+    /** A process that uses less than this share of one core is idle. */
+    private static final double IDLE = 0.15;
+
+    /** How much a heap must have grown before another collection is worth its time. */
+    private static final double GROWN = 1.2;
+
+    /** In a fuller heap G1 would mark all objects again and again, as it begins to when 45 % are in use. */
+    private static final int FREE_PERCENT = 55;
+
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+
+    private final LongSupplier heapBytes;
+    private final Runnable shrink;
+    private Duration cpuBefore = Duration.ZERO;
+    private Duration sinceShrunk = AT_MOST_EVERY;
+    private long shrunkBytes;
+
+    HeapShrinker(LongSupplier heapBytes, Runnable shrink) {
+        this.heapBytes = heapBytes;
+        this.shrink = shrink;
+    }
+
+    /**
+     * Watches this process until it ends. Does nothing if a collection would stop the process, which the flags of the
+     * launcher prevent, or if the user has set {@code -XX:MaxHeapFreeRatio}.
+     */
+    public static void watch() {
+        HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        if (vm != null && isWanted(vm)) {
+            HeapShrinker shrinker = new HeapShrinker(Runtime.getRuntime()::totalMemory, () -> shrink(vm));
+            Thread thread = new Thread(shrinker::run, "tocsin-shrink-heap");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    private static boolean isWanted(HotSpotDiagnosticMXBean vm) {
+        try {
+            return vm.getVMOption("UseG1GC").getValue().equals("true")
+                    && vm.getVMOption("ExplicitGCInvokesConcurrent").getValue().equals("true")
+                    && vm.getVMOption(MAX_FREE).getOrigin() == VMOption.Origin.DEFAULT;
+        } catch (IllegalArgumentException anotherJvm) {
+            return false;
+        }
+    }
+
+    /** Lowers the limit of free space for one collection only; under load it would make the heap shrink and grow in turn. */
+    private static void shrink(HotSpotDiagnosticMXBean vm) {
+        String usual = vm.getVMOption(MAX_FREE).getValue();
+        int least = Integer.parseInt(vm.getVMOption(MIN_FREE).getValue());
+        vm.setVMOption(MAX_FREE, Integer.toString(Math.max(least, FREE_PERCENT)));
+        try {
+            System.gc();
+        } finally {
+            vm.setVMOption(MAX_FREE, usual);
+        }
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Thread.sleep(CHECK_EVERY.toMillis());
+                ProcessHandle.current().info().totalCpuDuration().ifPresent(this::check);
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Has to be called every {@link #CHECK_EVERY}, with the CPU time that the process has used since its start. */
+    void check(Duration cpu) {
+        boolean idle = cpu.minus(cpuBefore).toMillis() < IDLE * CHECK_EVERY.toMillis();
+        cpuBefore = cpu;
+        sinceShrunk = sinceShrunk.plus(CHECK_EVERY);
+        if (idle && sinceShrunk.compareTo(AT_MOST_EVERY) >= 0 && heapBytes.getAsLong() > GROWN * shrunkBytes) {
+            shrink.run();
+            shrunkBytes = heapBytes.getAsLong();
+            sinceShrunk = Duration.ZERO;
+        }
+    }
+}

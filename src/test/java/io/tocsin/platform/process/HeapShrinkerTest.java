@@ -1,0 +1,47 @@
+package io.tocsin.platform.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class HeapShrinkerTest {
+    private static final int BUSY = 50;
+    private static final int IDLE = 3;
+
+    private long heap = 400;
+    private int collections;
+    private Duration cpu = Duration.ZERO;
+    private final HeapShrinker shrinker = new HeapShrinker(() -> heap, () -> {
+        collections++;
+        heap = 100;
+    });
+
+    @Test
+    void heapShrinksOnceWhenTheProcessBecomesIdle() {
+        pass(Duration.ofHours(1), BUSY);
+        assertThat(collections).isZero();
+        pass(HeapShrinker.CHECK_EVERY, IDLE);
+        assertThat(collections).isOne();
+        heap = 110;
+        pass(Duration.ofHours(1), IDLE);
+        assertThat(collections).isOne();
+    }
+
+    @Test
+    void heapThatHasGrownAgainShrinksAfterAPause() {
+        pass(HeapShrinker.CHECK_EVERY, IDLE);
+        heap = 400;
+        pass(HeapShrinker.AT_MOST_EVERY.minus(HeapShrinker.CHECK_EVERY), IDLE);
+        assertThat(collections).isOne();
+        pass(HeapShrinker.CHECK_EVERY, IDLE);
+        assertThat(collections).isEqualTo(2);
+    }
+
+    private void pass(Duration time, int cpuPercent) {
+        for (long check = 0; check < time.dividedBy(HeapShrinker.CHECK_EVERY); check++) {
+            cpu = cpu.plus(HeapShrinker.CHECK_EVERY.multipliedBy(cpuPercent).dividedBy(100));
+            shrinker.check(cpu);
+        }
+    }
+}
