@@ -15,6 +15,7 @@ import java.util.Set;
  * @param latency time from a request to PagerDuty
  * @param storm very many alerts at once
  * @param growth cost by number of series, rules, alerts, clusters and lanes
+ * @param idle memory and CPU of a small installation without alerts
  */
 public record Benches(
         Bench<Engine> engine,
@@ -22,7 +23,8 @@ public record Benches(
         Bench<Ingest> ingest,
         Bench<Latency> latency,
         Bench<Storm> storm,
-        Bench<Growth> growth) {
+        Bench<Growth> growth,
+        Bench<Idle> idle) {
 
     /** One bench; {@code P} is what its options set. */
     @FunctionalInterface
@@ -132,4 +134,13 @@ public record Benches(
      * @param svg the file for the chart; null for none
      */
     public record Growth(int seconds, Path svg) {}
+
+    /**
+     * Options of {@code bench idle}.
+     *
+     * @param after time from the start of a process until its CPU time is measured, seconds
+     * @param seconds length of that measurement, seconds
+     * @param other the jar of another version to measure at the same time; null for none
+     */
+    public record Idle(int after, int seconds, Path other) {}
 }

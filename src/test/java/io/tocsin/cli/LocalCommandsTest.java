@@ -498,6 +498,7 @@ class LocalCommandsTest {
                 "bench latency",
                 "bench storm",
                 "bench growth",
+                "bench idle",
                 "bench cluster"
             })
     void everyCommandPrintsHelpToStdout(String command) {

@@ -3,6 +3,7 @@ package io.tocsin.bench.command;
 import io.tocsin.bench.Benches;
 import io.tocsin.bench.EngineBench;
 import io.tocsin.bench.GrowthBench;
+import io.tocsin.bench.load.IdleBench;
 import io.tocsin.bench.load.IngestBench;
 import io.tocsin.bench.load.LatencyBench;
 import io.tocsin.bench.load.StormBench;
@@ -23,7 +24,8 @@ public final class BenchCommands implements CommandProvider {
                 IngestBench::run,
                 LatencyBench::run,
                 StormBench::run,
-                GrowthBench::run));
+                GrowthBench::run,
+                IdleBench::run));
     }
 
     /** With other benches, for tests of the options. */
@@ -39,6 +41,7 @@ public final class BenchCommands implements CommandProvider {
                 .addSubcommand(new BenchLatencyCommand(terminal, benches.latency()))
                 .addSubcommand(new BenchStormCommand(terminal, benches.storm()))
                 .addSubcommand(new BenchGrowthCommand(terminal, benches.growth()))
+                .addSubcommand(new BenchIdleCommand(terminal, benches.idle()))
                 .addSubcommand(new BenchClusterCommand(terminal, benches.cluster()));
     }
 }

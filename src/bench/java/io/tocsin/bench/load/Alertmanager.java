@@ -129,6 +129,10 @@ final class Alertmanager implements AutoCloseable {
         }));
     }
 
+    MemberProcess process() {
+        return process;
+    }
+
     int port() {
         return process.port();
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Prometheus that scrapes the targets of a bench, compares them with the limits of {@link BenchRules} as often,
+ * A Prometheus that scrapes the targets of a bench, evaluates its rules as often,
  * and sends its alerts to an {@link Alertmanager}. It listens on loopback only.
  */
 final class Prometheus {
@@ -31,12 +31,22 @@ final class Prometheus {
      * Starts it in an empty folder and waits until it is ready.
      *
      * @param targets a file that lists the targets
+     * @param alerts its alerting rules
      * @param every interval of scrapes and evaluations, seconds
      */
     static MemberProcess start(
-            BenchContext context, Path program, Alertmanager alertmanager, Path targets, Path folder, int every)
+            BenchContext context,
+            Path program,
+            Alertmanager alertmanager,
+            Path targets,
+            JsonArray alerts,
+            Path folder,
+            int every)
             throws IOException {
-        Path rules = Files.writeString(folder.resolve("limits.yml"), limits().encodePrettily());
+        JsonObject group = new JsonObject().put("name", "limits").put("rules", alerts);
+        Path rules = Files.writeString(
+                folder.resolve("limits.yml"),
+                JsonObject.of("groups", JsonArray.of(group)).encodePrettily());
         String config = config(alertmanager, targets, rules, every + "s").encodePrettily();
         return serve(context, program, folder, config, "--storage.tsdb.path=" + folder.resolve("metrics"));
     }
@@ -70,7 +80,8 @@ final class Prometheus {
                 .put("alerting", new JsonObject().put("alertmanagers", new JsonArray().add(receiver)));
     }
 
-    private static JsonObject limits() {
+    /** The limits of {@link BenchRules} as alerting rules. */
+    static JsonArray limits() {
         JsonArray rules = new JsonArray();
         for (int metric = 0; metric < BenchRules.COUNT; metric++) {
             String name = BenchRules.METRICS.get(metric);
@@ -79,7 +90,6 @@ final class Prometheus {
                     .put("expr", name + " > " + BenchRules.limit(metric))
                     .put("labels", new JsonObject().put("severity", "warning")));
         }
-        JsonObject group = new JsonObject().put("name", "limits").put("rules", rules);
-        return new JsonObject().put("groups", new JsonArray().add(group));
+        return rules;
     }
 }

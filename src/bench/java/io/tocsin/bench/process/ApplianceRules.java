@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** The rules of the benches that start appliances. */
 public final class ApplianceRules {
@@ -59,6 +60,20 @@ public final class ApplianceRules {
                     new JsonObject().put("type", "pagerduty").put("url", url).put("routing_key", "b".repeat(32)));
         }
         return receivers;
+    }
+
+    /**
+     * Writes the rules that a version ships, and for which it has compiled code.
+     *
+     * @param jar the jar of another version; null for this one
+     */
+    public static void shipped(Path folder, Path jar) throws IOException {
+        for (Map.Entry<String, byte[]> file :
+                VersionFiles.read(jar, "io/tocsin/shipped/rules").entrySet()) {
+            Path target = folder.resolve(file.getKey());
+            Files.createDirectories(target.getParent());
+            Files.write(target, file.getValue());
+        }
     }
 
     /** Writes the 50 threshold rules of {@code bench engine}. */

@@ -9,7 +9,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -174,7 +178,7 @@ public final class BenchContext {
 
     /** The command line that runs this version as another process. */
     static final class JavaCommand {
-        /** The flags that the launcher sets for {@code run}. */
+        /** The flags that the launcher of every version sets for {@code run}. */
         private static final List<String> FLAGS = List.of(
                 "-XX:+UseG1GC",
                 "-XX:G1ReservePercent=25",
@@ -183,6 +187,9 @@ public final class BenchContext {
                 "-XX:InlineSmallCode=800",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Xshare:auto");
+
+        /** The further flags of a version's launcher, one a line. Earlier versions have no such file. */
+        private static final String OWN_FLAGS = "io/tocsin/bench/process/launcher-flags.txt";
 
         private final String options;
 
@@ -197,10 +204,11 @@ public final class BenchContext {
          * @param jar the jar of another version; null for this one
          * @param flags additional JVM flags
          */
-        public List<String> run(Path jar, List<String> flags, Path home, Path rules) {
+        public List<String> run(Path jar, List<String> flags, Path home, Path rules) throws IOException {
             List<String> command = new ArrayList<>();
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(FLAGS);
+            command.addAll(ownFlags(jar));
             command.addAll(flags);
             Arrays.stream(options.strip().split("\\s+"))
                     .filter(word -> !word.isEmpty())
@@ -214,6 +222,21 @@ public final class BenchContext {
                     home.resolve("tocsin.yaml").toString()));
             command.addAll(List.of("--data", home.resolve("data").toString(), "--rules", rules.toString()));
             return command;
+        }
+
+        private static List<String> ownFlags(Path jar) throws IOException {
+            URL[] beside = jar == null
+                    ? new URL[0]
+                    : new URL[] {jar.resolveSibling("tocsin-bench.jar").toUri().toURL()};
+            try (URLClassLoader version =
+                            new URLClassLoader(beside, jar == null ? JavaCommand.class.getClassLoader() : null);
+                    InputStream text = version.getResourceAsStream(OWN_FLAGS)) {
+                return text == null
+                        ? List.of()
+                        : new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                                .lines()
+                                .toList();
+            }
         }
 
         private static List<String> program() {

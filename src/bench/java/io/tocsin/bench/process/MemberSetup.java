@@ -26,6 +26,9 @@ import java.util.stream.IntStream;
  */
 public record MemberSetup(
         Path folder, JsonObject receivers, Map<String, String> environment, List<String> flags, Path jar) {
+    /** The one flag of the launcher that a member lacks unless it is added, as {@link MemberProcess#heap} needs a full collection. */
+    public static final String CONCURRENT_GC = "-XX:+ExplicitGCInvokesConcurrent";
+
     /** Below the range from which systems choose ports of outgoing connections. */
     private static final int FIRST_PORT = 20_000;
 

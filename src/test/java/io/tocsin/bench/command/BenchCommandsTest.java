@@ -60,13 +60,15 @@ class BenchCommandsTest {
         measure("latency");
         measure("storm", "--alerts", "7");
         measure("storm", "--only", "rate", "--rounds", "1");
+        measure("idle", "--seconds", "30");
         assertThat(plans)
                 .containsExactly(
                         new Benches.Engine(2, 10_000),
                         new Benches.Ingest(15, 10_000, Set.of(Benches.Form.NDJSON, Benches.Form.SINGLE), 1, null),
                         new Benches.Latency(500, null),
                         new Benches.Storm(Set.of(StormPart.RATE, StormPart.HEAP), 7, 7, 3, null),
-                        new Benches.Storm(Set.of(StormPart.RATE), 20_000, 50_000, 1, null));
+                        new Benches.Storm(Set.of(StormPart.RATE), 20_000, 50_000, 1, null),
+                        new Benches.Idle(600, 30, null));
     }
 
     @Test
@@ -79,12 +81,14 @@ class BenchCommandsTest {
         assertThat(refused("storm", "--other", "none.jar")).contains("--other none.jar: no such file");
         assertThat(refused("ingest", "--other", "none.jar")).contains("--other none.jar: no such file");
         assertThat(refused("latency", "--other", "none.jar")).contains("--other none.jar: no such file");
+        assertThat(refused("idle", "--other", "none.jar")).contains("--other none.jar: no such file");
+        assertThat(refused("idle", "--after", "0")).contains("--after 0: allowed: 1 to");
         assertThat(refused("ingest", "--only", "xml")).contains("--only xml: allowed: ndjson, array, single");
     }
 
     private void measure(String... words) {
-        BenchCommands commands = new BenchCommands(
-                new Benches(this::record, this::record, this::record, this::record, this::record, this::record));
+        BenchCommands commands = new BenchCommands(new Benches(
+                this::record, this::record, this::record, this::record, this::record, this::record, this::record));
         assertThat(commands.bench(terminal).execute(words)).isZero();
     }
 

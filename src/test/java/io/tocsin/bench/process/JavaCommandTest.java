@@ -1,0 +1,31 @@
+package io.tocsin.bench.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.LauncherFlags;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JavaCommandTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void thisVersionRunsWithTheFlagsOfTheLauncher() throws IOException {
+        assertThat(command(null)).containsAll(LauncherFlags.of("run"));
+    }
+
+    @Test
+    void earlierVersionRunsWithoutTheFlagsThatItsLauncherLacks() throws IOException {
+        assertThat(command(folder.resolve("tocsin.jar")))
+                .contains("-XX:+UseG1GC")
+                .noneMatch(flag -> flag.startsWith("-XX:InitialHeapSize"));
+    }
+
+    private List<String> command(Path jar) throws IOException {
+        return new BenchContext.JavaCommand("").run(jar, List.of(MemberSetup.CONCURRENT_GC), folder, folder);
+    }
+}
