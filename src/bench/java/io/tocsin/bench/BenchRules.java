@@ -39,6 +39,15 @@ public final class BenchRules {
                     .runbook("docs/runbooks/%1$s.md"));
             end
             """;
+    private static final String WINDOW = """
+            rule "the mean of %1$s over %3$s is above %2$d"
+            when
+                $w : Window(metric == "%1$s", over == "%3$s", mean > %2$d)
+            then
+                insertLogical(Finding.of("%1$s_high_%3$s", $w).warning("%1$s at " + fig($w.mean())));
+            end
+            """;
+
     private static final String ROUTE = """
             rule "every alert%1$s goes to %2$s"
             when
@@ -97,6 +106,21 @@ public final class BenchRules {
         }
         rules.files.put("threshold/figures.drl", text.toString());
         return rules;
+    }
+
+    /**
+     * Adds two rules for each metric, on its mean over five minutes and over an hour.
+     *
+     * @param prefix of the names of the metrics; empty for those that {@link Traffic} has
+     */
+    BenchRules windowed(String prefix) {
+        StringBuilder text = new StringBuilder(HEADER);
+        for (int i = 0; i < COUNT; i++) {
+            text.append(WINDOW.formatted(prefix + name(i), limit(i), "5m"));
+            text.append(WINDOW.formatted(prefix + name(i), limit(i), "1h"));
+        }
+        files.put("threshold/windows.drl", text.toString());
+        return this;
     }
 
     /** Adds a rule that routes every alert to the log. */

@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** {@code bench engine}: readings a second, open alerts that escalate, heap. One thread, simulated time, no disk. */
+/** {@code bench engine}: readings a second, open alerts that escalate, heap. One thread, simulated time, and no disk except to save windows. */
 public final class EngineBench {
     private static final int MANY_SERIES = 500_000;
     private static final int FEW_SERIES = 10_000;
+    private static final int WINDOWED_SERIES = 100_000;
     private static final int ALERTS = 100_000;
     private static final int FEW_ALERTS = 5000;
     private static final int SILENCES = 10_000;
@@ -62,6 +63,11 @@ public final class EngineBench {
         addIfFits("convert", 400, () -> ConversionBench.plain(seconds, progress));
         addIfFits("convert_buckets", 400, () -> ConversionBench.histograms(seconds, progress));
         addIfFits("sum", 400, () -> SumBench.measure(FEW_SERIES, SUM_STEPS, progress));
+        addIfFits("total", 400, () -> SumBench.total(FEW_SERIES, SUM_STEPS, progress));
+        if (fits("windows", 1500)) {
+            results.addAll(
+                    new WindowBench(WINDOWED_SERIES, HeapUse::used, progress).measure(Duration.ofSeconds(seconds)));
+        }
         addIfFits("silences", 400, () -> SuppressionBench.silences(FEW_ALERTS, SILENCES, progress));
         addIfFits("consequences", 400, () -> SuppressionBench.consequences(FEW_ALERTS, progress));
         addIfFits("routes", 400, () -> RouteTableBench.measure(FEW_ALERTS, ROUTE_ROWS, ROUTE_PAIRS, progress));

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
  */
 final class Growth {
     private static final List<Integer> SERIES = List.of(1_000, 10_000, 100_000, 1_000_000);
+    private static final List<Integer> WINDOWED = List.of(1_000, 10_000, 100_000);
     private static final List<Integer> RULES = List.of(10, 50, 200, 1_000, 2_000);
     private static final List<Integer> ALERTS = List.of(0, 1_000, 10_000, 100_000);
     private static final List<Integer> CLUSTERS = List.of(1, 10, 100, 1_000, 2_000);
@@ -54,6 +55,17 @@ final class Growth {
                 fill(session, traffic);
                 return session;
             });
+        }
+    }
+
+    GrowthCurve windows() {
+        try (RuleSet rules = WindowBench.rulesWithWindows()) {
+            return measure(
+                    "windowed", "series with two full windows each", WINDOWED, n -> new Traffic(n), (n, traffic) -> {
+                        WholeSession session = new WholeSession(rules);
+                        WindowBench.fill(session, traffic);
+                        return session;
+                    });
         }
     }
 

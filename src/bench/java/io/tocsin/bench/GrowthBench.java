@@ -34,6 +34,7 @@ public final class GrowthBench {
                 machine,
                 List.of(
                         growth.series(),
+                        growth.windows(),
                         growth.rules(),
                         growth.alerts(),
                         growth.clusters(),

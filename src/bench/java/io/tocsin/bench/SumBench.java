@@ -36,7 +36,31 @@ final class SumBench {
     private static final String RATIO =
             ") accumulate(Metric(name == \"requests\", fresh, $r : value); $all : sum($r); $bad / $all > 5";
 
+    private static final String TOTAL = """
+            package rules;
+
+            import io.tocsin.model.*;
+
+            rule "the total is too high"
+            when
+                $t : Total(metric == "errors", %s)
+            then
+                insertLogical(Finding.of("total_high", $t).warning("the total is too high").value($t.sum()));
+            end
+            """;
+
     private SumBench() {}
+
+    /** The same for a {@code Total}, beside a total of ten series. */
+    static Measurement total(int series, int steps, Consumer<String> progress) {
+        progress.accept("total: " + series + " series");
+        return new Measurement("total", "a step in which one series of a total changes")
+                .with("series", series)
+                .with("us_below_limit", microseconds(TOTAL.formatted("sum < 0"), series, steps))
+                .with("us_of_ten_series", microseconds(TOTAL.formatted("sum < 0"), 10, steps))
+                .with("us_firing", microseconds(TOTAL.formatted("sum > 0"), series, steps))
+                .with("us_over_an_hour", microseconds(TOTAL.formatted("over == \"1h\", sum < 0"), series, steps));
+    }
 
     /**
      * Measures the median of some rounds, after as many that warm up.
@@ -47,15 +71,15 @@ final class SumBench {
         progress.accept("sum: " + series + " series");
         return new Measurement("sum", "a step in which one series of a sum changes")
                 .with("series", series)
-                .with("us_below_limit", microseconds("; $bad < 0", series, steps))
-                .with("us_firing", microseconds("; $bad > 0", series, steps))
-                .with("us_ratio", microseconds(RATIO, series, Math.max(1, steps / 20)));
+                .with("us_below_limit", microseconds(RULE.formatted("; $bad < 0"), series, steps))
+                .with("us_firing", microseconds(RULE.formatted("; $bad > 0"), series, steps))
+                .with("us_ratio", microseconds(RULE.formatted(RATIO), series, Math.max(1, steps / 20)));
     }
 
-    private static double microseconds(String condition, int series, int steps) {
+    private static double microseconds(String rule, int series, int steps) {
         SplittableRandom random = new SplittableRandom(7);
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        try (RuleSet rules = RuleSet.of(Map.of("threshold/sum.drl", RULE.formatted(condition)));
+        try (RuleSet rules = RuleSet.of(Map.of("threshold/sum.drl", rule));
                 WholeSession session = new WholeSession(rules)) {
             Instant now = Traffic.BEGIN;
             List<Metric> all = new ArrayList<>();

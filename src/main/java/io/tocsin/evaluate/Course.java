@@ -15,7 +15,7 @@ import java.util.Map;
  * The course of one series whose metric a window or total names: its last reading, from which the next one's increase follows,
  * and the tallies that it belongs to. Instants are milliseconds since 1970.
  */
-final class Course extends SavedState {
+final class Course extends Savable implements ExpiryWheel.Target {
     /** A reading whose timestamp is further back counts as of its receipt, as it repeats a state or has a long time to live. */
     private static final long PRESENT_MS = 60_000;
 
@@ -116,7 +116,7 @@ final class Course extends SavedState {
             counter = step == null || step.kind() == CounterStep.Kind.DELTA ? Double.NaN : step.to();
             wasEvent = isEvent;
             knownUntil = Long.MAX_VALUE;
-            unsaved = true;
+            markUnsaved();
         }
         return sample;
     }
@@ -138,13 +138,19 @@ final class Course extends SavedState {
                 return true;
             }
         }
-        return labels == null;
+        return false;
     }
 
     long lastAt() {
         return lastAt;
     }
 
+    @Override
+    Header header() {
+        return WindowStates.header(this);
+    }
+
+    @Override
     void write(BinaryWriter out, long now) {
         out.writeSigned(Math.min(now, knownUntil));
         out.writeSigned(lastAt);

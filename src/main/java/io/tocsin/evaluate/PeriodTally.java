@@ -36,6 +36,20 @@ final class PeriodTally extends Tally {
     /** Whether its past is that of the same period, and not resampled from another one. */
     private boolean exact;
 
+    /** Saved while the period has readings. */
+    final Savable state = new Savable() {
+        @Override
+        Header header() {
+            return WindowStates.header(PeriodTally.this);
+        }
+
+        @Override
+        void write(BinaryWriter out, long now) {
+            WindowStates.write(about, out);
+            PeriodTally.this.write(out);
+        }
+    };
+
     PeriodTally(Tallies owner, About about) {
         super(owner, about);
     }
@@ -62,8 +76,9 @@ final class PeriodTally extends Tally {
         lastAt = Math.max(lastAt, times.at());
         previous = value;
         value = sample.value();
-        eventsUntil = sample.events().ongoing() ? Math.max(eventsUntil, times.at() + times.interval() / 2) : eventsUntil;
-        unsaved = true;
+        eventsUntil =
+                sample.events().ongoing() ? Math.max(eventsUntil, times.at() + times.interval() / 2) : eventsUntil;
+        markUnsaved();
         long bucket = buckets.numberOf(times.at());
         if (share != null && bucket >= buckets.oldest()) {
             share.add(bucket, owner.ranksByEvents ? events : sample.value(), buckets.oldest());
@@ -96,6 +111,11 @@ final class PeriodTally extends Tally {
     /** Frees the buckets of a period without readings. */
     void clear() {
         buckets = null;
+    }
+
+    @Override
+    void markUnsaved() {
+        state.markUnsaved();
     }
 
     @Override
@@ -181,7 +201,7 @@ final class PeriodTally extends Tally {
         previous = other.previous;
         ended = other.ended;
         hidden = other.hidden;
-        unsaved = true;
+        markUnsaved();
         if (contributors != null && other.owner.spec.equals(owner.spec) && shift == 0) {
             contributors = other.contributors;
             contributors.advance(buckets.oldest());

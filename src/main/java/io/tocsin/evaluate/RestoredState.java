@@ -44,7 +44,7 @@ final class RestoredState extends Savable {
     }
 
     @Override
-    void write(BinaryWriter out) {
+    void write(BinaryWriter out, long now) {
         out.writeRaw(bytes, bytes.length);
     }
 }

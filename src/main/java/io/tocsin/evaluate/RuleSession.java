@@ -112,6 +112,7 @@ public final class RuleSession implements AutoCloseable {
         long step = now.toEpochMilli() - clock.getCurrentTime();
         if (step > 0) {
             clock.advanceTime(step, TimeUnit.MILLISECONDS);
+            facts.state().advance(now);
         }
     }
 
@@ -201,7 +202,7 @@ public final class RuleSession implements AutoCloseable {
 
     /** Continues the trends, windows and totals that {@link #state} has saved. Call it before the first reading. */
     public void restoreState(Map<Integer, byte[]> blocks) {
-        facts.restore(blocks, rules, now());
+        facts.restore(blocks, rules);
     }
 
     /** The trends, windows and totals, to be saved. */
@@ -562,11 +563,6 @@ public final class RuleSession implements AutoCloseable {
     /** The series, and which of them have changed. */
     public SeriesMap series() {
         return facts.series();
-    }
-
-    /** The state of the windows and totals, to be saved and restored. */
-    public WindowStates windows() {
-        return facts.windows().states();
     }
 
     /** Says which windows and totals leave series out, as a limit is reached. */

@@ -8,8 +8,10 @@ abstract class Savable {
     enum Kind {
         /** The trend of one series. */
         TREND,
-        /** All windows of one series. */
-        WINDOWS,
+        /** The last reading of a series that has windows or counts in totals. */
+        COURSE,
+        /** One window. */
+        WINDOW,
         /** One group of a total over a period. */
         TOTAL
     }
@@ -18,7 +20,7 @@ abstract class Savable {
      * Identifies saved state, and tells without decoding it whether it is still needed.
      *
      * @param key unique within its kind
-     * @param node the node of its series; null if there is none
+     * @param node the node with which it ends while it is not decoded; may be null
      * @param metric the metric by which rules ask for it
      * @param updatedAt when its newest reading was received, milliseconds since 1970
      */
@@ -29,16 +31,22 @@ abstract class Savable {
 
     abstract Header header();
 
-    /** Writes the state. Must not use the rule engine, as the last save comes after that is closed. */
-    abstract void write(BinaryWriter out);
+    /**
+     * Writes the state. Must not use the rule engine, as the last save comes after that is closed.
+     *
+     * @param now the time of the session, milliseconds since 1970
+     */
+    abstract void write(BinaryWriter out, long now);
 
     /** What to add to the instants that {@link #write} writes, in milliseconds. */
     long shiftMs() {
         return 0;
     }
 
-    /** Has the state written by the next save. */
-    final void markChanged() {
-        block.changed = true;
+    /** Has the state written by the next save, if it is saved at all. */
+    final void markUnsaved() {
+        if (block != null) {
+            block.changed = true;
+        }
     }
 }

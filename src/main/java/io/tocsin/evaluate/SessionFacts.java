@@ -71,7 +71,7 @@ final class SessionFacts {
                 .key();
         this.sources = new SourceTable(settings, expiries);
         this.timeOfDay = new TimeOfDayFact(settings.zone(), expiries);
-        this.windows = new WindowFacts(settings, conclusions, evidence, key -> {
+        this.windows = new WindowFacts(settings, conclusions, evidence, state, key -> {
             forgotten.add(key);
             conclusions.markKeysOf(key);
             evidence.removed(key);
@@ -91,6 +91,7 @@ final class SessionFacts {
     /** Inserts the topology, with each node as a source that has its time to live to report. */
     void begin(Instant now) {
         begin = now.toEpochMilli();
+        state.advance(now);
         if (settings.topology() != null) {
             session.insert(settings.topology());
             settings.topology().nodes().forEach(node -> sources.declare(node, now));
@@ -107,13 +108,17 @@ final class SessionFacts {
     }
 
     /** Takes the saved state of the previous owner, as far as the rules of a set ask for it. */
-    void restore(Map<Integer, byte[]> blocks, RuleSet rules, Instant now) {
-        state.restore(blocks, now.toEpochMilli());
+    void restore(Map<Integer, byte[]> blocks, RuleSet rules) {
+        state.restore(blocks);
+        WindowStates.restore(state, windows);
         trends.dropUnwanted(rules, series.all());
     }
 
     /** Has the state behind a fact saved before all other; whether the fact has such state. */
     boolean saveFirst(Object fact) {
+        if (fact instanceof Statistics statistics) {
+            return windows.tally(statistics) instanceof PeriodTally tally && state.saveFirst(tally.state);
+        }
         Series one = fact instanceof Trend trend ? series.get(trend.key()) : null;
         return one != null && state.saveFirst(one.trend);
     }

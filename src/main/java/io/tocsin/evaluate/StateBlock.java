@@ -35,19 +35,19 @@ final class StateBlock {
         private final BinaryWriter out = new BinaryWriter();
         private final BinaryWriter state = new BinaryWriter();
 
-        byte[] encode(List<? extends Savable> entries) {
+        byte[] encode(List<? extends Savable> entries, long now) {
             if (entries.isEmpty()) {
                 return new byte[0];
             }
             out.clear();
             out.writeByte(VERSION);
-            entries.forEach(this::write);
+            entries.forEach(entry -> write(entry, now));
             byte[] bytes = Arrays.copyOf(out.bytes(), out.size() + Integer.BYTES);
             ByteBuffer.wrap(bytes).putInt(out.size(), checksum(bytes, out.size()));
             return bytes;
         }
 
-        private void write(Savable entry) {
+        private void write(Savable entry, long now) {
             Savable.Header header = entry.header();
             out.writeByte(header.kind().ordinal());
             out.writeText(header.key());
@@ -56,7 +56,7 @@ final class StateBlock {
             out.writeSigned(header.updatedAt());
             out.writeSigned(entry.shiftMs());
             state.clear();
-            entry.write(state);
+            entry.write(state, now);
             out.writeBytes(state.bytes(), state.size());
         }
     }

@@ -4,14 +4,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -20,7 +21,8 @@ import java.util.function.Predicate;
  * block, so the stored blocks are a usable state at any moment of a save. Blocks travel as bytes by number; one without bytes
  * is to be deleted.
  *
- * <p>The restored state of a series is decoded when the series reports again. Until then it is no fact, and is saved as it was.
+ * <p>Restored windows and totals are decoded at once. A trend is decoded when its series reports again; until then it is no fact,
+ * and is saved as it was.
  *
  * <p>Belongs to the thread of its session. Once that is closed, one other thread may go on saving.
  */
@@ -30,15 +32,21 @@ public final class StateBlocks {
     /** The clocks of two members may differ by so much; state that is further ahead is from before the clock was set back. */
     private static final long MAX_AHEAD_MS = 10_000;
 
+    /** Encoding so much delays a lane, and writing it delays a commit, by a few milliseconds. */
+    private static final int BATCH_BYTES = 256 << 10;
+
     private record Id(Savable.Kind kind, String key) {}
 
     private final long staleAfterMs;
     private final TreeMap<Integer, StateBlock> blocks = new TreeMap<>();
     private final TreeSet<Integer> withRoom = new TreeSet<>();
-    private final Map<Id, RestoredState> restored = new HashMap<>();
+    private final Map<Id, RestoredState> restored = new LinkedHashMap<>();
     private final Set<StateBlock> urgent = new LinkedHashSet<>();
     private final Set<StateBlock> due = new LinkedHashSet<>();
     private final List<String> problems = new ArrayList<>();
+    /** The time of the session, and when it began; milliseconds since 1970. */
+    private long now;
+
     private long restoredAt;
     private int size;
 
@@ -53,13 +61,18 @@ public final class StateBlocks {
         blocks.forEach((number, bytes) -> {
             List<RestoredState> entries = StateBlock.decode(bytes);
             entries.forEach(entry -> entry.shift(by.toMillis()));
-            shifted.put(number, encoder.encode(entries));
+            shifted.put(number, encoder.encode(entries, 0));
         });
         return shifted;
     }
 
+    /** Follows the clock of the session. */
+    void advance(Instant to) {
+        now = to.toEpochMilli();
+    }
+
     /** Takes stored blocks, before anything is added. One that cannot be read is noted as a problem and deleted. */
-    void restore(Map<Integer, byte[]> stored, long now) {
+    void restore(Map<Integer, byte[]> stored) {
         restoredAt = now;
         new TreeMap<>(stored).forEach(this::restore);
         long newest = restored.values().stream()
@@ -107,10 +120,12 @@ public final class StateBlocks {
         return block;
     }
 
-    /** Begins to save new state. */
+    /** Begins to save state, unless it is saved already. */
     void add(Savable entry) {
-        add(entry, withRoom.isEmpty() ? newBlock(freeNumber()) : blocks.get(withRoom.first()));
-        entry.markChanged();
+        if (entry.block == null) {
+            add(entry, withRoom.isEmpty() ? newBlock(freeNumber()) : blocks.get(withRoom.first()));
+            entry.markUnsaved();
+        }
     }
 
     private int freeNumber() {
@@ -130,9 +145,12 @@ public final class StateBlocks {
         }
     }
 
-    /** Has state deleted by the next save. */
+    /** Has state deleted by the next save, if it is saved at all. */
     void remove(Savable entry) {
-        entry.markChanged();
+        if (entry.block == null) {
+            return;
+        }
+        entry.markUnsaved();
         entry.block.entries.remove(entry);
         withRoom.add(entry.block.number);
         entry.block = null;
@@ -145,15 +163,21 @@ public final class StateBlocks {
      * @param decode returns null if the state is not needed; may throw if it is damaged, which is noted as a problem
      * @return null if there is no usable state
      */
-    <T extends Savable> T resume(Savable.Kind kind, String key, long now, Function<RestoredState, T> decode) {
+    <T extends Savable> T resume(Savable.Kind kind, String key, Function<RestoredState, T> decode) {
         RestoredState saved = restored.isEmpty() ? null : restored.remove(new Id(kind, key));
-        if (saved == null) {
-            return null;
-        }
+        return saved == null ? null : resume(saved, decode);
+    }
+
+    /** The same for all restored state that passes a test. */
+    void resumeAll(Predicate<Savable.Header> which, Function<RestoredState, Savable> decode) {
+        takeRestored(which, saved -> resume(saved, decode));
+    }
+
+    private <T extends Savable> T resume(RestoredState saved, Function<RestoredState, T> decode) {
         StateBlock block = saved.block;
         remove(saved);
         try {
-            T resumed = hasExpired(saved.header(), now) ? null : decode.apply(saved);
+            T resumed = hasExpired(saved.header()) ? null : decode.apply(saved);
             if (resumed != null) {
                 add(resumed, block);
             }
@@ -165,17 +189,21 @@ public final class StateBlocks {
     }
 
     /** Whether the series of restored state would have been removed by now for want of readings. */
-    private boolean hasExpired(Savable.Header header, long now) {
+    private boolean hasExpired(Savable.Header header) {
         return now >= Math.max(header.updatedAt() + staleAfterMs, restoredAt + MIN_WAIT.toMillis());
     }
 
     /** Removes the restored state that passes a test and is not decoded yet. */
     void removeRestored(Predicate<Savable.Header> obsolete) {
+        takeRestored(obsolete, this::remove);
+    }
+
+    private void takeRestored(Predicate<Savable.Header> which, Consumer<RestoredState> action) {
         for (Iterator<RestoredState> all = restored.values().iterator(); all.hasNext(); ) {
             RestoredState entry = all.next();
-            if (obsolete.test(entry.header())) {
+            if (which.test(entry.header())) {
                 all.remove();
-                remove(entry);
+                action.accept(entry);
             }
         }
     }
@@ -195,8 +223,8 @@ public final class StateBlocks {
     }
 
     /** Begins a save of all that has changed; see {@link #nextBatch}. */
-    public void beginSave(Instant now) {
-        removeRestored(header -> hasExpired(header, now.toEpochMilli()));
+    public void beginSave() {
+        removeRestored(this::hasExpired);
         blocks.values().stream().filter(block -> block.changed).forEach(due::add);
     }
 
@@ -208,18 +236,17 @@ public final class StateBlocks {
     /**
      * Encodes the next blocks that wait, which count as saved from now on.
      *
-     * @param enoughBytes no block is added once the batch has this size
-     * @return empty if none waits
+     * @return about 256 KiB at most; empty if none waits
      */
-    public Map<Integer, byte[]> nextBatch(int enoughBytes) {
+    public Map<Integer, byte[]> nextBatch() {
         StateBlock.Encoder encoder = new StateBlock.Encoder();
         Map<Integer, byte[]> batch = new TreeMap<>();
-        for (int bytes = 0; bytes < enoughBytes && hasUnsaved(); ) {
+        for (int bytes = 0; bytes < BATCH_BYTES && hasUnsaved(); ) {
             StateBlock block = (urgent.isEmpty() ? due : urgent).iterator().next();
             urgent.remove(block);
             due.remove(block);
             block.changed = false;
-            byte[] encoded = encoder.encode(block.entries);
+            byte[] encoded = encoder.encode(block.entries, now);
             batch.put(block.number, encoded);
             // a deletion takes time too
             bytes += Math.max(encoded.length, 1024);
@@ -243,11 +270,11 @@ public final class StateBlocks {
         }
         StateBlock.Encoder encoder = new StateBlock.Encoder();
         Map<Integer, byte[]> copy = new TreeMap<>();
-        blocks.forEach((number, block) -> copy.put(number, encoder.encode(block.entries)));
+        blocks.forEach((number, block) -> copy.put(number, encoder.encode(block.entries, now)));
         return copy;
     }
 
-    /** The number of entries: trends, series with windows, and groups of totals. */
+    /** The number of entries: trends, windows, groups of totals, and the series of both. */
     public int size() {
         return size;
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.kie.api.runtime.rule.FactHandle;
 
 /** The state behind one window, or behind one group of a total. Instants are milliseconds since 1970. */
-abstract sealed class Tally extends SavedState permits PeriodTally, PresentTally {
+abstract sealed class Tally implements ExpiryWheel.Target permits PeriodTally, PresentTally {
     final Tallies owner;
     About about;
 
@@ -81,6 +81,9 @@ abstract sealed class Tally extends SavedState permits PeriodTally, PresentTally
 
     /** Whether what it says now is not due to a reading that is missing. */
     abstract boolean isComplete(long now);
+
+    /** Notes a change that has to be saved; nothing is saved of a total of the present. */
+    void markUnsaved() {}
 
     final void reported(Sample sample) {
         lastReport = Math.max(lastReport, sample.times().receivedAt());

@@ -33,7 +33,7 @@ final class TrendFacts {
         }
 
         @Override
-        void write(BinaryWriter out) {
+        void write(BinaryWriter out, long now) {
             window.write(out);
         }
 
@@ -71,7 +71,7 @@ final class TrendFacts {
             series.trend.hasNextReading = false;
         } else {
             series.trend.window.add(at, value);
-            series.trend.markChanged();
+            series.trend.markUnsaved();
         }
         TrendWindow.Figures figures = series.trend.window.figures();
         if (figures.warm()) {
@@ -98,7 +98,7 @@ final class TrendFacts {
 
     /** The restored trend of a series whose reading was received at an instant, or else a new one. */
     private SeriesTrend begin(Series series, long at) {
-        SeriesTrend trend = state.resume(Savable.Kind.TREND, series.key, at, saved -> {
+        SeriesTrend trend = state.resume(Savable.Kind.TREND, series.key, saved -> {
             SeriesTrend restored = new SeriesTrend(series, TrendWindow.read(saved.reader(), saved.shiftMs()));
             restored.hasNextReading = saved.includes(at);
             return restored;

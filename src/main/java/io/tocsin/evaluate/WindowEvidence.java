@@ -102,11 +102,19 @@ public final class WindowEvidence {
                         && period.eventHasLeft(windows.now()));
     }
 
-    /** Whether the rule of a reason cannot judge, as a gap has left less coverage than it asks for. */
+    /** Whether the rule of a reason cannot judge, as a gap has left less coverage than it asks for or needs. */
     public boolean lacksCoverage(Because because) {
         return anyPattern(
                 because,
-                (needs, tally) -> tally.fact != null && tally.fact.fresh() && tally.fact.coverage() < needs.coverage());
+                (needs, tally) -> tally.fact != null
+                        && tally.fact.fresh()
+                        && (tally.fact.coverage() < needs.coverage()
+                                || needs.countsEvents() && isFirstAfterGap(tally)));
+    }
+
+    /** An increase takes two readings, so a period that has only the first one after a gap does not show that nothing happens. */
+    private static boolean isFirstAfterGap(Tally tally) {
+        return tally.fact.coverage() == 0 && !tally.owner.countsFailures;
     }
 
     private boolean anyPattern(Because because, BiPredicate<WindowNeeds, Tally> test) {

@@ -39,7 +39,7 @@ final class WindowFacts {
     private final AwaitedEvidence evidence;
     private final Consumer<String> forgotten;
     private final WindowLimits limits;
-    private final WindowStates states = new WindowStates(this);
+    private final StateBlocks states;
 
     private final Map<WindowSpec, Tallies> bySpec = new LinkedHashMap<>();
     private final Map<String, NamedMetric> byMetric = new LinkedHashMap<>();
@@ -63,7 +63,12 @@ final class WindowFacts {
 
     /** @param forgotten gets the key of a fact whose series are all gone for good */
     WindowFacts(
-            SessionSettings settings, Conclusions conclusions, AwaitedEvidence evidence, Consumer<String> forgotten) {
+            SessionSettings settings,
+            Conclusions conclusions,
+            AwaitedEvidence evidence,
+            StateBlocks states,
+            Consumer<String> forgotten) {
+        this.states = states;
         this.settings = settings;
         this.conclusions = conclusions;
         this.evidence = evidence;
@@ -133,7 +138,7 @@ final class WindowFacts {
         }
         byMetric.values().stream()
                 .filter(metric -> metric.named().isEmpty())
-                .forEach(metric -> metric.courses().values().forEach(states::removed));
+                .forEach(metric -> metric.courses().values().forEach(states::remove));
         byMetric.values().removeIf(metric -> metric.named().isEmpty());
     }
 
@@ -255,6 +260,11 @@ final class WindowFacts {
         course.tallies = tallies.toArray(Tally[]::new);
         course.shares = shares.toArray(Share[]::new);
         course.labels = series.reading.labels();
+        if (course.isWorthSaving()) {
+            states.add(course);
+        } else {
+            states.remove(course);
+        }
     }
 
     private Share join(Tally tally, Course course, Series series) {
@@ -316,7 +326,7 @@ final class WindowFacts {
         eachMetric(series, metric -> {
             Course course = metric.courses().remove(series.key);
             if (course != null) {
-                states.removed(course);
+                states.remove(course);
                 for (int i = 0; i < course.tallies.length; i++) {
                     leave(course, i, gone);
                 }
@@ -333,7 +343,9 @@ final class WindowFacts {
         tally.freshMembers -= course.fresh ? 1 : 0;
         tally.withdraw(course.shares[index], gone);
         tally.ended = gone && tally.members == 0;
-        tally.unsaved |= tally.ended;
+        if (tally.ended) {
+            tally.markUnsaved();
+        }
         markChanged(tally);
         if (tally.ended && !tally.owner.spec.total()) {
             remove(tally);
@@ -360,7 +372,7 @@ final class WindowFacts {
         Tally tally = tally(fact);
         if (tally != null && tally.freshMembers == 0) {
             tally.hidden = true;
-            tally.unsaved = true;
+            tally.markUnsaved();
             markChanged(tally);
         }
     }
@@ -377,7 +389,9 @@ final class WindowFacts {
             period.timer = null;
         }
         limits.release();
-        states.removed(tally);
+        if (tally instanceof PeriodTally period) {
+            states.remove(period.state);
+        }
         markChanged(tally);
     }
 
@@ -414,7 +428,7 @@ final class WindowFacts {
             } else if (due instanceof Course course && course.labels == null) {
                 NamedMetric metric = byMetric.get(course.metric);
                 if (metric != null && metric.courses().remove(course.key, course)) {
-                    states.removed(course);
+                    states.remove(course);
                 }
             }
         }
@@ -457,9 +471,10 @@ final class WindowFacts {
             long due = period.nextLeave();
             if (due == Long.MAX_VALUE) {
                 period.clear();
-                states.removed(period);
+                states.remove(period.state);
                 return;
             }
+            states.add(period.state);
             due = now() < silentTooLong ? Math.min(due, silentTooLong) : due;
             if (period.timer == null || due < period.timerAt) {
                 if (period.timer != null) {
@@ -489,15 +504,6 @@ final class WindowFacts {
         bySpec.values().forEach(tallies -> tallies.byId.values().forEach(action));
     }
 
-    void eachCourse(Consumer<Course> action) {
-        byMetric.values().forEach(metric -> metric.courses().values().forEach(action));
-    }
-
-    /** Null if there is none. */
-    Course course(String metric, String key) {
-        return byMetric.containsKey(metric) ? byMetric.get(metric).courses().get(key) : null;
-    }
-
     /** The tallies of everything that rules name. */
     Collection<Tallies> named() {
         return bySpec.values();
@@ -521,9 +527,5 @@ final class WindowFacts {
 
     WindowLimits limits() {
         return limits;
-    }
-
-    WindowStates states() {
-        return states;
     }
 }

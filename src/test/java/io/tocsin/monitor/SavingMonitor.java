@@ -52,12 +52,15 @@ final class SavingMonitor implements AutoCloseable {
 
     /** Saves all that has changed; returns the number of blocks. */
     int save() {
-        state().beginSave(monitor.now());
+        state().beginSave();
         return writeBatch();
     }
 
     private int writeBatch() {
-        Map<Integer, byte[]> batch = state().nextBatch(Integer.MAX_VALUE);
+        Map<Integer, byte[]> batch = new HashMap<>();
+        while (state().hasUnsaved()) {
+            batch.putAll(state().nextBatch());
+        }
         stored.putAll(batch);
         stored.values().removeIf(block -> block.length == 0);
         return batch.size();

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         name = "growth",
         description = {
             "Measure how CPU time and memory grow with the load.",
-            "Varies the number of series, rules, open alerts, monitored clusters and lanes. Takes a few minutes."
+            "Varies the number of series, windows, rules, open alerts, monitored clusters and lanes. Takes a few minutes."
         },
         footer = {"", "./tocsin bench growth --svg growth.svg"})
 final class BenchGrowthCommand implements Callable<Integer> {

@@ -46,8 +46,6 @@ final class StateSaver {
     /** How long the last save may delay a stop or a handover. */
     private static final Duration MAX_LAST_SAVE = Duration.ofSeconds(5);
 
-    private static final int BATCH_BYTES = 256 << 10;
-
     private static final Logger LOG = LoggerFactory.getLogger(LaneVerticle.class);
 
     private final LaneWorker worker;
@@ -130,7 +128,7 @@ final class StateSaver {
                 Duration twice = schedule.interval.multipliedBy(2);
                 schedule.interval = twice.compareTo(EVERY) < 0 ? twice : EVERY;
                 schedule.next = steady.plus(schedule.interval);
-                schedule.blocks.beginSave(clock.now());
+                schedule.blocks.beginSave();
                 due.add(schedule);
                 reportUnreadable(schedule);
             }
@@ -166,7 +164,7 @@ final class StateSaver {
 
     private void write(Schedule schedule) {
         long startNanos = System.nanoTime();
-        Map<Integer, byte[]> batch = schedule.blocks.nextBatch(BATCH_BYTES);
+        Map<Integer, byte[]> batch = schedule.blocks.nextBatch();
         schedule.writing = batch.keySet();
         busy = true;
         Future.fromCompletionStage(save(schedule.monitor, batch), context).onComplete((done, failure) -> {
@@ -236,7 +234,7 @@ final class StateSaver {
     Future<Void> saveLast(ClusterMonitor monitor) {
         String cluster = monitor.cluster();
         StateBlocks blocks = monitor.session().state();
-        blocks.beginSave(clock.now());
+        blocks.beginSave();
         if (!blocks.hasUnsaved()) {
             return Future.succeededFuture();
         }
@@ -252,7 +250,7 @@ final class StateSaver {
     /** Encodes the next batch while the one before is written. */
     private void saveRest(
             ClusterMonitor monitor, StateBlocks blocks, CompletableFuture<Void> before, CompletableFuture<Void> saved) {
-        CompletableFuture.supplyAsync(() -> blocks.nextBatch(BATCH_BYTES), lastSaveThread)
+        CompletableFuture.supplyAsync(blocks::nextBatch, lastSaveThread)
                 .thenCombine(before, (batch, written) -> batch)
                 .whenComplete((batch, failure) -> {
                     if (failure != null) {

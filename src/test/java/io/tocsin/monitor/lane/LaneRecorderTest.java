@@ -78,6 +78,18 @@ class LaneRecorderTest {
             then
                 insertLogical(Finding.of("load_high", $t).warning("the load is high"));
             end
+            rule "the load has been high for a while"
+            when
+                $w : Window(metric == "load", where == "node=n0", over == "10m", count > 50, mean > 20)
+            then
+                insertLogical(Finding.of("load_lasts", $w).warning("the load lasts"));
+            end
+            rule "all nodes have reported much"
+            when
+                $t : Total(metric == "load", over == "1h", count > 148000)
+            then
+                insertLogical(Finding.of("load_reported", $t).warning("there are many readings"));
+            end
             """;
 
     private static final MonitorSettings SETTINGS = new MonitorSettings(
@@ -249,7 +261,7 @@ class LaneRecorderTest {
         assertThat(files)
                 .singleElement()
                 .satisfies(file -> assertThat(Files.size(file)).isGreaterThan(1 << 20));
-        assertThat(expected).anyMatch(line -> line.contains(" fired "));
+        assertThat(expected).filteredOn(line -> line.contains(" fired ")).hasSize(3);
         assertThat(summary(replay(ruleFolder, files.get(0)))).isEqualTo(expected);
     }
 
