@@ -295,6 +295,31 @@ collect:
     #     key: secrets/tocsin.key # its private key                                         TOCSIN__COLLECT__SCRAPE__NAME__TLS__KEY
     #     server_name: web      # name in the server's certificate; default: the host       TOCSIN__COLLECT__SCRAPE__NAME__TLS__SERVER_NAME
 
+  # Expressions that a server with Prometheus' query API evaluates; each result is a reading with the name of its query.
+  # See docs/guides/queries.md. Needs no restart.
+  queries:
+    # checkout_p99_seconds:     # any name
+    #   url: "http://prometheus:9090" # of the server, without /api/v1/query; required      TOCSIN__COLLECT__QUERIES__NAME__URL
+    #   expr: "max(up)"         # without its threshold; required                           TOCSIN__COLLECT__QUERIES__NAME__EXPR
+    #   every: 1m               # interval; 1s to 6h                                        TOCSIN__COLLECT__QUERIES__NAME__EVERY
+    #   timeout: 30s            # up to every; 1ms or more; default: 30s, or every if       TOCSIN__COLLECT__QUERIES__NAME__TIMEOUT
+                                # shorter
+    #   offset: 0s              # how far in the past it is evaluated; 0s to 1h             TOCSIN__COLLECT__QUERIES__NAME__OFFSET
+    #   labels: {team: shop}    # of all results and of its own alerts                      TOCSIN__COLLECT__QUERIES__NAME__LABELS__TEAM
+    #   result_limit: 1000      # results of an answer; 1 to 10000                          TOCSIN__COLLECT__QUERIES__NAME__RESULT_LIMIT
+    #   body_size_limit: 4194304 # bytes; 1024 to 67108864                                  TOCSIN__COLLECT__QUERIES__NAME__BODY_SIZE_LIMIT
+    #   headers: {X-Tenant: shop} # of the request; each value is a secret, and NAME_file   TOCSIN__COLLECT__QUERIES__NAME__HEADERS__X_TENANT
+                                # names a file that contains it
+    #   username: tocsin        # for basic authentication                                  TOCSIN__COLLECT__QUERIES__NAME__USERNAME
+    #   password: "…"           # of username; a secret, also as password_file              TOCSIN__COLLECT__QUERIES__NAME__PASSWORD
+    #   token: "…"              # a bearer token, instead of username; a secret, also as    TOCSIN__COLLECT__QUERIES__NAME__TOKEN
+                                # token_file
+    #   tls:                    # PEM files; servers are always verified
+    #     ca: secrets/ca.pem    # authorities; default: those that Java trusts              TOCSIN__COLLECT__QUERIES__NAME__TLS__CA
+    #     cert: secrets/tocsin.crt # certificate of this client                             TOCSIN__COLLECT__QUERIES__NAME__TLS__CERT
+    #     key: secrets/tocsin.key # its private key                                         TOCSIN__COLLECT__QUERIES__NAME__TLS__KEY
+    #     server_name: web      # name in the server's certificate; default: the host       TOCSIN__COLLECT__QUERIES__NAME__TLS__SERVER_NAME
+
 # Where notifications are sent; see docs/notifications.md. The routing rules refer to these names, and skip those that
 # are not configured here; log always exists. A receiver can have any name, and takes the keys shown for log. Needs no
 # restart.

@@ -16,6 +16,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.part.CollectPart;
+import io.tocsin.collect.query.QueryVerticle;
 import io.tocsin.config.Kinds;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.FormerReceivers;
@@ -61,6 +62,7 @@ import io.tocsin.recover.RecoveryPart;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.LeaseHolder;
+import io.tocsin.store.OlderMembers;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreUpkeep;
@@ -362,6 +364,8 @@ public final class Appliance implements AutoCloseable {
                 members.ownership(),
                 store.documents(DocumentKind.CHECK_INS),
                 store.documents(DocumentKind.SCRAPE_JOBS),
+                store.documents(QueryVerticle.DOCUMENTS),
+                OlderMembers.of(store, members.ownership()),
                 ports.targets(),
                 SeriesPlaces.of(places::acquire, places::release),
                 problems::report);

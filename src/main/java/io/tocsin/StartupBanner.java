@@ -94,6 +94,10 @@ final class StartupBanner {
         }
         settings.probes().forEach(probe -> watched.add(probe.name()));
         settings.sources().scrape().forEach(job -> watched.add("scrape job " + job.job()));
+        int queries = settings.sources().queries().size();
+        if (queries > 0) {
+            watched.add(queries == 1 ? "1 query" : queries + " queries");
+        }
         return watched.isEmpty() ? "pushed telemetry" : String.join(", ", watched) + ", pushed telemetry";
     }
 }

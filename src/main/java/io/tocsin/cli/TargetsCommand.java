@@ -10,7 +10,10 @@ import picocli.CommandLine.Command;
 /** The command {@code targets}. */
 @Command(
         name = "targets",
-        description = {"List the scrape targets of all members, and why some fail.", "Exits with 1 if there are none."})
+        description = {
+            "List the scrape targets and queries of all members, and why some fail.",
+            "Exits with 1 if there are none."
+        })
 final class TargetsCommand extends RemoteCommand {
     private static final int STATE = 3;
 
@@ -20,19 +23,30 @@ final class TargetsCommand extends RemoteCommand {
         List<JsonNode> targets = new ArrayList<>();
         document.path("targets").forEach(targets::add);
         targets.sort(Comparator.comparing(one -> one.path("up").asBoolean(true)));
-        reply.print(document, Json.texts(targets, "url"), () -> print(targets, document.path("problems")));
-        return targets.isEmpty() ? Exit.NEGATIVE : 0;
+        List<JsonNode> queries = new ArrayList<>();
+        document.path("queries").forEach(queries::add);
+        List<String> names = new ArrayList<>(Json.texts(targets, "url"));
+        names.addAll(Json.texts(queries, "name"));
+        reply.print(document, names, () -> print(targets, queries, document.path("problems")));
+        return names.isEmpty() ? Exit.NEGATIVE : 0;
     }
 
-    private void print(List<JsonNode> targets, JsonNode problems) {
-        if (targets.isEmpty()) {
-            reply.warn("no scrape targets; add them under collect.scrape in the configuration");
-        } else {
+    private void print(List<JsonNode> targets, List<JsonNode> queries, JsonNode problems) {
+        if (targets.isEmpty() && queries.isEmpty()) {
+            reply.warn("no scrape targets and no queries; add them under collect.scrape or collect.queries");
+        }
+        if (!targets.isEmpty()) {
             reply.table(
                     table(targets),
                     (column, cell) -> column == STATE && cell.startsWith("down")
                             ? reply.ansi().red(cell)
                             : cell);
+        }
+        if (!queries.isEmpty()) {
+            if (!targets.isEmpty()) {
+                reply.styled("");
+            }
+            new QueryTable(reply, terminal.clock().instant()).print(queries);
         }
         for (JsonNode problem : problems) {
             String job = Json.text(problem, "job");

@@ -4,6 +4,7 @@ import io.tocsin.collect.alertmanager.AlertmanagerSettings;
 import io.tocsin.collect.checkin.CheckInSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.push.PushSettings;
+import io.tocsin.collect.query.QuerySettings;
 import io.tocsin.collect.scrape.ScrapeSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Map;
  * @param alertmanager alerts of Prometheus and others
  * @param push remote write and OTLP
  * @param checkIns when jobs are expected to check in, by name
+ * @param queries the expressions that other servers evaluate
  */
 public record SourceSettings(
         MappingSettings mapping,
@@ -25,8 +27,10 @@ public record SourceSettings(
         List<ScrapeSettings> scrape,
         AlertmanagerSettings alertmanager,
         PushSettings push,
-        Map<String, CheckInSettings> checkIns) {
+        Map<String, CheckInSettings> checkIns,
+        List<QuerySettings> queries) {
     public SourceSettings {
+        queries = List.copyOf(queries);
         checkIns = Map.copyOf(checkIns);
         scrape = List.copyOf(scrape);
     }
@@ -39,6 +43,17 @@ public record SourceSettings(
             AlertmanagerSettings.DEFAULT,
             PushSettings.DEFAULT,
             Map.of());
+
+    /** Without queries. */
+    public SourceSettings(
+            MappingSettings mapping,
+            ExporterSettings exporters,
+            List<ScrapeSettings> scrape,
+            AlertmanagerSettings alertmanager,
+            PushSettings push,
+            Map<String, CheckInSettings> checkIns) {
+        this(mapping, exporters, scrape, alertmanager, push, checkIns, List.of());
+    }
 
     /** For programs that were written when a reload read the files of exporters from {@code origin}, which is ignored. */
     public SourceSettings(

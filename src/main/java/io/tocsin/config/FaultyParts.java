@@ -35,7 +35,8 @@ final class FaultyParts {
             Kinds.KEYS.paths(Key.Attribute.ENTRY).toList();
 
     /** Their entries are left out as a whole, except for {@link #PROBE_DEFAULTS}. */
-    private static final Set<String> PROBES = Set.of("collect.checkins", "collect.probes", "collect.scrape");
+    private static final Set<String> PROBES =
+            Set.of("collect.checkins", "collect.probes", "collect.queries", "collect.scrape");
 
     /** What a probe or scrape job can do without; another key decides what it finds. */
     private static final Set<String> PROBE_DEFAULTS = Set.of("every", "timeout");

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -553,6 +554,17 @@ public final class RuleSession implements AutoCloseable {
                 .filter(source -> source.check() == null)
                 .map(SeenSource::node)
                 .toList();
+    }
+
+    /** The same, followed by the nodes that only results of queries name. Looks at every series. */
+    public List<String> nodesWithReadings() {
+        Set<String> nodes = new LinkedHashSet<>(nodes());
+        lookup.each(reading -> {
+            if (reading.head().isQueried() && reading.node() != null) {
+                nodes.add(reading.node());
+            }
+        });
+        return List.copyOf(nodes);
     }
 
     /** The nodes and checks. */

@@ -19,7 +19,7 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
 
     /** What a reading says of its node. */
     enum Evidence {
-        /** Nothing: a health check has found no connection. */
+        /** Nothing: a health check has found no connection, or it is the result of a query. */
         NONE,
         /** The machine answers, but nothing was heard. */
         ANSWERS,
@@ -40,6 +40,9 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
                         : HEARD;
             }
             if (reading instanceof Metric metric) {
+                if (metric.head().isQueried()) {
+                    return NONE;
+                }
                 // a plugin has performance data also if it fails, such as the loss of all packets
                 boolean ofPlugin =
                         metric.labels().containsKey("check") && metric.labels().containsKey("label");

@@ -202,9 +202,12 @@ public final class SourceTable {
 
     /**
      * The node that has reported if a reading arrives. For an alert of a monitoring system that is the system, not the node
-     * that the alert is about.
+     * that the alert is about. For the result of a query it is none.
      */
     static String reporter(Reading reading) {
+        if (reading.head().isQueried()) {
+            return null;
+        }
         String repeatedBy = reading instanceof ExternalAlert alert ? alert.repeatedBy() : null;
         return repeatedBy == null ? reading.node() : repeatedBy.isEmpty() ? null : repeatedBy;
     }

@@ -29,7 +29,9 @@ public enum Feature {
     /** An earlier release ignores the severity, and drops both when it writes to the person. */
     CONTACT_CONDITIONS(22, "contact methods for one severity, or quiet hours of none"),
     /** The queries {@code rule-inputs} and {@code route-test-clusters}. */
-    RULE_QUERIES(22, "this query");
+    RULE_QUERIES(22, "this query"),
+    /** An earlier release takes a result for a sign of life of its node, and never ends its series. */
+    QUERY_RESULTS(23, "collect.queries");
 
     private final int schema;
     private final String words;

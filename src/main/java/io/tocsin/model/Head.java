@@ -37,6 +37,9 @@ public record Head(
     /** Among the {@link #infoLabels}, but no label: a scrape target only passes the series on, as a Pushgateway does. */
     public static final String RELAYED = "__relayed__";
 
+    /** Among the {@link #infoLabels}, but no label: the reading is the result of a query, and no sign of life of its node. */
+    public static final String QUERIED = "__queried__";
+
     public Head {
         cluster = cluster == null ? DEFAULT_CLUSTER : cluster;
         labels = labels == null || labels.isEmpty() ? Map.of() : Map.copyOf(labels);
@@ -94,6 +97,11 @@ public record Head(
     /** The same head with another time to live. */
     public Head lasting(Duration ttl) {
         return new Head(cluster, node, timestamp, receivedAt, labels, ttl, fresh, key, infoLabels);
+    }
+
+    /** Whether it is marked as {@link #QUERIED}. */
+    public boolean isQueried() {
+        return !infoLabels.isEmpty() && infoLabels.contains(QUERIED);
     }
 
     /** The labels that distinguish the series. */

@@ -45,6 +45,15 @@ public record SystemState(Head head, String snapshotType, Map<String, Object> st
      */
     public static final String NO_OPERATIONS = "no_operations";
 
+    /**
+     * The {@code snapshotType} that says that one series among the results of the {@link #QUERY} in its data has ended: the one with
+     * exactly the node and labels of the message. {@code reason} in its data says why. Counts only if its head is {@link Head#QUERIED}.
+     */
+    public static final String RESULT_GONE = "result_gone";
+
+    /** The name of a query in the data of {@link #RESULT_GONE}. */
+    public static final String QUERY = "query";
+
     public SystemState {
         stateData = stateData == null ? Map.of() : Values.copy(stateData);
     }

@@ -232,12 +232,22 @@ public final class ClusterMonitor implements AutoCloseable {
     public void put(List<Telemetry> batch, Instant receivedAt) {
         advance(receivedAt);
         refused = new ArrayList<>(0);
+        List<SystemState> endedResults = new ArrayList<>(0);
         for (Telemetry telemetry : batch) {
             if (telemetry instanceof Reading reading) {
                 put(reading);
+            } else if (EndedResults.isEnd(telemetry)) {
+                endedResults.add((SystemState) telemetry);
+                counters.countEvent();
             } else {
                 put((Event) telemetry);
             }
+        }
+        if (!endedResults.isEmpty()) {
+            EndedResults.byReason(endedResults, session, nodeResolver).forEach((because, series) -> {
+                session.forget(series);
+                endForgotten(because);
+            });
         }
         senders.unrepeated(now).forEach(this::take);
         updateNameFindings();

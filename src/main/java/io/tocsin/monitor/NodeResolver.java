@@ -64,6 +64,9 @@ final class NodeResolver {
      * @param twoMachines called with a name that turns out to be another machine, to forget what {@link #reportedAs} it
      */
     Reading resolve(Reading reading, Instant now, Consumer<String> twoMachines) {
+        if (reading.head().isQueried()) {
+            return resolveResult(reading, now);
+        }
         Reading resolved = reading;
         if (reading.node() != null && !session.knowsNode(reading.node())) {
             resolved = reading instanceof ExternalAlert alert && alert.repeatedBy() != null
@@ -106,6 +109,39 @@ final class NodeResolver {
             remember(name, node);
         }
         return there;
+    }
+
+    /** The series of a query keeps the node with which it began, as the query knows it under one name only. */
+    private Reading resolveResult(Reading result, Instant now) {
+        String name = result.node();
+        Reading known = knownResult(result);
+        if (known != null || name == null || session.knowsNode(name)) {
+            return known == null ? result : known;
+        }
+        Set<String> meant = session.sources().names().meant(name);
+        if (meant.size() != 1 || resolved.size() >= MAX_NAMES) {
+            return result;
+        }
+        String node = meant.iterator().next();
+        Reading there = about(node, result, name);
+        if (!NodeNames.areOne(name, fullNames.getOrDefault(node, name))
+                || session.lookup().contains(there.key())
+                || !node.equals(resolved.get(name)) && isAskedFor(result, there, now)) {
+            return result;
+        }
+        remember(name, node);
+        return there;
+    }
+
+    /** The result of a query as a reading of the series that it continues; null if there is no such series. */
+    Reading knownResult(Reading result) {
+        if (session.lookup().contains(result.key())) {
+            return result;
+        }
+        String node = resolved.get(result.node());
+        Reading there = node == null ? null : about(node, result, result.node());
+        Reading last = there == null ? null : session.lookup().reading(there.key());
+        return last != null && result.node().equals(last.labels().get(REPORTED_AS)) ? there : null;
     }
 
     /** The node that has the telemetry which arrives under a name. */
@@ -179,7 +215,9 @@ final class NodeResolver {
         Alert alert = life.alert();
         for (Object fact : AlertEvidence.facts(life)) {
             if (fact instanceof Reading reading && reading.labels().containsKey(REPORTED_AS)) {
-                aliases.put(reading.labels().get(REPORTED_AS), reading.node());
+                if (!reading.head().isQueried()) {
+                    aliases.put(reading.labels().get(REPORTED_AS), reading.node());
+                }
                 remember(reading.labels().get(REPORTED_AS), reading.node());
             }
             if (fact instanceof ExternalAlert one

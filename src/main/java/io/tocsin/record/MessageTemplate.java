@@ -19,6 +19,7 @@ import io.tocsin.platform.binary.BinaryWriter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -44,6 +45,9 @@ record MessageTemplate(
 
     /** Precedes the name of an info label in a recording; no received name contains it. */
     private static final char INFO = '\u0001';
+
+    /** Info labels without a label. They are written as labels with an empty value. */
+    private static final List<String> MARKS = List.of(Head.RELAYED, Head.QUERIED);
 
     static MessageTemplate of(Telemetry telemetry) {
         Head head = telemetry.head();
@@ -89,10 +93,14 @@ record MessageTemplate(
         out.writeByte(kind.ordinal());
         strings.write(out, cluster);
         strings.write(out, node);
-        boolean relayed = infoLabels.contains(Head.RELAYED) && !labels.containsKey(Head.RELAYED);
-        out.writeVarint(labels.size() + (relayed ? 1 : 0));
-        if (relayed) {
-            strings.write(out, INFO + Head.RELAYED);
+        List<String> marks = infoLabels.isEmpty()
+                ? List.of()
+                : MARKS.stream()
+                        .filter(mark -> infoLabels.contains(mark) && !labels.containsKey(mark))
+                        .toList();
+        out.writeVarint(labels.size() + marks.size());
+        for (String mark : marks) {
+            strings.write(out, INFO + mark);
             strings.write(out, "");
         }
         labels.forEach((label, value) -> {
@@ -116,7 +124,7 @@ record MessageTemplate(
             boolean info = label.charAt(0) == INFO;
             String name = info ? label.substring(1) : label;
             String value = strings.read(in);
-            if (!info || !name.equals(Head.RELAYED)) {
+            if (!info || !MARKS.contains(name)) {
                 labels.put(name, value);
             }
             if (info) {

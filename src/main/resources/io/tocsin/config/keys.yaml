@@ -386,6 +386,27 @@ configuration:
           label_limit: {type: number, default: 64, min: 1, max: 64, about: labels of a sample}
           label_name_length_limit: {type: number, default: 256, min: 1, max: 256, field: labelName, about: characters}
           label_value_length_limit: {type: number, default: 4096, min: 1, max: 4096, field: labelValue, about: characters}
+      queries:
+        about: Expressions that a server with Prometheus' query API evaluates; each result is a reading with the name of its query.
+          See docs/guides/queries.md.
+        entry: checkout_p99_seconds
+        reload: true
+        include: [headers, login]
+        keys:
+          url:
+            {example: "http://prometheus:9090", required: "write the address of the server, such as http://prometheus:9090",
+             about: "of the server, without /api/v1/query"}
+          expr:
+            {type: lines, example: "max(up)", required: "write the expression, without its threshold",
+             about: without its threshold}
+          every: {type: duration, default: 1m, min: 1s, max: 6h, about: interval}
+          timeout: {type: duration, min: 1ms, example: 30s, otherwise: "30s, or every if shorter", about: up to every}
+          offset: {type: duration, default: 0s, min: 0s, max: 1h, about: how far in the past it is evaluated}
+          labels:
+            {type: map, example: {team: shop}, pattern: '[a-zA-Z_]\w*', about: of all results and of its own alerts,
+             invalid: "is not a label name; allowed: letters, digits and _"}
+          result_limit: {type: number, default: 1000, min: 1, max: 10000, about: results of an answer}
+          body_size_limit: {type: number, default: 4194304, min: 1024, max: 67108864, about: bytes}
 
   receivers:
     about: Where notifications are sent; see docs/notifications.md. The routing rules refer to these names, and skip those that

@@ -11,6 +11,7 @@ import io.tocsin.FreePorts;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePushService;
+import io.tocsin.fake.FakeQueryServer;
 import io.tocsin.membership.MemberPorts;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.PostgresSettings;
@@ -43,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -152,6 +154,48 @@ class MembersInOneProcessTest {
                 assertThat(owners).isEqualTo(MemberPorts.owners(ports, owners.keySet()));
             });
         }
+    }
+
+    @Test
+    void queryRunsOnOneMemberAndAnotherOneEndsItsSeriesAfterAFailover() throws Exception {
+        foreign = Vertx.vertx();
+        FakeQueryServer server = FakeQueryServer.start(foreign);
+        server.answer(
+                "depth",
+                FakeQueryServer.vector(CLUSTERS.stream()
+                        .map(one -> "cluster=" + one + " node=n1 7")
+                        .toArray(String[]::new)));
+        String query = "collect.queries.depth.";
+        moreKeys = Map.of(query + "url", server.url(), query + "expr", "depth", query + "every", "1s");
+        Path rules = EditedRules.only(folder.resolve("rules"), "routing/log").folder();
+        Files.writeString(Files.createDirectories(rules.resolve("threshold")).resolve("own.csv"), """
+                metric,node,direction,limit,clear,hold,severity,runbook
+                depth,*,max,5,,0s,warning,docs/runbooks/limits.md
+                """);
+        List<HttpCaller> both = List.of(start(rules, Clock.systemUTC()), start(rules, Clock.systemUTC()));
+        await().until(() ->
+                both.get(0).alerts("&state=firing&alert_type=depth_high").size() == CLUSTERS.size());
+        awaitPlacement();
+        Function<HttpCaller, List<String>> runners =
+                by -> by.get("/api/v1/targets").json().getJsonArray("queries").stream()
+                        .map(one ->
+                                ((JsonObject) one).getString("member") + " " + ((JsonObject) one).getString("state"))
+                        .toList();
+        await().untilAsserted(() -> assertThat(runners.apply(both.get(0)))
+                .isEqualTo(runners.apply(both.get(1)))
+                .singleElement()
+                .isIn(address(0) + " ok", address(1) + " ok"));
+        for (String cluster : CLUSTERS) {
+            assertThat(both.get(0).get("/api/v1/clusters/" + cluster + "/nodes").body())
+                    .doesNotContain("n1");
+        }
+
+        int running = runners.apply(both.get(0)).contains(address(0) + " ok") ? 0 : 1;
+        members.remove(running).close();
+        server.answer("depth", FakeQueryServer.vector("cluster=c0 node=n1 7"));
+        await().untilAsserted(() -> assertThat(both.get(1 - running).alerts("&state=firing&alert_type=depth_high"))
+                .extracting(alert -> alert.getString("cluster"))
+                .containsExactly("c0"));
     }
 
     /** It counts as fresh for longer than any test lasts. */

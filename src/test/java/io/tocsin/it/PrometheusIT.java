@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A real Prometheus sends its alerts and its own metrics to an appliance, amtool works with the alerts, and the appliance
- * scrapes a node_exporter.
+ * queries that Prometheus and scrapes a node_exporter.
  */
 @Order(4)
 class PrometheusIT {
@@ -36,6 +36,12 @@ class PrometheusIT {
                 $m : Metric(name == "prometheus_tsdb_head_series", value > 0)
             then
                 insertLogical(Finding.of("has_series", $m).warning("it has series"));
+            end
+            rule "a query counts series"
+            when
+                $m : Metric(name == "head_series", value > 0)
+            then
+                insertLogical(Finding.of("queried", $m).warning("the query counts series"));
             end
             rule "memory is in use"
             when
@@ -64,11 +70,29 @@ class PrometheusIT {
                 .withTimes("1s", "0s");
         Files.writeString(editedRules.folder().resolve("threshold/own.drl"), RULES);
         startExporter();
+        String address = "127.0.0.1:" + FreePorts.free();
         tocsin = new LocalAppliance(folder.resolve("tocsin"), editedRules.folder())
-                .config("collect: {scrape: {node: {targets: [\"" + exporterAddress
-                        + "\"], every: 1s, labels: {node: web-1}, drop: [\"go_*\"]}}}\n")
+                .config("""
+                        collect:
+                          scrape:
+                            node: {targets: ["%1$s"], every: 1s, labels: {node: web-1}, drop: ["go_*"]}
+                          queries:
+                            head_series:
+                              url: http://%2$s
+                              expr: |
+                                max by (job) ( # of Prometheus itself
+                                  prometheus_tsdb_head_series{job=~"prom.+"} + 0)
+                              every: 2s
+                              offset: 1s
+                            scalar: {url: "http://%2$s", expr: "6 * 7", every: 2s}
+                            not_a_number: {url: "http://%2$s", expr: "vector(0) / 0", every: 2s}
+                            misspelt: {url: "http://%2$s", expr: "sum(up", every: 2s}
+                            range: {url: "http://%2$s", expr: "up[1m]", every: 2s}
+                            too_many: {url: "http://%2$s", expr: "{job='prometheus'}", every: 2s, result_limit: 5}
+                            nothing: {url: "http://%2$s", expr: no_such_metric, every: 2s}
+                        """.formatted(exporterAddress, address))
                 .start();
-        startPrometheus();
+        startPrometheus(address);
     }
 
     private static void startExporter() {
@@ -77,8 +101,7 @@ class PrometheusIT {
         exporter = launch("exporter.log", program.toString(), "--web.listen-address=" + exporterAddress);
     }
 
-    private static void startPrometheus() throws IOException {
-        String address = "127.0.0.1:" + FreePorts.free();
+    private static void startPrometheus(String address) throws IOException {
         sender = new HttpCaller("http://" + address);
         rules = folder.resolve("alerts.yml");
         alerts("vector(7) > 0");
@@ -279,6 +302,20 @@ class PrometheusIT {
         await().untilAsserted(() -> assertThat(alertsOfTheNode()).contains("health_check_failed"));
         await().untilAsserted(() -> assertThat(tocsin.run("status").out())
                 .contains("0 of 1 up", exporterAddress, "the connection was refused"));
+    }
+
+    @Test
+    void resultsOfQueriesAreReadingsAndMistakesSayWhy() {
+        await().untilAsserted(() ->
+                assertThat(alert("queried").getString("subject")).isEqualTo("/head_series{job=prometheus}"));
+        await().untilAsserted(() -> assertThat(tocsin.run("targets").out())
+                .containsPattern("scalar .* 1 series, 42 ")
+                .containsPattern("nothing .* has never matched")
+                .containsPattern("misspelt: the server refuses it: .*parse error")
+                .contains(
+                        "not_a_number: left out: 1 result with NaN or infinity",
+                        "range: the result is a range vector",
+                        "too_many: more than 5 results"));
     }
 
     private static List<String> alertsOfTheNode() {

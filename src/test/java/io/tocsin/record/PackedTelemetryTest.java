@@ -41,7 +41,9 @@ class PackedTelemetryTest {
     @Test
     void relayedSeriesStaysMarkedWithoutGainingALabel() {
         Metric plain = (Metric) metric(0, 1);
-        List<Telemetry> messages = List.of(plain.with(plain.head().without(Set.of(Head.RELAYED))));
+        List<Telemetry> messages = List.of(
+                plain.with(plain.head().without(Set.of(Head.RELAYED))),
+                plain.with(plain.head().without(Set.of(Head.QUERIED))));
 
         assertThat(PackedTelemetry.read(PackedTelemetry.of(messages))).isEqualTo(messages);
     }

@@ -38,7 +38,7 @@ class ShippedRulesTest {
 
     @Test
     void everyFileHasTheSameHeaderAndAtMost60Lines() {
-        assertThat(ShippedRuleFolder.files()).hasSize(41).allSatisfy(file -> {
+        assertThat(ShippedRuleFolder.files()).hasSize(42).allSatisfy(file -> {
             assertThat(Files.readAllLines(file))
                     .startsWith(START.toArray(String[]::new))
                     .hasSizeLessThanOrEqualTo(60);

@@ -38,7 +38,7 @@ public final class FileLocations {
     private static final Set<String> CERTIFICATES =
             Set.of("accounts.oidc.ca", "http.tls.cert", "http.tls.key", "store.tls_root_cert");
     private static final Pattern CLIENT_CERTIFICATES =
-            Pattern.compile("collect\\.(probes|scrape)\\..+\\.tls\\.(ca|cert|key)");
+            Pattern.compile("collect\\.(probes|queries|scrape)\\..+\\.tls\\.(ca|cert|key)");
 
     private final Map<String, LoadedConfig.Value> values;
     private final Path data;

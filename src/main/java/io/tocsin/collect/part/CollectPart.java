@@ -21,11 +21,13 @@ import io.tocsin.collect.push.OtlpProtocol;
 import io.tocsin.collect.push.PushSettings;
 import io.tocsin.collect.push.RemoteWriteProtocol;
 import io.tocsin.collect.push.SeriesFinder;
+import io.tocsin.collect.query.QueryVerticle;
 import io.tocsin.collect.scrape.DiscoveryKind;
 import io.tocsin.collect.scrape.ScrapeVerticle;
 import io.tocsin.collect.scrape.TargetMemory;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
+import io.tocsin.membership.Feature;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
 import io.tocsin.platform.call.AppliancePart;
@@ -36,6 +38,7 @@ import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentStore;
+import io.tocsin.store.OlderMembers;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,6 +67,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     private MetricsMapper metrics;
     private CheckInVerticle checkInWatch;
     private ScrapeVerticle scraper;
+    private QueryVerticle queries;
     private ProxySettings proxies;
     private Connector connector;
     private Runnable stopRateLog = () -> {};
@@ -74,6 +78,8 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
      * @param ownership says which member watches check-ins, evaluates a cluster and scrapes a target
      * @param checkIns stores the state of each job that checks in
      * @param scrapeJobs stores the targets that each scrape job has found
+     * @param queries stores what each query has reported and has yet to end
+     * @param older the members of earlier releases, beside which no query runs
      * @param targets where the API asks for the list of scrape targets
      * @param places bounds the series that the sources remember
      * @param problems takes a subject such as {@code scrape job node} and its problem, or null if it has none
@@ -82,6 +88,8 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             Ownership ownership,
             DocumentStore checkIns,
             DocumentStore scrapeJobs,
+            DocumentStore queries,
+            OlderMembers older,
             Port<StatusReport> targets,
             SeriesPlaces places,
             BiConsumer<String, String> problems) {}
@@ -176,7 +184,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         }
     }
 
-    /** Starts the sources that read the event bus, probe, scrape and sample this host. */
+    /** Starts the sources that read the event bus, probe, scrape, query and sample this host. */
     private void startSources(CollectSettings settings) throws StartFailure {
         DocumentStore scrapeJobs = services.scrapeJobs();
         if (settings.busIntake().enabled()) {
@@ -185,6 +193,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         verticles.deploy(new CaptureVerticle(context));
         connect(settings.proxies());
         applyProbes(settings.probes());
+        startQueries(settings);
         // placed as receivers are: each target has one member
         scraper = new ScrapeVerticle(
                         settings.sources().scrape(),
@@ -198,6 +207,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                         (job, document) -> scrapeJobs.update(job, any -> document)))
                 .reporting(services.problems())
                 .inCluster(ownership.self(), ownership::members, target -> ownership.deliversTo("scrape " + target))
+                .listing(queries::list)
                 .listedAt(services.targets());
         ownership.onChange(scraper::recheck);
         verticles.deploy(scraper);
@@ -207,7 +217,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         stopRateLog = clock.every(IntakeRateLog.EVERY, new IntakeRateLog(registry)::check);
     }
 
-    /** Puts the probes, scrape jobs, check-ins and mappings of exporters of a reloaded configuration in force. Blocks. */
+    /** Puts the probes, scrape jobs, queries, check-ins and mappings of exporters of a reloaded configuration in force. Blocks. */
     @Override
     public void apply(CollectSettings next) throws StartFailure {
         metrics.replaceExporters(next.sources().exporters());
@@ -215,6 +225,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         connect(next.proxies());
         applyProbes(next.probes());
         Deployments.await(scraper.replace(next.sources().scrape(), connector), "scrape jobs");
+        Deployments.await(queries.replace(next.sources().queries(), connector), "queries");
     }
 
     /** Stops the sources that have started, in the reverse order. */
@@ -222,6 +233,24 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     public void close() {
         stopRateLog.run();
         verticles.close();
+    }
+
+    private void startQueries(CollectSettings settings) throws StartFailure {
+        var members = new QueryVerticle.Members(
+                ownership.self(),
+                server -> ownership.deliversTo("query server " + server),
+                () -> services.older().lacking(Feature.QUERY_RESULTS),
+                problem -> services.problems().accept("queries", problem));
+        queries = new QueryVerticle(
+                settings.sources().queries(),
+                settings.sources().mapping(),
+                limits.infoLabels(),
+                context,
+                connector,
+                services.queries(),
+                members);
+        ownership.onChange(queries::recheck);
+        verticles.deploy(queries);
     }
 
     private void connect(ProxySettings through) {

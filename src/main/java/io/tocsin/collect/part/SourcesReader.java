@@ -3,6 +3,7 @@ package io.tocsin.collect.part;
 import io.tocsin.collect.SourceSettings;
 import io.tocsin.collect.checkin.CheckInSettings;
 import io.tocsin.collect.metrics.ExporterSettings;
+import io.tocsin.collect.query.QueryReader;
 import io.tocsin.collect.scrape.DiscoveryKind;
 import io.tocsin.collect.scrape.ScrapeReader;
 import io.tocsin.platform.settings.ConfigSection;
@@ -30,6 +31,7 @@ public final class SourcesReader {
         collect.section("checkins").entries().forEach((name, entry) -> checkIns.put(name, checkIn(entry)));
         return collect.with("exporters", exporters)
                 .with("scrape", collect.entries("scrape", job -> ScrapeReader.read(job, discoveries)))
+                .with("queries", collect.entries("queries", QueryReader::read))
                 .with("checkIns", checkIns)
                 .build(SourceSettings.class);
     }

@@ -67,7 +67,7 @@ public final class ScrapeReader {
     }
 
     /** Checks the keys of a log-in, and makes it one of the headers. */
-    static RecordBuilder request(ConfigSection entry) {
+    public static RecordBuilder request(ConfigSection entry) {
         ClientTlsSettings tls = ClientTlsReader.read(entry);
         Map<String, Secret> headers = entry.value("headers");
         String user = entry.text("username");

@@ -25,13 +25,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.zip.GZIPInputStream;
 
-/** Requests the metrics of one target, or a list of targets, within limits of time and size. */
-final class ScrapeRequest {
+/** Requests the metrics of one target, a list of targets or the results of a query, within limits of time and size. */
+public final class ScrapeRequest {
     /** The plain format first, as the other one contains more that is not used. */
     private static final String ACCEPT =
             "text/plain;version=0.0.4,application/openmetrics-text;version=1.0.0;q=0.5,*/*;q=0.1";
@@ -54,15 +55,17 @@ final class ScrapeRequest {
      * @param limitName what follows "the limit" in an error
      * @param isReadable tests the content type, which is in lower case, or empty
      * @param expected what follows "expected" in an error about the content type
+     * @param statuses those whose body is read; any other one is a failure
      */
-    record Wanted(
+    public record Wanted(
             Map<String, String> headers,
             Map<String, Secret> secrets,
             Duration timeout,
             int bodyLimit,
             String limitName,
             Predicate<String> isReadable,
-            String expected) {
+            String expected,
+            Set<Integer> statuses) {
 
         /** The metrics of a target of a job. */
         static Wanted metrics(ScrapeSettings job) {
@@ -78,18 +81,19 @@ final class ScrapeRequest {
                     "body_size_limit",
                     type -> ScrapeProtocol.of(type, job.fallbackProtocol()) != null,
                     "text/plain or application/openmetrics-text; does the path serve metrics?"
-                            + (job.fallbackProtocol() == null ? " If so, set fallback_scrape_protocol" : ""));
+                            + (job.fallbackProtocol() == null ? " If so, set fallback_scrape_protocol" : ""),
+                    Set.of(200));
         }
     }
 
     /** A body as it was received, with its content type in lower case. */
-    record Answer(Buffer body, boolean zipped, String type) {}
+    public record Answer(int status, Buffer body, boolean zipped, String type) {}
 
     /** The decompressed text, in the first bytes of an array. */
-    record Body(byte[] bytes, int length) {}
+    public record Body(byte[] bytes, int length) {}
 
     /** A scrape that failed; the message says why. */
-    static final class Failed extends RuntimeException {
+    public static class Failed extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         final CheckResult result;
@@ -108,8 +112,17 @@ final class ScrapeRequest {
         }
     }
 
+    /** A body that exceeds a limit of its own. */
+    public static final class TooLarge extends Failed {
+        private static final long serialVersionUID = 1;
+
+        private TooLarge(String message) {
+            super(CheckResult.FAIL, message);
+        }
+    }
+
     /** A scrape that was given up because of other bodies in memory. The target had begun to send its metrics. */
-    static final class Skipped extends RuntimeException {
+    public static final class Skipped extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         private Skipped() {
@@ -118,7 +131,7 @@ final class ScrapeRequest {
     }
 
     /** @param bodyBytes the bytes of all bodies that are being read or decoded */
-    ScrapeRequest(Wanted wanted, HttpTarget target, AtomicLong bodyBytes) {
+    public ScrapeRequest(Wanted wanted, HttpTarget target, AtomicLong bodyBytes) {
         this.wanted = wanted;
         this.bodyBytes = bodyBytes;
         this.target = target;
@@ -149,12 +162,13 @@ final class ScrapeRequest {
         return address;
     }
 
-    void close() {
+    /** Closes its client; it cannot be sent again. */
+    public void close() {
         target.close();
     }
 
     /** Sends the request; fails with {@link Failed} or {@link Skipped}. */
-    Future<Answer> send() {
+    public Future<Answer> send() {
         reading = true;
         Promise<HttpClientRequest> sent = Promise.promise();
         return target.request(HttpMethod.GET, headers)
@@ -172,7 +186,7 @@ final class ScrapeRequest {
     }
 
     /** Ends the use of the last answer. */
-    void release() {
+    public void release() {
         reading = false;
         bodyBytes.addAndGet(-heldBytes);
         heldBytes = 0;
@@ -196,22 +210,26 @@ final class ScrapeRequest {
                 .strip()
                 .toLowerCase(Locale.ROOT);
         String problem = problem(response, type);
-        if (problem != null) {
+        String length = response.getHeader("Content-Length");
+        String announced = problem != null || length == null ? null : tooLarge(Long.parseLong(length));
+        if (problem != null || announced != null) {
             // the connection is closed on purpose, which is not worth a log line
             response.exceptionHandler(closed -> {});
             return Future.failedFuture(
-                    new Failed(CheckResult.FAIL, problem, HttpTarget.connection(response.statusCode())));
+                    problem == null
+                            ? new TooLarge(announced)
+                            : new Failed(CheckResult.FAIL, problem, HttpTarget.connection(response.statusCode())));
         }
         Promise<Answer> read = Promise.promise();
         Buffer body = Buffer.buffer();
         boolean zipped = "gzip".equalsIgnoreCase(response.getHeader("Content-Encoding"));
         response.exceptionHandler(read::tryFail);
-        response.endHandler(end -> read.tryComplete(new Answer(body, zipped, type)));
+        response.endHandler(end -> read.tryComplete(new Answer(response.statusCode(), body, zipped, type)));
         response.handler(chunk -> {
             String tooLarge = tooLarge((long) body.length() + chunk.length());
             if (tooLarge != null) {
                 response.pause();
-                read.tryFail(new Failed(CheckResult.FAIL, tooLarge));
+                read.tryFail(new TooLarge(tooLarge));
             } else if (bodyBytes.get() + chunk.length() > BodyLimit.MOST_HELD) {
                 response.pause();
                 read.tryFail(new Skipped());
@@ -232,7 +250,7 @@ final class ScrapeRequest {
             return "returned status " + status + ", a redirect to " + filter.quote(location, 100)
                     + "; expected 200, redirects are not followed";
         }
-        if (status != 200) {
+        if (!wanted.statuses().contains(status)) {
             String through = target.proxy() == null ? "" : " through proxy " + target.proxy();
             return "returned status " + status + through + ", expected 200";
         }
@@ -244,8 +262,7 @@ final class ScrapeRequest {
             return "returned " + (type.isEmpty() ? "no Content-Type" : filter.quote(type, 60)) + ", expected "
                     + wanted.expected();
         }
-        String length = response.getHeader("Content-Length");
-        return length == null ? null : tooLarge(Long.parseLong(length));
+        return null;
     }
 
     /** Which limit a body of this length exceeds, whatever else is in memory; null for none. */
@@ -260,7 +277,7 @@ final class ScrapeRequest {
     }
 
     /** The text of an answer; blocks for as long as a large one takes. */
-    Body text(Answer answer) {
+    public Body text(Answer answer) {
         if (!answer.zipped) {
             byte[] bytes = answer.body.getBytes();
             return new Body(bytes, bytes.length);
@@ -272,7 +289,7 @@ final class ScrapeRequest {
                 new GZIPInputStream(new ByteArrayInputStream(answer.body.getBytes()), 16 * 1024)) {
             for (int read = 0; read >= 0; length += Math.max(0, read)) {
                 if (length > most) {
-                    throw new Failed(CheckResult.FAIL, tooLarge(length));
+                    throw new TooLarge(tooLarge(length));
                 }
                 if (length == bytes.length) {
                     bytes = Arrays.copyOf(bytes, (int) Math.min(most + 1L, 2L * length));

@@ -51,6 +51,7 @@ public final class ScrapeVerticle extends VerticleBase {
     private final Map<ScrapeTarget, TargetScraper> scrapers = new ConcurrentHashMap<>();
 
     private Port<StatusReport> listPort;
+    private Supplier<JsonArray> queries = JsonArray::new;
     private String self;
     private Supplier<List<String>> members = List::of;
     private Predicate<String> isPlacedHere = any -> true;
@@ -103,6 +104,12 @@ public final class ScrapeVerticle extends VerticleBase {
     /** Serves the list of targets at this port. */
     public ScrapeVerticle listedAt(Port<StatusReport> port) {
         listPort = port;
+        return this;
+    }
+
+    /** Lists the queries of this member beside its targets; the supplier is called on this verticle's context. */
+    public ScrapeVerticle listing(Supplier<JsonArray> queries) {
+        this.queries = queries;
         return this;
     }
 
@@ -348,6 +355,9 @@ public final class ScrapeVerticle extends VerticleBase {
                     .forEach(text ->
                             problems.add(new JsonObject().put("job", name).put("problem", Text.clean(text))));
         }
-        return new JsonObject().put("targets", targets).put("problems", problems);
+        return new JsonObject()
+                .put("targets", targets)
+                .put("problems", problems)
+                .put("queries", queries.get());
     }
 }

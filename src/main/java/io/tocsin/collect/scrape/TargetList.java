@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Answers what all members scrape, and which members do not answer in time. */
+/** Answers what all members scrape and query, and which members do not answer in time. */
 final class TargetList implements StatusReport {
     private static final DeliveryOptions TIMEOUT = new DeliveryOptions().setSendTimeout(2_000);
 
@@ -60,11 +60,27 @@ final class TargetList implements StatusReport {
     /** Adds what another member scrapes. A problem that several members have is listed once. */
     private static void add(JsonObject all, JsonObject other) {
         all.getJsonArray("targets").addAll(other.getJsonArray("targets"));
+        // an earlier release lists none
+        other.getJsonArray("queries", new JsonArray()).forEach(query -> addQuery(all, (JsonObject) query));
         for (Object problem : other.getJsonArray("problems")) {
             if (!problems(all).contains(problem)) {
                 problems(all).add(problem);
             }
         }
+    }
+
+    /** Each member lists all of its queries; the entry of the one that runs a query counts. */
+    private static void addQuery(JsonObject all, JsonObject query) {
+        JsonArray queries = all.getJsonArray("queries");
+        for (int i = 0; i < queries.size(); i++) {
+            if (queries.getJsonObject(i).getString("name").equals(query.getString("name"))) {
+                if (query.getString("member") != null) {
+                    queries.set(i, query);
+                }
+                return;
+            }
+        }
+        queries.add(query);
     }
 
     private static JsonArray problems(JsonObject list) {

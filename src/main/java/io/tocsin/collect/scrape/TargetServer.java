@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
@@ -49,7 +50,8 @@ final class TargetServer {
                 TargetGroup.MAX_BYTES,
                 "of a list of targets",
                 type -> JSON.matcher(type).matches(),
-                "application/json");
+                "application/json",
+                Set.of(200));
     }
 
     private Duration atMostEvery(Duration longest) {

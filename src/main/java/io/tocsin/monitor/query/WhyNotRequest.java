@@ -24,7 +24,7 @@ import java.util.Set;
  * @param node name of the node to explain the rule for; null for any
  * @param at the time of the snapshot
  * @param facts the facts of the types that the rule matches, at most {@value #MAX_FACTS}
- * @param nodes names of the nodes that ever reported
+ * @param nodes names of the nodes that ever reported, or that the result of a query names
  * @param lives the open alerts, by key
  * @param muted keys that were resolved by hand and do not open again yet
  * @param fault why the rule is quarantined; null if it is not
@@ -58,7 +58,7 @@ record WhyNotRequest(
                 node,
                 monitor.now(),
                 monitor.session().lookup().facts(whyNot.factTypes(), MAX_FACTS),
-                monitor.session().nodes(),
+                monitor.session().nodesWithReadings(),
                 monitor.registry().byKey(),
                 monitor.registry().mutedKeys(),
                 quarantined ? monitor.counters().faults().getOrDefault(name, "it failed") : null,

@@ -258,10 +258,14 @@ final class ValueReader {
         if (text != null && type == ValueType.PHONE) {
             text = Text.withoutFormatting(text).strip();
         }
-        if (text == null || NOT_TEXTS.contains(type) || !text.isBlank() && Text.isClean(text)) {
+        if (text == null || NOT_TEXTS.contains(type) || !text.isBlank() && Text.isClean(oneLine(text))) {
             return text;
         }
         return refuse(text.isBlank() ? "has no value; write one or leave the key out" : "contains control characters");
+    }
+
+    private String oneLine(String text) {
+        return type == ValueType.LINES ? text.replaceAll("[\\t\\r\\n]", " ") : text;
     }
 
     /** The text without blanks around it; null if it is not set, and, after reporting it, for a list, keys or a variable. */

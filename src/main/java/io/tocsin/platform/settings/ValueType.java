@@ -18,6 +18,8 @@ import java.util.regex.PatternSyntaxException;
 enum ValueType {
     /** One line. */
     TEXT,
+    /** One or several lines, such as an expression. */
+    LINES,
     /** A {@code Boolean}. */
     FLAG,
     /** An {@code Integer}. */

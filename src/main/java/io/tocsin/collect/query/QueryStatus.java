@@ -1,0 +1,61 @@
+package io.tocsin.collect.query;
+
+import io.tocsin.model.Metric;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The last run of a query, for {@code GET /api/v1/targets}.
+ *
+ * @param at when it ended; null before the first
+ * @param tookMs how long the request took
+ * @param results how many the answer had
+ * @param values those that became readings
+ * @param problem why there are no results, why some were left out, or the warnings of the server; null for nothing
+ */
+record QueryStatus(State state, Instant at, long tookMs, int results, DoubleSummaryStatistics values, String problem) {
+    enum State {
+        /** It has not run yet. */
+        NEW,
+        /** The last answer had results. */
+        OK,
+        /** No answer to this expression has had a result. */
+        NEVER_MATCHED,
+        /** The last answer had no result, and an earlier one had. */
+        EMPTY,
+        /** The server works, but the last run gave nothing that rules could use. */
+        FAILED,
+        /** The server does not answer. */
+        SERVER_FAILED,
+        /** It is configured, and this member does not run it. */
+        NOT_RUNNING
+    }
+
+    /** Without a run. */
+    static QueryStatus of(State state, String problem) {
+        return new QueryStatus(state, null, 0, 0, valuesOf(List.of()), problem);
+    }
+
+    static DoubleSummaryStatistics valuesOf(List<Metric> readings) {
+        return readings.stream().mapToDouble(Metric::value).summaryStatistics();
+    }
+
+    /** @param member {@code host:port} of the member that runs it; null for none, and without a cluster */
+    JsonObject json(QuerySettings query, String member) {
+        return new JsonObject()
+                .put("name", query.name())
+                .put("url", query.server())
+                .put("expr", query.expr())
+                .put("state", state.name().toLowerCase(Locale.ROOT))
+                .put("last_run", at == null ? null : at.toString())
+                .put("duration_ms", at == null ? null : tookMs)
+                .put("results", results)
+                .put("min", values.getCount() == 0 ? null : values.getMin())
+                .put("max", values.getCount() == 0 ? null : values.getMax())
+                .put("problem", problem)
+                .put("member", member);
+    }
+}
