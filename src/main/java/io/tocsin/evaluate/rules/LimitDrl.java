@@ -151,9 +151,8 @@ public final class LimitDrl {
         StringBuilder nodes = new StringBuilder();
         if (row.node().exact()) {
             nodes.append(", node == ").append(quoted(row.node().text()));
-        } else if (row.node().text().equals("*")) {
-            nodes.append(", node != null");
-        } else {
+        } else if (!row.node().text().equals("*")) {
+            // * also fits a reading without a node
             nodes.append(", node matches ").append(quoted(row.node().regex()));
         }
         List<String> exceptions = new ArrayList<>();
