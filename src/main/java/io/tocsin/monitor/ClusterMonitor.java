@@ -244,6 +244,8 @@ public final class ClusterMonitor implements AutoCloseable {
             }
         }
         if (!endedResults.isEmpty()) {
+            // alerts that the batch ends in another way must not get these reasons
+            settleReadings();
             EndedResults.byReason(endedResults, session, nodeResolver).forEach((because, series) -> {
                 session.forget(series);
                 endForgotten(because);

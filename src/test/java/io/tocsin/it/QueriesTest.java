@@ -78,14 +78,18 @@ class QueriesTest {
 
         server.answer("lag", vector("node=db-1 7", "service=shop 20", "service=idle 1"));
         awaitTargets("3 series, 1 to 20");
-        await().untilAsserted(() -> assertThat(
-                        tocsin.run("why-not", "lag", "--node", "db-1").all())
-                .containsPattern("\\b7\\b")
-                .doesNotContain("never reported"));
+        await().untilAsserted(() -> {
+            PackagedJar.Result whyNot = tocsin.run("why-not", "lag");
+            assertThat(whyNot.out()).contains("lag at 20, limit 10").doesNotContain("does not hold");
+        });
         tocsin.stop();
         server.answer("lag", vector("node=db-1 7"));
         tocsin.start();
         awaitOpen("lag_high db-1/lag");
+        await().untilAsserted(() -> {
+            PackagedJar.Result whyNot = tocsin.run("why-not", "lag", "--node", "db-1");
+            assertThat(whyNot.out()).containsPattern("\\b7\\b").doesNotContain("never reported");
+        });
         assertThat(tocsin.output()).contains("query lag has not returned this series in 3 answers");
 
         server.answer("lag", vector());
