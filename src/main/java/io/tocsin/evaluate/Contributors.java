@@ -56,7 +56,7 @@ final class Contributors {
         }
     }
 
-    /** The share of a series that joins the total: the one that it had before a restart or a gap, or a new one. */
+    /** The share of a series that joins a total over a period: the one that it had before a restart or a gap, or a new one. */
     Share shareOf(Reading reading) {
         String subject = largest.isEmpty() ? null : reading.subject();
         return largest.stream()

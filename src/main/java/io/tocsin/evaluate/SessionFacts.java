@@ -376,7 +376,7 @@ final class SessionFacts {
                 .toList());
         all.forEach(sources::remove);
         recurrences.forget(node);
-        windows.forgetRestored(node, any -> true);
+        windows.forgetNode(node);
         state.removeRestored(saved -> node.equals(saved.node()));
     }
 

@@ -40,6 +40,10 @@ final class Tallies {
         this.groupLabels = spec.groupLabels();
     }
 
+    boolean groupsByNode() {
+        return groupLabels.contains("node");
+    }
+
     boolean selects(Reading reading) {
         return selector.test(reading);
     }

@@ -274,6 +274,9 @@ final class WindowFacts {
         }
         forgetRestored(tally);
         markChanged(tally);
+        if (tally instanceof PresentTally) {
+            return new Share();
+        }
         return tally.contributors == null ? null : tally.contributors.shareOf(series.reading);
     }
 
@@ -351,6 +354,21 @@ final class WindowFacts {
             remove(tally);
         } else if (tally.ended && tally.isEmpty()) {
             forgotten.accept(tally.key());
+        }
+    }
+
+    /** Ends the windows of a node whose series were removed, and its groups of totals by node: no alert is about it any more. */
+    void forgetNode(String node) {
+        forgetRestored(node, any -> true);
+        for (Tallies tallies : bySpec.values()) {
+            if (tallies.groupsByNode()) {
+                for (Tally tally : List.copyOf(tallies.byId.values())) {
+                    if (tally.members == 0 && node.equals(tally.about.node())) {
+                        forgotten.accept(tally.key());
+                        remove(tally);
+                    }
+                }
+            }
         }
     }
 

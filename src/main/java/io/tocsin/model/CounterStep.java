@@ -30,7 +30,7 @@ public record CounterStep(double from, double to, Kind kind) {
 
     /** An increase that the source has told as such. */
     public static CounterStep delta(double increase) {
-        return new CounterStep(0, increase, Kind.DELTA);
+        return new CounterStep(0, Math.max(0, increase), Kind.DELTA);
     }
 
     /**

@@ -316,6 +316,11 @@ public final class Rules {
         return source.labels().getOrDefault(name, name.equals("node") ? given(source.node(), "") : "");
     }
 
+    /** A label of a window or total; {@code node} is its field where it has no such label. Empty if it has none. */
+    public static String label(Statistics windowOrTotal, String name) {
+        return windowOrTotal.labels().getOrDefault(name, name.equals("node") ? given(windowOrTotal.node(), "") : "");
+    }
+
     /**
      * One number divided by another, with decimals also for whole numbers.
      *

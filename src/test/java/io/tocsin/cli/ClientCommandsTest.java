@@ -175,6 +175,19 @@ class ClientCommandsTest {
     }
 
     @Test
+    void whyShowsATotalWithItsContributors() {
+        alerts(ALERT);
+        api.answer("/api/v1/alerts/ab12cd34", 200, ALERT);
+        String total = """
+                {"type":"value","text":"total of errors","statistics":{"type":"total","metric":"errors","over":"1h",
+                 "increase":25,"contributors":{"p2/errors":20,"p1/errors":5},"fresh":true}}""";
+        api.answer("/api/v1/alerts/ab12cd34/why", 200, why().replace("\"facts\":[", "\"facts\":[" + total + ","));
+        assertThat(cli.ask(api, "why", "ab12cd34").out())
+                .containsSubsequence(
+                        "matched  total", "increase          25", "contributors      20", "p2/errors", "p1/errors");
+    }
+
+    @Test
     void idPrefixOfOneProblemMeansItsLatestAlert() {
         matching(0);
         matching(70, "ab12-70", "ab12-69", "ab12-68", "ab12-67", "ab12-66");

@@ -430,6 +430,20 @@ class WindowRulesTest {
     }
 
     @Test
+    void countersThatAVaryingLabelNoLongerTellsApartAddUpTheirOwnIncreases() {
+        for (int request = 0; request < 1200; request++) {
+            second = request / 10;
+            Head head = head("p1", second).labelled(Map.of("service", "api", "id", "r" + request));
+            double from = request * 37 % 1000;
+            monitor.put(second, new Metric(head, "http_per_second", 1, CounterStep.of(from, from + 1, false)));
+        }
+        assertThat(monitor.isOpen("label_varies")).isTrue();
+        assertThat(totals(Total::where).get("").increase())
+                .as("with the one reading that is evaluated again without the label")
+                .isEqualTo(1200 + 1);
+    }
+
+    @Test
     void windowsCountAsSeries() {
         monitor.close();
         monitor = new MonitorFixture(rules, 3);

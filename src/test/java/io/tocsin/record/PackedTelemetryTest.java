@@ -3,6 +3,7 @@ package io.tocsin.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
@@ -36,6 +37,19 @@ class PackedTelemetryTest {
 
         assertThat(PackedTelemetry.read(PackedTelemetry.of(messages))).isEqualTo(messages);
         assertThat(PackedTelemetry.read(PackedTelemetry.of(List.of()))).isEmpty();
+    }
+
+    @Test
+    void samplesOfCountersFollowWhatEarlierReleasesRead() {
+        Metric plain = (Metric) metric(3, 2);
+        Metric rate = new Metric(plain.head(), plain.name(), 2, CounterStep.of(1, 31.5, true));
+        byte[] packed = PackedTelemetry.of(List.of(metric(0, 1), rate, metric(4, 1)));
+        assertThat(PackedTelemetry.read(packed)).containsExactly(metric(0, 1), rate, metric(4, 1));
+
+        byte[] without = PackedTelemetry.of(List.of(metric(0, 1), plain, metric(4, 1)));
+        assertThat(packed[0]).as("the version").isEqualTo((byte) 1);
+        assertThat(Arrays.copyOfRange(packed, 5, packed.length))
+                .startsWith(Arrays.copyOfRange(without, 5, without.length));
     }
 
     @Test

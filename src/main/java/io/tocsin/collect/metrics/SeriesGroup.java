@@ -105,7 +105,7 @@ abstract class SeriesGroup {
         member.joined = false;
         member.reported = false;
         member.before = Double.NaN;
-        member.appeared = false;
+        member.appeared &= Double.isNaN(member.value);
         registry.release(this, size == 0);
         if (size == 0) {
             emptied();

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.rules;
 
 import io.tocsin.evaluate.rules.FactPattern.Comparison;
 import io.tocsin.evaluate.rules.FactPattern.Constraint;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Text;
 import io.tocsin.model.Total;
 import io.tocsin.model.Window;
@@ -105,6 +106,20 @@ final class WindowPattern {
         }
         check("where", spec::selector);
         check("by", spec::groupLabels);
+        if (spec.total() && spec.over().isEmpty()) {
+            refuse("increase", "a total of the present has no increase", "add a period, such as " + example("over"));
+        }
+        if (!spec.metric().equals(Statistics.HEALTH_CHECK)) {
+            String hint =
+                    "write metric == \"" + Statistics.HEALTH_CHECK + "\", and where == \"check=NAME\" for one of them";
+            refuse("failures", "only health checks have failures", hint);
+            refuse("failureShare", "only health checks have failures", hint);
+        }
+    }
+
+    /** Reports a comparison of a field that says nothing about what the pattern names. */
+    private void refuse(String field, String what, String hint) {
+        pattern.comparisons(field).findFirst().ifPresent(one -> problems.add(text.problem(one.at(), what, hint)));
     }
 
     private void check(String field, Supplier<?> parse) {

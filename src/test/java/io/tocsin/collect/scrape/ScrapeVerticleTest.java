@@ -269,6 +269,20 @@ class ScrapeVerticleTest {
                 .toList();
     }
 
+    @Test
+    void counterThatAppearsOnAScrapedTargetHasBegunAtZero() throws Exception {
+        page = "old_total 1\n";
+        vertx.deployVerticle(scrape(List.of(url("own")), List.of()));
+        await().until(() -> !router.all(Metric.class).isEmpty());
+        page = "old_total 1\nkills_total 1\n";
+        await().until(() ->
+                router.all(Metric.class).stream().anyMatch(one -> one.name().equals("kills_per_second")));
+        Map<String, Double> first = new HashMap<>();
+        router.all(Metric.class)
+                .forEach(one -> first.putIfAbsent(one.name(), one.counter().increaseSince(Double.NaN)));
+        assertThat(first).isEqualTo(Map.of("old_per_second", 0.0, "kills_per_second", 1.0));
+    }
+
     /** As a Pushgateway lists what was pushed with and without an instance. */
     @Test
     void honoredLabelThatIsEmptyMeansNone() throws Exception {

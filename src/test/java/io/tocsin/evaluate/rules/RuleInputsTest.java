@@ -28,6 +28,9 @@ class RuleInputsTest {
             Metric(name == "a" + "b")                                   -> any
             ResourceUsage(resourceType == ResourceType.DISK)            -> resourceType EQUALS [DISK]
             Trend(metric == "a", type == "metric", slopePerMinute > 1)  -> metric EQUALS [a], type EQUALS [metric]
+            Window(metric == "a", over == "1h", increase > 1)           -> metric EQUALS [a]
+            Total(metric == "a", where == "env=prod, code=~5..")        -> metric EQUALS [a], env EQUALS [prod]
+            Total(metric == "health_check", where == "check=db")        -> checkName EQUALS [db]
             Source(check == "backup", silent)                           -> checkName EQUALS [backup]
             accumulate(Metric(name == "a", $v : value); $s : sum($v))   -> name EQUALS [a]
             Source(silent) Alert(alertType == "a") ClusterHealth()      -> none

@@ -60,6 +60,22 @@ class RuleInputServiceTest {
         }
     }
 
+    @Test
+    void windowOfACounterIsToldTheNameOfItsRate(Vertx vertx) throws Exception {
+        try (RuleSet rules = MonitorFixture.rules("""
+                        rule "grows" when $w : Window(metric == "orders_total", over == "1h", increase > 5)
+                        then insertLogical(Finding.of("grows", $w).warning("m")); end
+                        """);
+                MonitorFixture fixture = new MonitorFixture(rules)) {
+            fixture.put(1, new Metric(Head.of("default", "n1", at(1), null), "orders_per_second", 1));
+            assertThat(input(ask(new RuleInputService(vertx, START), fixture.monitor(), rules))
+                            .getMap())
+                    .containsEntry("input", "Window(metric == \"orders_total\")")
+                    .containsEntry("seen", false)
+                    .containsEntry("hint", "did you mean orders_per_second?");
+        }
+    }
+
     private static void send(MonitorFixture fixture, int from, int to) {
         for (int second = from; second <= to; second += 10) {
             Head head = Head.of(fixture.monitor().cluster(), "n1", at(second), Duration.ofMinutes(1));
