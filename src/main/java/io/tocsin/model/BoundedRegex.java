@@ -1,8 +1,10 @@
 package io.tocsin.model;
 
+import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * A regular expression that a user wrote, in RE2 syntax. Its length and its compiled size are checked before it is compiled,
@@ -56,13 +58,28 @@ public final class BoundedRegex {
 
     /** Whether the expression matches all of a text. */
     public boolean matches(String text) {
+        return withEnoughStack(() -> pattern.matches(text));
+    }
+
+    /**
+     * The index at which the first group begins when the expression matches all of a text; -1 if it does not match.
+     *
+     * @throws IndexOutOfBoundsException if it matches and has no group
+     */
+    public int startOfFirstGroup(String text) {
+        return withEnoughStack(() -> {
+            Matcher match = pattern.matcher(text);
+            return match.matches() ? match.start(1) : -1;
+        });
+    }
+
+    private static <T> T withEnoughStack(Supplier<T> match) {
         try {
-            return pattern.matches(text);
+            return match.get();
         } catch (StackOverflowError deep) {
             // RE2/J recurses once for each optional part in a row, and (a?){1000}(b?){1000} has thousands
             return CompletableFuture.supplyAsync(
-                            () -> pattern.matches(text),
-                            task -> new Thread(null, task, "tocsin-regex", DEEP_STACK_BYTES).start())
+                            match, task -> new Thread(null, task, "tocsin-regex", DEEP_STACK_BYTES).start())
                     .join();
         }
     }

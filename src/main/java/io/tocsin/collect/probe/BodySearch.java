@@ -6,8 +6,9 @@ import java.util.regex.Pattern;
 
 /**
  * Searches a response for the regular expression of an HTTP probe, with a bound on the work. The expression has Java's syntax,
- * whose matcher backtracks and can take for ever. When that has read too much, RE2 decides in linear time. RE2 does not come first,
- * as it lacks lookaround and backreferences and reads a few expressions differently.
+ * whose matcher backtracks and can take for ever. When that has read too much, RE2 looks for the last match in linear time. RE2
+ * reads some expressions differently, such as {@code [a&&b]} or a dot before a carriage return, so its match counts only if Java's
+ * matcher finds one from there too.
  */
 final class BodySearch {
     @Limit("steps of the search for a probe's regular expression")
@@ -17,7 +18,7 @@ final class BodySearch {
     enum Result {
         FOUND,
         NOT_FOUND,
-        /** The search was given up, and RE2 does not accept the expression. */
+        /** The search was given up, and RE2 does not accept the expression, or its match could not be confirmed. */
         TOO_COSTLY
     }
 
@@ -40,11 +41,20 @@ final class BodySearch {
     private Result inLinearTime(String body) {
         BoundedRegex whole;
         try {
-            whole = BoundedRegex.compile(".*(?-s:" + wanted.pattern() + ").*");
+            whole = BoundedRegex.compile(".*((?-s:" + wanted.pattern() + ")).*");
         } catch (IllegalArgumentException notRe2) {
             return Result.TOO_COSTLY;
         }
-        return whole.matches(body) ? Result.FOUND : Result.NOT_FOUND;
+        int start = whole.startOfFirstGroup(body);
+        return start < 0 ? Result.NOT_FOUND : confirmed(body, start);
+    }
+
+    private Result confirmed(String body, int start) {
+        try {
+            return wanted.matcher(new CountedText(body)).find(start) ? Result.FOUND : Result.TOO_COSTLY;
+        } catch (TooManySteps | StackOverflowError costly) {
+            return Result.TOO_COSTLY;
+        }
     }
 
     private static final class TooManySteps extends RuntimeException {

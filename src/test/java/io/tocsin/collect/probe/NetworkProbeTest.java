@@ -127,6 +127,16 @@ class NetworkProbeTest {
     }
 
     @Test
+    void matchThatOnlyRe2SeesDoesNotPassTheCheck() throws Exception {
+        // the first alternative ends the search in Java, where the class is an empty intersection; RE2 reads it as x, &
+        // or r
+        ProbeResult answer = http("/letters", 0, "(a|bc)*!|[x&&r]eady", LONG_TIMEOUT);
+
+        assertThat(answer.result()).isEqualTo(CheckResult.FAIL);
+        assertThat(answer.error()).contains("takes too long");
+    }
+
+    @Test
     void searchThatCannotBeBoundedFailsTheCheckAndSaysWhy() throws Exception {
         ProbeResult answer = http("/letters", 0, "(.*a){20}(?=b)", LONG_TIMEOUT);
 
