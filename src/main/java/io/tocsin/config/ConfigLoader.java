@@ -244,7 +244,7 @@ public final class ConfigLoader {
         layers.commandLine(source.sets());
         ProxyReader.addVariables(tree, source.environment());
         ReceiverTemplates.apply(tree);
-        TargetsByLabel.apply(tree);
+        TargetsByLabel.apply(Kinds.KEYS.keys().get("receivers"), tree);
         ExportersReader.addFiles(tree, source.file(), report);
         return tree;
     }

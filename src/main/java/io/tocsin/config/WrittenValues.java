@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 record WrittenValues(Map<List<String>, String> hashes, Map<String, String> shown) {
     /** Their arguments can be passwords. */
-    private static final Set<String> COMMANDS = Set.of("command", "nagios");
+    private static final Set<String> COMMANDS = Kinds.KEYS.commands().collect(Collectors.toSet());
 
     private static final int LONGEST_SHOWN = 100;
 

@@ -102,7 +102,7 @@ public final class ReceiversReader {
         if (entry.optional("like") != null) {
             entry.problem("like", "does not name another receiver");
         }
-        Optional<TargetsByLabel.Mistake> label = TargetsByLabel.mistake(entry);
+        Optional<TargetsByLabel.Mistake> label = TargetsByLabel.mistake(root.declared("receivers"), entry);
         if (label.isPresent()) {
             entry.problem(label.get().key(), label.get().what());
             entry.skipRest();

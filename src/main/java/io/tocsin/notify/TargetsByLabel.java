@@ -4,6 +4,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.TargetName;
 import io.tocsin.model.Text;
 import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.YamlNode;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +27,15 @@ public final class TargetsByLabel {
 
     private static final String ALLOWED = "allowed";
     private static final String DEFAULT = "default";
-    private static final List<String> TARGETS = List.of("channel", "to", "url", "url_file", "routing_key_file");
 
     /** Templates of messages call it {@code labels}. */
     private static final Pattern LABEL = Pattern.compile("\\{\\{\\s*labels?\\.(\\w+)\\s*}}");
 
     /** What is written under each key of the receiver; null for nothing. */
     private final Function<String, YamlNode> receiver;
+
+    /** The keys that may have a label. */
+    private final List<String> targetKeys;
 
     /** The keys that have a label. */
     private final List<String> targets;
@@ -41,22 +45,37 @@ public final class TargetsByLabel {
     /** What is wrong with a key. */
     record Mistake(String key, String what) {}
 
-    private TargetsByLabel(Function<String, YamlNode> receiver) {
+    private TargetsByLabel(Key section, Function<String, YamlNode> receiver) {
+        this.targetKeys = targetKeys(section);
         this.receiver = receiver;
-        this.targets = TARGETS.stream()
+        this.targets = targetKeys.stream()
                 .filter(key -> labels(key).findAny().isPresent())
                 .toList();
         this.labels = targets.stream().flatMap(this::labels).distinct().toList();
     }
 
-    /** Replaces all such receivers, except those with a {@link #mistake}. */
-    public static void apply(YamlNode.Mapping tree) {
+    /** Those that any kind declares: the plain ones by name, then those that name a file. */
+    private static List<String> targetKeys(Key section) {
+        Map<Boolean, List<String>> byFile = section.kinds().values().stream()
+                .flatMap(kind -> kind.list(Key.Attribute.BY_LABEL).stream())
+                .distinct()
+                .collect(Collectors.partitioningBy(key -> key.endsWith(Key.FILE)));
+        return Stream.concat(byFile.get(false).stream().sorted(), byFile.get(true).stream())
+                .toList();
+    }
+
+    /**
+     * Replaces all such receivers, except those with a {@link #mistake}.
+     *
+     * @param section the declaration of {@code receivers}, with its kinds
+     */
+    public static void apply(Key section, YamlNode.Mapping tree) {
         if (!(tree.get("receivers") instanceof YamlNode.Mapping receivers)) {
             return;
         }
         new LinkedHashMap<>(receivers.entries()).forEach((name, entry) -> {
             if (entry.value() instanceof YamlNode.Mapping keys) {
-                TargetsByLabel found = new TargetsByLabel(keys::get);
+                TargetsByLabel found = new TargetsByLabel(section, keys::get);
                 if (!found.targets.isEmpty() && found.mistake().isEmpty()) {
                     found.derive(name, keys)
                             .forEach((derived, its) ->
@@ -67,8 +86,8 @@ public final class TargetsByLabel {
     }
 
     /** Why {@link #apply} has left the keys of a receiver as they are; empty if they have nothing to do with labels. */
-    static Optional<Mistake> mistake(ConfigSection receiver) {
-        return new TargetsByLabel(receiver::node).mistake();
+    static Optional<Mistake> mistake(Key section, ConfigSection receiver) {
+        return new TargetsByLabel(section, receiver::node).mistake();
     }
 
     private Optional<Mistake> mistake() {
@@ -77,7 +96,7 @@ public final class TargetsByLabel {
                     .filter(key -> texts(key).findAny().isPresent())
                     .map(key -> new Mistake(
                             key,
-                            "needs a label such as {{label.team}} in one of the keys " + String.join(", ", TARGETS)))
+                            "needs a label such as {{label.team}} in one of the keys " + String.join(", ", targetKeys)))
                     .findFirst();
         }
         if (targets.size() > 1 || labels.size() > 1) {

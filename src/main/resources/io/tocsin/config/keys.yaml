@@ -31,6 +31,7 @@
 #   names      personal: such names can have letters of any script; any: they are not checked
 #   internal   true: Tocsin adds the section itself, so reference and schema leave it out
 #   kinds      further keys of an entry, by the value of its key type
+#   by_label   of a kind of receiver: the keys, as users write them, whose value can have a label such as {{label.team}}
 #
 # A kind, such as a type of receiver, has a file in its own resource folder and is listed in io.tocsin.config.Kinds. The file has:
 #   section    the dotted key of the section that it adds to; default: the top level

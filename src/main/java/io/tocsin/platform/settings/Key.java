@@ -56,7 +56,8 @@ public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, 
         ENTRY,
         NAMES,
         INTERNAL,
-        KINDS
+        KINDS,
+        BY_LABEL
     }
 
     /** The content of a resource that declares keys. */
@@ -187,6 +188,12 @@ public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, 
     /** The allowed numbers or durations in words. */
     String range() {
         return get(Attribute.MIN) + (has(Attribute.MAX) ? " to " + get(Attribute.MAX) : " or more");
+    }
+
+    /** The names of the keys at any depth below this one, in kinds too, whose value is a program with its arguments. */
+    public Stream<String> commands() {
+        return Stream.concat(keys.values().stream(), kinds.values().stream())
+                .flatMap(key -> key.type() == ValueType.COMMAND ? key.names() : key.commands());
     }
 
     /** The dotted keys below this one that have an attribute; keys within named entries are not among them. */

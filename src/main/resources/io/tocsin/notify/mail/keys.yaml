@@ -3,6 +3,7 @@ section: receivers
 kinds:
   mail:
     about: by SMTP
+    by_label: [to]
     include: [plain_http, message]
     keys:
       server:

@@ -3,6 +3,7 @@ section: receivers
 kinds:
   pagerduty:
     about: by the Events API
+    by_label: [url, routing_key_file]
     include: [plain_http, message]
     keys:
       routing_key:

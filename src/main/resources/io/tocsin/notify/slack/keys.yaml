@@ -3,6 +3,7 @@ section: receivers
 kinds:
   slack:
     about: by an incoming webhook or an app
+    by_label: [channel, url, url_file]
     include: [plain_http, message]
     keys:
       url:

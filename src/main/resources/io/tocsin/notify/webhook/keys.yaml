@@ -3,6 +3,7 @@ section: receivers
 kinds:
   webhook:
     about: any service that takes HTTP requests, see docs/notifications.md#phones-and-chat-services
+    by_label: [url, url_file]
     include: [headers, plain_http, message]
     keys:
       preset:

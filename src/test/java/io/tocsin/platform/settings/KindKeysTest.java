@@ -3,11 +3,13 @@ package io.tocsin.platform.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.tocsin.notify.TargetsByLabel;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,27 @@ class KindKeysTest {
                         "{section: receivers, kinds: {irc: {about: a chat, keys: {room: {example: ops, about: a}}}}}"),
                 file("fax", "{section: receivers, kinds: {fax: {about: paper}}}")));
         assertThat(ConfigReference.text(root)).contains("# irc or fax", "room: ops");
+    }
+
+    @Test
+    void commandsOfAKindAreKnownByTheirType() throws IOException {
+        Key root = KindKeys.root(List.of(
+                file("ssh", "{section: collect.probes, keys: {ssh: {type: command, about: a}, user: {about: b}}}"),
+                file("fax", "{section: receivers, kinds: {fax: {keys: {dial: {type: command, about: a}}}}}")));
+        assertThat(root.commands()).containsExactlyInAnyOrder("ssh", "dial", "command");
+    }
+
+    @Test
+    void kindSaysWhichOfItsKeysCanHaveALabel() throws IOException {
+        Key root = KindKeys.root(List.of(
+                file("irc", "{section: receivers, kinds: {irc: {by_label: [room], keys: {room: {about: a}}}}}")));
+        YamlNode.Mapping written = Key.read(
+                file("tocsin", "{receivers: {irc: {room: 'on-{{label.team}}', allowed: [db], default: all}}}"));
+
+        TargetsByLabel.apply(root.keys().get("receivers"), written);
+
+        assertThat(written.get("receivers").plain())
+                .isEqualTo(Map.of("irc", Map.of("room", "all"), "irc:team=db", Map.of("room", "on-db", "type", "irc")));
     }
 
     @ParameterizedTest
