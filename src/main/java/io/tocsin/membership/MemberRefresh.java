@@ -1,6 +1,7 @@
 package io.tocsin.membership;
 
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
  * Has members read again what one of them has stored. Each member also reads it now and then, in case it was not reached.
  */
 public final class MemberRefresh {
-    private static final long REPEAT_MS = 10_000;
+    private static final Duration REPEAT = Duration.ofSeconds(10);
 
     /** In place of a key: all records. Older members send nothing else, and read all whatever they get. */
     private static final String ALL = "";
@@ -65,8 +66,10 @@ public final class MemberRefresh {
     /**
      * Answers other members from now on, and repeats the refresh while there are any, or the last one has failed. Also
      * refreshes when ownership changes, since {@link #others} does not reach members that do not take part.
+     *
+     * @param timers repeat the refresh
      */
-    public void start() {
+    public void start(TimerClock timers) {
         Context context = vertx.getOrCreateContext();
         ownership.onChange(() -> context.runOnContext(changed -> here()));
         if (ownership.self() != null) {
@@ -77,7 +80,7 @@ public final class MemberRefresh {
                                     message,
                                     here(String.valueOf(message.body())).map("")));
         }
-        vertx.setPeriodic(REPEAT_MS, any -> {
+        timers.every(REPEAT, () -> {
             if (ownership.hasOthers() || outdated) {
                 here();
             }

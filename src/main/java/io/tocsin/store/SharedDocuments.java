@@ -3,6 +3,7 @@ package io.tocsin.store;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.membership.MemberRefresh;
 import io.tocsin.membership.Ownership;
+import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -59,9 +60,11 @@ public final class SharedDocuments {
     /**
      * Reads the documents, and follows their changes until the calling verticle is undeployed, or Vert.x is closed. Never fails: if
      * the store is unavailable, they are read as soon as it is back.
+     *
+     * @param timers repeat the read after a failure, and while there are other members
      */
-    public Future<Void> start() {
-        members.start();
+    public Future<Void> start(TimerClock timers) {
+        members.start(timers);
         return refresh().otherwiseEmpty();
     }
 

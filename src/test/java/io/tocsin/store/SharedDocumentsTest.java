@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.monitor.lane.FixedOwnership;
+import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -33,6 +35,7 @@ class SharedDocumentsTest {
 
     private final FixedOwnership members = new FixedOwnership();
     private final List<Map<String, String>> heard = new CopyOnWriteArrayList<>();
+    private final ManualClock clock = new ManualClock(Instant.parse("2026-03-02T10:00:00Z"));
     private volatile boolean unreadable;
     private Vertx vertx;
     private Store store;
@@ -51,7 +54,7 @@ class SharedDocumentsTest {
     private SharedDocuments member(String name, DocumentKind kind) {
         SharedDocuments shared = new SharedDocuments(
                 vertx, members.of(name), new Fallible(store.documents(kind)), heard::add, Duration.ofMinutes(1));
-        shared.start().await();
+        shared.start(clock).await();
         return shared;
     }
 
@@ -85,14 +88,42 @@ class SharedDocumentsTest {
     @Test
     void memberThatHasMissedAHintCatchesUpWhenTheMembersChange() {
         SharedDocuments b = member("b", NOTES);
-        store.documents(NOTES)
-                .update("db", before -> "slow")
-                .toCompletableFuture()
-                .join();
+        storeWithoutAHint();
 
         members.assign("main", "b");
 
         await().until(() -> b.inForce().equals(Map.of("db", "slow")));
+    }
+
+    @Test
+    void memberThatHasMissedAHintCatchesUpAfterTenSeconds() {
+        SharedDocuments b = member("b", NOTES);
+        members.of("a");
+        storeWithoutAHint();
+
+        clock.advance(Duration.ofSeconds(10));
+
+        await().until(() -> b.inForce().equals(Map.of("db", "slow")));
+    }
+
+    @Test
+    void loneMemberThatStartsDuringAnOutageReadsOnceTheStoreIsBack() {
+        storeWithoutAHint();
+        unreadable = true;
+        SharedDocuments a = member("a", NOTES);
+        assertThat(a.inForce()).isEmpty();
+
+        unreadable = false;
+        clock.advance(Duration.ofSeconds(10));
+
+        await().until(() -> a.inForce().equals(Map.of("db", "slow")));
+    }
+
+    private void storeWithoutAHint() {
+        store.documents(NOTES)
+                .update("db", before -> "slow")
+                .toCompletableFuture()
+                .join();
     }
 
     @Test

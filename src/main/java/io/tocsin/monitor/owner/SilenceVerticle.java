@@ -19,6 +19,7 @@ import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.RequestFields;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.Silences;
 import io.tocsin.store.OlderMembers;
@@ -121,7 +122,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                 () -> silences.replace(store.all(), clock.get()),
                 id -> store.find(id).ifPresent(silence -> silences.put(silence, clock.get())),
                 MemberRefresh.PATIENCE);
-        members.start();
+        members.start(TimerClock.of(vertx, clock));
         vertx.setPeriodic(TIDY_EVERY.toMillis(), any -> members.here());
         return Future.succeededFuture();
     }

@@ -7,8 +7,6 @@ import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.settings.Addresses;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.RecordBuilder;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 
 /** The receivers of type {@code webhook}. */
 public final class WebhookKind implements ReceiverType<WebhookSettings> {
@@ -50,8 +48,7 @@ public final class WebhookKind implements ReceiverType<WebhookSettings> {
         if (!settings.keepsIncidents()) {
             return new WebhookReceiver(settings, services);
         }
-        InstantSource now = services.now()::get;
         return new OpsgenieReceiver(
-                settings, services, TimerClock.of(services.connector().vertx(), now.withZone(ZoneOffset.UTC)));
+                settings, services, TimerClock.of(services.connector().vertx(), services.now()));
     }
 }

@@ -15,6 +15,7 @@ import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.Shift;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.OlderMembers;
 import io.tocsin.store.RecordStore;
@@ -98,7 +99,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         ports.wayRequests().serve(context, new WayChanges(onCall, people, messages, clock, older));
         // the others follow the rotas that this member has stored; its start does not wait for them
         shared.tellOthers();
-        return shared.start();
+        return shared.start(TimerClock.of(vertx, clock));
     }
 
     /** Puts rotas, ways and feeds in force on this member, and the takeovers with them, as one hint announces them all. */

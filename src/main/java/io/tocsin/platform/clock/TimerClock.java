@@ -6,7 +6,10 @@ import io.vertx.core.Vertx;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.function.Supplier;
 
 /**
  * A clock with timers. An action runs on the Vert.x context that has set its timer; the timers of a verticle
@@ -16,6 +19,12 @@ public abstract class TimerClock extends Clock {
     /** A clock with the timers of Vert.x; a clock that has timers of its own keeps them. */
     public static TimerClock of(Vertx vertx, Clock clock) {
         return clock instanceof TimerClock timers ? timers : new VertxClock(vertx, clock);
+    }
+
+    /** A clock in UTC with the timers of Vert.x, which takes its time from a function. */
+    public static TimerClock of(Vertx vertx, Supplier<Instant> now) {
+        InstantSource source = now::get;
+        return new VertxClock(vertx, source.withZone(ZoneOffset.UTC));
     }
 
     /** Nanoseconds since any moment; never goes backward. */
