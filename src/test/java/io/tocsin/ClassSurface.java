@@ -47,12 +47,16 @@ final class ClassSurface {
     }
 
     /**
-     * Lists the client jar and what can be reached from {@code Appliance} and {@code ConfigLoader}.
+     * Lists the client jar, and what can be reached from {@code Appliance}, {@code ConfigLoader} and the settings of receivers.
      *
      * @param classes the folder of the compiled classes, which are on the class path too
      */
     static Set<String> ofTocsin(Path classes) throws IOException, ClassNotFoundException {
         List<Class<?>> roots = new ArrayList<>(List.of(load("Appliance"), load("config.ConfigLoader")));
+        // programs create them, though no signature names them
+        for (String kind : List.of("log.Log", "mail.Mail", "slack.Slack", "pagerduty.PagerDuty", "webhook.Webhook")) {
+            roots.add(load("notify." + kind + "Settings"));
+        }
         for (String client : List.of("model", "bus")) {
             try (Stream<Path> files = Files.list(classes.resolve("io/tocsin/" + client))) {
                 for (Path file : files.toList()) {

@@ -51,7 +51,7 @@ public record PhoneSettings(Account account, String link, int callsPerHour, int 
     }
 
     /** Whether the provider can send keys, replies and reports: an address of this host serves a provider on this host only. */
-    boolean takesAnswers() {
+    public boolean takesAnswers() {
         return callbackUrl != null && (!isLoopback(callbackUrl) || isLoopback(account.api()));
     }
 

@@ -49,7 +49,7 @@ final class TwilioProvider implements PhoneProvider {
     /**
      * For one account.
      *
-     * @param callbacks the address at which Twilio reaches {@link Callback#PATH}; null if it does not
+     * @param callbacks the address at which Twilio reaches {@link io.tocsin.notify.phone.PhoneKind#CALLBACK_PATH}; null if it does not
      * @throws IllegalArgumentException if the address of the API is not allowed
      */
     TwilioProvider(TwilioSettings settings, String callbacks, ReceiverServices services) {
