@@ -162,7 +162,12 @@ public final class RandomFacts {
             case 9 ->
                 random.nextBoolean()
                         ? new MetricAlert(head(number), "queue", number(1, 10), 5.0, of(LimitType.values()), null)
-                        : new ExternalAlert(head(number), pick("disk_broken", "checkin"), null, null, Map.of());
+                        : new ExternalAlert(
+                                head(number),
+                                pick("disk_broken", "checkin", "query_server_failed", "query_failed", "query_empty"),
+                                null,
+                                null,
+                                Map.of());
             default ->
                 random.nextBoolean()
                         ? new Source(node(), pick("http", "tcp"), NOW, random.nextBoolean(), 0)
