@@ -82,15 +82,13 @@ final class StatisticsJson {
                     f.labels("labels"),
                     number(f, "value"),
                     number(f, "previous"),
-                    f.required("count"),
+                    f.required("count").intValue(),
                     number(f, "sum"),
-                    number(f, "mean"),
                     number(f, "minimum"),
                     number(f, "maximum"),
                     increase,
-                    f.required("changes"),
-                    failures,
-                    failureShare,
+                    f.required("changes").intValue(),
+                    (int) failures,
                     number(f, "coverage"),
                     f.flag("fresh"));
         }

@@ -38,6 +38,10 @@ final class ExpiryWheel {
             this.target = target;
         }
 
+        long at() {
+            return at;
+        }
+
         @Override
         public int compareTo(Entry other) {
             return at != other.at ? Long.compare(at, other.at) : Long.compare(number, other.number);

@@ -12,10 +12,8 @@ final class PeriodTally extends Tally {
     /** Null while the period has no reading. */
     private Buckets buckets;
 
-    /** Its place among the timers, and the instant of that; null if it has none. */
+    /** Its place among the timers; null if it has none. */
     ExpiryWheel.Entry timer;
-
-    long timerAt;
 
     /** When the newest reading was observed, and when the next one should have arrived. */
     private long lastAt;
@@ -160,15 +158,13 @@ final class PeriodTally extends Tally {
                 about.labels(),
                 value,
                 previous,
-                figures.count(),
+                (int) figures.count(),
                 figures.sum(),
-                mean(figures),
                 figures.minimum(),
                 figures.maximum(),
                 increase,
-                figures.changes(),
-                failures,
-                failures / (double) figures.count(),
+                (int) figures.changes(),
+                (int) failures,
                 figures.coverage(),
                 freshMembers > 0);
     }

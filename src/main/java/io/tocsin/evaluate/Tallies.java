@@ -6,7 +6,6 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -25,7 +24,7 @@ final class Tallies {
     boolean ranksByEvents;
 
     /** By {@link About#id}. */
-    final Map<String, Tally> byId = new LinkedHashMap<>();
+    final Map<String, Tally> byId = new HashMap<>();
 
     private final Predicate<Reading> selector;
     private final List<String> groupLabels;

@@ -119,7 +119,7 @@ abstract sealed class Tally implements ExpiryWheel.Target permits PeriodTally, P
     }
 
     /** Rounding must not take the mean of equal values beyond them. */
-    static double mean(Buckets.Figures figures) {
+    private static double mean(Buckets.Figures figures) {
         return Math.max(figures.minimum(), Math.min(figures.maximum(), figures.sum() / figures.count()));
     }
 }

@@ -131,8 +131,7 @@ final class WindowFacts {
         byMetric.values().forEach(metric -> metric.named().clear());
         for (Tallies tallies : bySpec.values()) {
             byMetric.computeIfAbsent(
-                            tallies.spec.metric(),
-                            name -> new NamedMetric(name, new ArrayList<>(), new LinkedHashMap<>()))
+                            tallies.spec.metric(), name -> new NamedMetric(name, new ArrayList<>(), new HashMap<>()))
                     .named()
                     .add(tallies);
         }
@@ -494,11 +493,10 @@ final class WindowFacts {
             }
             states.add(period.state);
             due = now() < silentTooLong ? Math.min(due, silentTooLong) : due;
-            if (period.timer == null || due < period.timerAt) {
+            if (period.timer == null || due < period.timer.at()) {
                 if (period.timer != null) {
                     timersOf(period).cancel(period.timer);
                 }
-                period.timerAt = due;
                 period.timer = timersOf(period).push(due, period);
             }
         }

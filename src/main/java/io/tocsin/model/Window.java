@@ -16,13 +16,11 @@ import java.util.Map;
  * @param previous the value before the newest; NaN if there was none
  * @param count the number of readings, at least 1
  * @param sum the sum of their values
- * @param mean the mean of their values
  * @param minimum the smallest value
  * @param maximum the largest value
  * @param increase how much the counter grew, across its resets; 0 for health checks
  * @param changes how many readings had another value than the one before
  * @param failures how many results of a health check were no pass; 0 for other metrics
- * @param failureShare the failures divided by the count, from 0 to 1
  * @param coverage the share of the period that readings cover, from 0 to 1
  * @param fresh whether the newest reading is within its time to live
  */
@@ -36,15 +34,13 @@ public record Window(
         Map<String, String> labels,
         double value,
         double previous,
-        long count,
+        int count,
         double sum,
-        double mean,
         double minimum,
         double maximum,
         double increase,
-        long changes,
-        long failures,
-        double failureShare,
+        int changes,
+        int failures,
         double coverage,
         boolean fresh)
         implements Statistics {
@@ -53,13 +49,23 @@ public record Window(
         labels = Map.copyOf(labels);
     }
 
+    /** The mean of the values. Rounding never takes it beyond the smallest or the largest. */
+    public double mean() {
+        return Math.max(minimum, Math.min(maximum, sum / count));
+    }
+
+    /** The failures divided by the count, from 0 to 1. */
+    public double failureShare() {
+        return failures / (double) count;
+    }
+
     /** Its main figures in one line, for people. */
     @Override
     public String toString() {
         return "window of " + subject + " over " + over + ": " + Text.counted(count, "reading") + ", "
                 + (metric.equals(HEALTH_CHECK)
                         ? failures + " failed"
-                        : "mean " + Text.number(mean) + ", increase " + Text.number(increase))
+                        : "mean " + Text.number(mean()) + ", increase " + Text.number(increase))
                 + ", coverage " + Text.number(coverage);
     }
 }
