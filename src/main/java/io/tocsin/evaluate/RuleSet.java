@@ -290,6 +290,11 @@ public final class RuleSet implements AutoCloseable {
         return rules.get(name);
     }
 
+    /** A row of a limit table with those that differ from it only in their series and numbers; null for another rule. */
+    public LimitGroup limitGroup(String row) {
+        return groups.get(row);
+    }
+
     /** Whether a row of a limit table fits one node and not the other. */
     boolean limitsDistinguish(String node, String other) {
         return limits.stream().anyMatch(group -> group.distinguishes(node, other));
@@ -343,7 +348,7 @@ public final class RuleSet implements AutoCloseable {
         return info == null ? new RuleRef(rule, "-", 0) : info.ref();
     }
 
-    /** The rule of a match; if that is one of the two that stand for all tables, the row that applies to the reading. */
+    /** The rule of a match; if that is one of those that stand for all tables, the row that applies to the reading. */
     RuleRef ref(Match match) {
         String name = match.getRule().getName();
         return limits.isEmpty() ? ref(name) : LimitGroup.rule(match).orElseGet(() -> ref(name));
@@ -359,12 +364,12 @@ public final class RuleSet implements AutoCloseable {
     }
 
     /** What all patterns of windows and totals ask for. */
-    List<WindowNeeds> windowNeeds() {
-        return windows.values().stream().flatMap(List::stream).toList();
+    public List<WindowNeeds> windowNeeds() {
+        return windows.values().stream().flatMap(List::stream).distinct().toList();
     }
 
     /** What those of one rule ask for. */
-    List<WindowNeeds> windowNeeds(String rule) {
+    public List<WindowNeeds> windowNeeds(String rule) {
         return windows.getOrDefault(rule, List.of());
     }
 
@@ -408,13 +413,13 @@ public final class RuleSet implements AutoCloseable {
         }
     }
 
-    /** The names of the engine's rules except some, by file and line. All rows of tables share two of them. */
+    /** The names of the engine's rules except some, by file and line. All rows of tables share a few of them. */
     List<String> namesWithout(Set<String> excluded) {
         return Stream.concat(
                         rules().stream()
                                 .filter(rule -> !isRow(rule))
                                 .map(rule -> rule.ref().name()),
-                        limits.isEmpty() ? Stream.empty() : Stream.of(LimitDrl.CROSSED, LimitDrl.UNTIL_CLEAR))
+                        LimitDrl.names(limits))
                 .filter(name -> !excluded.contains(name))
                 .toList();
     }

@@ -7,9 +7,11 @@ import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a finding on windows or totals has ended on evidence, or only because readings are missing. Old readings leave a
@@ -37,6 +39,14 @@ public final class WindowEvidence {
     public Statistics present(Statistics fact) {
         Tally tally = windows.tally(fact);
         return tally == null ? null : tally.fact;
+    }
+
+    /** The present facts of what a pattern names; none if no rule in force names it. */
+    public Stream<Statistics> facts(WindowSpec spec) {
+        Tallies named = windows.named(spec);
+        return named == null
+                ? Stream.empty()
+                : named.byId.values().stream().map(tally -> tally.fact).filter(Objects::nonNull);
     }
 
     /** Whether no reading of a fact is missing at present. */

@@ -311,6 +311,21 @@ public final class Rules {
         };
     }
 
+    /**
+     * A label of a window or total; empty if it has none. {@code node} is its field where it has no such label, and a window also
+     * has the {@code cluster}, {@code check} and {@code operation} of its series, as in {@code where}.
+     */
+    public static String label(Statistics fact, String name) {
+        String own = fact.labels().get(name);
+        if (own != null) {
+            return own;
+        }
+        if (name.equals("node")) {
+            return given(fact.node(), "");
+        }
+        return fact instanceof Window ? SeriesNames.field(fact.key(), name) : "";
+    }
+
     /** A label of a node or check; {@code node} is its field where it has no such label. Empty if it has none. */
     public static String label(Source source, String name) {
         return source.labels().getOrDefault(name, name.equals("node") ? given(source.node(), "") : "");
@@ -348,8 +363,17 @@ public final class Rules {
      * are none, and cut at 200 characters. {@code job} and {@code instance} are among them only if no node says where the reading comes from.
      */
     public static String whichSeries(Reading reading) {
-        Map<String, String> labels = new TreeMap<>(reading.head().seriesLabels());
-        if (reading.node() != null) {
+        return whichSeries(reading.head().seriesLabels(), reading.node());
+    }
+
+    /** The same for the series of a window, or the group of a total. */
+    public static String whichSeries(Statistics fact) {
+        return whichSeries(fact.labels(), fact.node());
+    }
+
+    private static String whichSeries(Map<String, String> all, String node) {
+        Map<String, String> labels = new TreeMap<>(all);
+        if (node != null) {
             labels.keySet().removeAll(Set.of("job", "instance"));
         }
         String listed = Text.labels(labels);

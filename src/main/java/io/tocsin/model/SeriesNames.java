@@ -28,6 +28,23 @@ final class SeriesNames {
         return key.substring(type, node - 1) + ' ' + key.substring(name, next(key, name));
     }
 
+    /** The {@code cluster}, {@code check} or {@code operation} in a series key; empty if it has none, or for another name. */
+    static String field(String key, String field) {
+        String part = switch (field) {
+            case "cluster" -> key.substring(0, next(key, 0));
+            case "check" -> nameOf(key, HealthCheck.TYPE);
+            case "operation" -> nameOf(key, LatencyMetric.TYPE) + nameOf(key, ThroughputMetric.TYPE);
+            default -> "";
+        };
+        // only a name with the separator, or with a backslash at its end, is escaped
+        return part.indexOf(KEY) < 0 && !part.endsWith("\\") ? part : part.replaceAll("\\\\(.)", "$1");
+    }
+
+    private static String nameOf(String key, String type) {
+        String kind = kind(key);
+        return kind.startsWith(type + ' ') ? kind.substring(type.length() + 1) : "";
+    }
+
     /** The next separator of a key; its length if there is none. */
     private static int next(String key, int from) {
         for (int i = from; i < key.length(); i++) {

@@ -204,6 +204,14 @@ public final class CompileErrors {
 
         private RuleProblem noVariable(String name) {
             int at = placeOr(name);
+            if (name.equals("_this")) {
+                // the compiler's own name of the fact, which it lacks where it computes the right side of a comparison
+                // apart
+                return problem(
+                        at,
+                        "the right side of a comparison calculates with a call on fields of the same pattern",
+                        "move it to the left, as in value - 2 * ratio($sum, count) > 0");
+            }
             boolean text =
                     at > 0 && drl.text().charAt(at - 1) == '"' || drl.text().startsWith("\"" + name + "\"", at);
             return text

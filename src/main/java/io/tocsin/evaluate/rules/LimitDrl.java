@@ -1,46 +1,53 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Percentile;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Limit tables in DRL: the two rules that evaluate the rows of all tables, and the rules that one row stands for. Rows are facts, as
+ * Limit tables in DRL: the rules that evaluate the rows of all tables, and the rules that one row stands for. Rows are facts, as
  * 500 generated rules take the compiler ten times as long as the shipped ones.
  */
 public final class LimitDrl {
     /** The name under which {@link #rules} are compiled; no file of a folder can have it. */
     static final String FILE = "(table)";
 
-    /** The rule that raises alerts. */
-    public static final String CROSSED = "a figure is past the limit of its row";
+    /** The rule that raises alerts, and the one that keeps them open until the reading is clear. */
+    private static final List<String> OF_READINGS =
+            List.of("a figure is past the limit of its row", "an alert of a row stays until the figure is clear");
 
-    /** The rule that keeps them open until the reading is clear. */
-    public static final String UNTIL_CLEAR = "an alert of a row stays until the figure is clear";
+    /** The same for rows with a window. */
+    private static final List<String> OF_WINDOWS =
+            List.of("a window is past the limit of its row", "an alert of a row stays until the window is clear");
 
-    private static final String RULES = """
+    private static final String HEADER = """
             package rules;
             import io.tocsin.model.*;
             import io.tocsin.evaluate.rules.LimitGroup;
             import io.tocsin.evaluate.rules.MetricFilter;
+            """;
+
+    private static final String RULES = """
             rule "%1$s"
             when
-                $l : LimitGroup($metric : metric)
-                $r : Reading(MetricFilter.passes(this, "%3$s"), metric == $metric, $l.crossed(this))
+                $l : LimitGroup(windowed == %3$s, $metric : metric)
+                $r : %4$smetric == $metric, $l.crossed(this))
             then
                 insertLogical($l.findingBeyondLimit($r));
             end
             rule "%2$s"
             when
-                $l : LimitGroup(hysteresis, $metric : metric)
-                $r : Reading(MetricFilter.passes(this, "%3$s"), metric == $metric, $l.inHysteresis(this), $s : subject)
+                $l : LimitGroup(windowed == %3$s, hysteresis, $metric : metric)
+                $r : %4$smetric == $metric, $l.inHysteresis(this), $s : subject)
                 Alert(state != AlertState.PENDING, subject == $s, $l.opened(this))
             then
                 insertLogical($l.findingUntilClear($r));
@@ -54,8 +61,8 @@ public final class LimitDrl {
                 $r : %2$s
             then
                 insertLogical(Finding.of("%3$s", $r)
-                    .%4$s("%5$s %6$s" + fig($r.%7$s()) + ", limit %8$s" + whichSeries($r))
-                    .value($r.%7$s()).%9$s(%10$s)%11$s);
+                    .%4$s("%5$s" + fig($r.%6$s())%7$s + whichSeries($r))
+                    .value($r.%6$s())%8$s);
             end
             """;
 
@@ -67,6 +74,12 @@ public final class LimitDrl {
 
     private static final String OPEN_ALERT =
             ", $s : subject)\n    Alert(alertType == \"%s\", subject == $s, state != AlertState.PENDING, severity >= Severity.%s)";
+
+    /** The fields that matchers see as labels, by the type of the fact and the name of the label. */
+    private static final Map<List<String>, String> FIELDS_AS_LABELS = Map.of(
+            List.of("HealthCheck", "check"), "checkName",
+            List.of("LatencyMetric", "operation"), "operation",
+            List.of("ThroughputMetric", "operation"), "operation");
 
     /** Metrics with a fact type of their own; any other is a {@code Metric} of that name. */
     private static final Map<String, Field> TYPED = new TreeMap<>();
@@ -95,9 +108,35 @@ public final class LimitDrl {
 
     private LimitDrl() {}
 
-    /** The two rules that evaluate the rows of all tables, for rows with these metrics. */
-    static String rules(Collection<String> metrics) {
-        return RULES.formatted(CROSSED, UNTIL_CLEAR, MetricFilter.of(metrics));
+    /** The rules that evaluate the rows of all tables. */
+    static String rules(List<LimitGroup> groups) {
+        String filter = MetricFilter.of(groups.stream()
+                .filter(group -> !group.windowed())
+                .map(LimitGroup::metric)
+                .collect(Collectors.toSet()));
+        String readings = "Reading(MetricFilter.passes(this, \"" + filter + "\"), ";
+        // a pattern of the type Window would match only those without a where
+        return HEADER
+                + RULES.formatted(OF_READINGS.get(0), OF_READINGS.get(1), false, readings)
+                + (hasWindows(groups)
+                        ? RULES.formatted(OF_WINDOWS.get(0), OF_WINDOWS.get(1), true, "Statistics(")
+                        : "");
+    }
+
+    private static boolean hasWindows(List<LimitGroup> groups) {
+        return groups.stream().anyMatch(LimitGroup::windowed);
+    }
+
+    /** The names of the rules that evaluate the rows of all tables; none if there are no rows. */
+    public static Stream<String> names(List<LimitGroup> groups) {
+        return Stream.concat(
+                groups.isEmpty() ? Stream.empty() : OF_READINGS.stream(),
+                hasWindows(groups) ? OF_WINDOWS.stream() : Stream.empty());
+    }
+
+    /** Whether a name is among the {@link #names}. */
+    static boolean isRule(String name) {
+        return OF_READINGS.contains(name) || OF_WINDOWS.contains(name);
     }
 
     /** The names of the metrics that have a fact type of their own, such as {@code memory_usage}. */
@@ -111,43 +150,91 @@ public final class LimitDrl {
      * @param above the rows of the same group above it that some of its nodes may fit, to which it does not apply
      */
     static String of(LimitRow row, List<LimitRow> above) {
-        Field field = TYPED.getOrDefault(row.metric(), new Field("Metric", "name == " + quoted(row.metric()), "value"));
-        boolean max = row.type() == LimitType.MAX;
-        String beyond = field.pattern() + (max ? " > " : " < ");
+        Field field = field(row);
+        String beyond = field.pattern() + " " + row.direction().operator + " ";
         String limit = number(row.limit());
-        String nodes = nodes(row, above);
-        String hold = row.hold().isZero() ? "" : "\n        .holdFor(" + quoted(Text.duration(row.hold())) + ")";
-        String name = row.rule().name();
+        String series = coverage(row) + nodes(row, above) + labels(row, above, field);
         String raises = "/** Stands for " + row.rule().place() + ". */\n"
-                + rule(row, name, beyond + limit + nodes + ")", field, "at ", row.limit(), hold);
+                + rule(row, beyond + limit + series + ")", field, false);
         if (row.clear() == row.limit()) {
             return raises;
         }
-        String clear = number(row.clear());
-        String inHysteresis = beyond + clear + ", " + field.name() + (max ? " <= " : " >= ") + limit + nodes;
+        String inHysteresis = beyond + number(row.clear()) + ", " + field.name()
+                + (row.direction() == LimitDirection.MAX ? " <= " : " >= ") + limit + series;
         String alert = OPEN_ALERT.formatted(row.alertType(), row.severity().name());
-        String keeps = rule(row, name + ", until " + clear, inHysteresis + alert, field, "still at ", row.clear(), "");
-        return raises + "\n" + keeps;
+        return raises + "\n" + rule(row, inHysteresis + alert, field, true);
     }
 
-    private static String rule(
-            LimitRow row, String name, String left, Field field, String at, double limit, String hold) {
-        String runbook = row.runbook() == null ? "" : "\n        .runbook(" + quoted(row.runbook()) + ")";
+    private static Field field(LimitRow row) {
+        if (row.window() == null) {
+            return TYPED.getOrDefault(row.metric(), new Field("Metric", "name == " + quoted(row.metric()), "value"));
+        }
+        String where = row.labels().text().isEmpty()
+                ? ""
+                : ", where == " + quoted(row.labels().text());
+        return new Field(
+                "Window",
+                "metric == " + quoted(row.metric()) + where + ", over == "
+                        + quoted(row.window().over()),
+                row.window().figure().field);
+    }
+
+    /** @param still whether it is the rule that keeps an alert open */
+    private static String rule(LimitRow row, String left, Field field, boolean still) {
+        LimitType shown = row.direction().shown;
+        String limit = number(still ? row.clear() : row.limit());
+        String calls = (shown == null ? "" : "." + shown.wire() + "(" + limit + ")")
+                + (still || row.hold().isZero() ? "" : "\n        .holdFor(" + quoted(Text.duration(row.hold())) + ")")
+                + (row.runbook() == null ? "" : "\n        .runbook(" + quoted(row.runbook()) + ")");
         return RULE.formatted(
-                name,
+                row.rule().name() + (still ? ", until " + limit : ""),
                 left,
                 row.alertType(),
                 row.severity().wire(),
-                row.metric(),
-                at,
+                row.beforeValue(still),
                 field.name(),
-                Text.number(limit),
-                row.type().wire(),
-                number(limit),
-                hold + runbook);
+                shown == null ? "" : " + " + quoted(row.afterValue(still)),
+                calls);
     }
 
-    private static String nodes(LimitRow row, List<LimitRow> above) {
+    private static String coverage(LimitRow row) {
+        double least = row.window() == null ? 0 : row.window().leastCoverage(row.direction());
+        return least == 0 ? "" : ", coverage >= " + least;
+    }
+
+    /** The constraints on labels: its own, unless its window has them, and those that leave out the series of rows above. */
+    private static String labels(LimitRow row, List<LimitRow> above, Field field) {
+        StringBuilder constraints = new StringBuilder();
+        if (row.window() == null) {
+            row.labels().matchers().forEach(own -> constraints.append(", ").append(matcher(own, true, field)));
+        }
+        for (LimitRow other : above) {
+            if (!other.labels().text().isEmpty()) {
+                List<String> either = new ArrayList<>();
+                if (!other.node().text().equals("*")) {
+                    either.add("node not matches " + quoted(other.node().regex()));
+                }
+                other.labels().matchers().forEach(matcher -> either.add(matcher(matcher, false, field)));
+                constraints.append(",\n        ").append(String.join(" || ", either));
+            }
+        }
+        return constraints.toString();
+    }
+
+    /** The constraint that a matcher is satisfied, or that it is not. */
+    private static String matcher(LabelMatcher matcher, boolean satisfied, Field field) {
+        String label = FIELDS_AS_LABELS.getOrDefault(
+                List.of(field.type(), matcher.name()), "label(this, " + quoted(matcher.name()) + ")");
+        boolean equal = matcher.isEqual() == satisfied;
+        return matcher.isRegex()
+                ? (equal ? "" : "!") + "matchesRe2(" + label + ", " + quoted(matcher.value()) + ")"
+                : label + (equal ? " == " : " != ") + quoted(matcher.value());
+    }
+
+    private static String nodes(LimitRow row, List<LimitRow> allAbove) {
+        List<LimitRow> above = allAbove.stream()
+                .filter(other -> other.labels().text().isEmpty())
+                .toList();
         StringBuilder nodes = new StringBuilder();
         if (row.node().exact()) {
             nodes.append(", node == ").append(quoted(row.node().text()));
@@ -178,8 +265,7 @@ public final class LimitDrl {
                 : Double.toString(value);
     }
 
-    /** Text in quotes; what {@link LimitRowParser} accepts needs no escapes. */
     private static String quoted(String value) {
-        return '"' + value + '"';
+        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 }

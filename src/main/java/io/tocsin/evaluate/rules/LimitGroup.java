@@ -6,17 +6,20 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleRef;
+import io.tocsin.model.Rules;
+import io.tocsin.model.Window;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.kie.api.runtime.rule.Match;
 
 /**
- * The rows of a limit table with the same metric, direction and severity, as one fact for the two rules of {@link LimitDrl}.
- * The first row that fits a node applies to it. Readings are joined by the name of the metric, so that rows for other metrics
+ * The rows of a limit table with the same {@link LimitRow#group}, as one fact for the rules of {@link LimitDrl}.
+ * The first row that fits a series applies to it. Readings are joined by the name of the metric, so that rows for other metrics
  * cost nothing.
  */
 public final class LimitGroup {
@@ -25,6 +28,7 @@ public final class LimitGroup {
     private final String alertType;
     private final boolean untyped;
     private final boolean hysteresis;
+    private final boolean labelled;
 
     /** The names of the rows that raise no alerts. */
     private final Set<String> disabled;
@@ -41,6 +45,7 @@ public final class LimitGroup {
         alertType = first.alertType();
         untyped = !LimitDrl.typedMetrics().contains(first.metric());
         hysteresis = rows.all().stream().anyMatch(row -> row.clear() != row.limit());
+        labelled = rows.all().stream().anyMatch(row -> !row.labels().text().isEmpty());
     }
 
     /** The same with some rows disabled: no other row applies to their nodes instead. */
@@ -63,16 +68,21 @@ public final class LimitGroup {
         return hysteresis;
     }
 
-    /** Whether a reading is beyond the limit for its node. */
-    public boolean crossed(Reading reading) {
-        LimitRow row = row(reading);
-        return row != null && row.crossed(reading.figure());
+    /** Whether the rows limit windows, and not the newest readings. */
+    public boolean windowed() {
+        return first.window() != null;
     }
 
-    /** Whether a reading is within the limit for its node, but not yet clear. */
-    public boolean inHysteresis(Reading reading) {
-        LimitRow row = row(reading);
-        return row != null && row.inHysteresis(reading.figure());
+    /** Whether a reading or window is beyond the limit for its series. */
+    public boolean crossed(Object fact) {
+        LimitRow row = row(fact);
+        return row != null && row.crossed(row.figure(fact));
+    }
+
+    /** Whether a reading or window is within the limit for its series, but not yet clear. */
+    public boolean inHysteresis(Object fact) {
+        LimitRow row = row(fact);
+        return row != null && row.inHysteresis(row.figure(fact));
     }
 
     /** Whether rows of this severity or a higher one may have raised an alert. */
@@ -80,19 +90,20 @@ public final class LimitGroup {
         return alert.alertType().equals(alertType()) && alert.severity().compareTo(first.severity()) >= 0;
     }
 
-    /** The finding for a reading beyond its limit. */
-    public Finding findingBeyondLimit(Reading reading) {
-        return row(reading).findingBeyondLimit(reading);
+    /** The finding for a reading or window beyond its limit. */
+    public Finding findingBeyondLimit(Object fact) {
+        return row(fact).findingBeyondLimit(fact);
     }
 
-    /** The finding that keeps an alert open until its reading is clear. */
-    public Finding findingUntilClear(Reading reading) {
-        return row(reading).findingUntilClear(reading);
+    /** The finding that keeps an alert open until its reading or window is clear. */
+    public Finding findingUntilClear(Object fact) {
+        return row(fact).findingUntilClear(fact);
     }
 
-    /** Whether the row for a node does not fit another one. */
+    /** Whether the row for some series of a node does not fit another node. */
     public boolean distinguishes(String node, String other) {
-        LimitRow row = rows.first(node);
+        LimitRow row = rows.first(
+                node, one -> one.labels().text().isEmpty() || !one.node().fits(other));
         return row != null && !row.node().fits(other);
     }
 
@@ -121,8 +132,8 @@ public final class LimitGroup {
     }
 
     private String drl(LimitRow row) {
-        // no row above can fit the node of a row for a single one
-        List<LimitRow> above = row.node().exact()
+        // if a row without labels above it fitted the node of a row for a single one, that would be an error
+        List<LimitRow> above = row.node().exact() && !labelled
                 ? List.of()
                 : rows.all().stream()
                         .takeWhile(other -> other != row)
@@ -133,25 +144,36 @@ public final class LimitGroup {
 
     /** The row behind a match of the rules of {@link LimitDrl}; empty for other rules. */
     public static Optional<RuleRef> rule(Match match) {
-        String name = match.getRule().getName();
-        if (!name.equals(LimitDrl.CROSSED) && !name.equals(LimitDrl.UNTIL_CLEAR)) {
+        if (!LimitDrl.isRule(match.getRule().getName())) {
             return Optional.empty();
         }
         LimitGroup group = null;
-        Reading reading = null;
+        Object judged = null;
         for (Object fact : match.getObjects()) {
             group = fact instanceof LimitGroup found ? found : group;
-            reading = fact instanceof Reading found ? found : reading;
+            judged = fact instanceof Reading || fact instanceof Window ? fact : judged;
         }
-        LimitRow row = group == null || reading == null ? null : group.row(reading);
+        LimitRow row = group == null || judged == null ? null : group.row(judged);
         return Optional.ofNullable(row).map(LimitRow::rule);
     }
 
-    /** The row that applies to a reading; null if none does. */
-    private LimitRow row(Reading reading) {
-        // a reading about the whole cluster has no node; only * fits it
-        LimitRow row = measures(reading) ? rows.first(Objects.requireNonNullElse(reading.node(), "")) : null;
+    /** The row that applies to a reading or window; null if none does, as for a total. */
+    private LimitRow row(Object fact) {
+        LimitRow row = null;
+        if (fact instanceof Window window) {
+            row = first(window.node(), name -> Rules.label(window, name));
+            row = row != null && row.judges(window) ? row : null;
+        } else if (fact instanceof Reading reading && measures(reading)) {
+            row = first(reading.node(), name -> WindowSpec.label(reading, name));
+        }
         return row == null || disabled.contains(row.rule().name()) ? null : row;
+    }
+
+    private LimitRow first(String node, UnaryOperator<String> labels) {
+        // a series about the whole cluster has no node; only * fits it
+        return rows.first(
+                Objects.requireNonNullElse(node, ""),
+                labelled ? row -> row.labels().compiled().matches(labels) : row -> true);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -15,15 +16,16 @@ import java.util.TreeSet;
 
 /** A limit table: a CSV file among the rules in which each row is a rule. Rows with an error are left out. */
 final class LimitTable {
-    static final List<String> COLUMNS =
-            List.of("metric", "node", "direction", "limit", "clear", "hold", "severity", "runbook");
-
     @Limit("rows of a limit table")
     private static final int MOST_ROWS = 20_000;
 
     /** Patterns with the same beginning are tested one after another for each reading. */
     @Limit("rows of a limit table with one metric, direction and severity whose node patterns begin alike")
     private static final int MOST_ALIKE = 1_000;
+
+    /** A new series is tested against each window of its metric. */
+    @Limit("windows of a limit table that differ in metric, labels or period")
+    private static final int MOST_WINDOWS = 1_000;
 
     /** Errors of more rows have one cause, which the first of them show. */
     private static final int MOST_ERRORS = 100;
@@ -33,15 +35,17 @@ final class LimitTable {
     private final List<RuleProblem> problems = new ArrayList<>();
     private final Map<String, LimitRow> rows = new LinkedHashMap<>();
 
-    /** The rows by metric, direction and severity: of these the first that fits a node applies to it. */
+    /** The rows by their {@link LimitRow#group}: of these the first that fits a series applies to it. */
     private final Map<List<Object>, NodeRows> groups = new LinkedHashMap<>();
 
-    /** The rows by metric, direction and node: the severities of one limit. */
+    /** The rows by what they limit and their direction: the severities of one limit. */
     private final Map<List<Object>, List<LimitRow>> levels = new HashMap<>();
 
     private final List<ExternalReference> references = new ArrayList<>();
     private final Set<String> metrics = new HashSet<>();
+    private final Set<WindowSpec> windows = new HashSet<>();
     private int errors;
+    private LimitColumns columns = LimitColumns.PLAIN;
     private boolean header;
     private boolean ended;
 
@@ -50,11 +54,15 @@ final class LimitTable {
         this.family = RuleFile.family(file);
         Iterator<TableLine> lines = TableLine.of(file, text).iterator();
         while (!ended && lines.hasNext()) {
-            read(lines.next().upTo(COLUMNS.size()));
+            read(lines.next());
         }
         if (!header) {
             report(RuleProblem.error(
-                    file, 1, 1, "the table has no header row", "its first row is " + String.join(",", COLUMNS)));
+                    file,
+                    1,
+                    1,
+                    "the table has no header row",
+                    "its first row is " + String.join(",", LimitColumns.REQUIRED)));
         } else if (rows.isEmpty() && errors == 0) {
             report(RuleProblem.error(
                             file, 1, 1, "the table has no row below its header", "write one, or delete the file")
@@ -62,21 +70,24 @@ final class LimitTable {
         }
     }
 
-    private void read(TableLine line) {
+    private void read(TableLine written) {
+        // the value of a matcher may be in quotes
+        TableLine line =
+                (columns.of(LimitColumns.LABELS) < 0 ? written : written.withQuotesAsText()).upTo(columns.size());
         RuleProblem syntaxError = line.syntaxError();
         if (syntaxError != null) {
             header = true;
             report(syntaxError);
         } else if (!header) {
             header = true;
-            checkHeader(line);
+            columns = LimitColumns.of(line, this::report);
             // under another header every row would be wrong
-            ended = errors > 0;
-        } else if (line.size() != COLUMNS.size()) {
-            report(line.wrongSize(COLUMNS.size(), "write a decimal point, and put a text with a comma into quotes"));
+            ended = columns == null;
+        } else if (!columns.fit(line)) {
+            report(line.wrongSize(columns.size(), "write a decimal point, and put a text with a comma into quotes"));
         } else {
             List<RuleProblem> found = new ArrayList<>();
-            LimitRow row = new LimitRowParser(line, found).row();
+            LimitRow row = new LimitRowParser(line, columns, found).row();
             found.forEach(this::report);
             if (found.stream().allMatch(RuleProblem::warning)) {
                 add(row, line);
@@ -101,22 +112,6 @@ final class LimitTable {
         }
     }
 
-    private void checkHeader(TableLine line) {
-        for (int i = 0; i < COLUMNS.size(); i++) {
-            String found = i < line.size() ? line.cell(i) : "";
-            if (!found.equalsIgnoreCase(COLUMNS.get(i))) {
-                report(line.problem(
-                        i,
-                        "column " + (i + 1) + " is " + (found.isEmpty() ? "missing" : "\"" + found + "\""),
-                        "the header row is " + String.join(",", COLUMNS)));
-                return;
-            }
-        }
-        if (line.size() > COLUMNS.size()) {
-            report(line.problem(COLUMNS.size(), "there is a ninth column", "the last one is runbook"));
-        }
-    }
-
     private void add(LimitRow row, TableLine line) {
         LimitRow duplicate = rows.putIfAbsent(row.rule().name(), row);
         if (duplicate != null) {
@@ -127,6 +122,13 @@ final class LimitTable {
             return;
         }
         checkMetric(row, line);
+        if (row.window() != null && windows.add(row.needs().spec()) && windows.size() > MOST_WINDOWS) {
+            report(line.problem(
+                    columns.of(LimitColumns.WINDOW),
+                    "more than " + MOST_WINDOWS + " different windows",
+                    "rows with the same metric, labels and period share one"));
+            ended = true;
+        }
         if (row.runbook() != null) {
             references.add(new ExternalReference(
                     ExternalReference.Kind.RUNBOOK,
@@ -135,27 +137,35 @@ final class LimitTable {
                     line.number(),
                     line.text().lastIndexOf(row.runbook()) + 1));
         }
-        NodeRows group =
-                groups.computeIfAbsent(List.of(row.metric(), row.type(), row.severity()), key -> new NodeRows());
-        LimitRow above = group.covering(row.node());
+        NodeRows group = groups.computeIfAbsent(row.group(), key -> new NodeRows());
+        LimitRow above = group.covering(row);
         if (above != null) {
             report(line.problem(
-                    1,
-                    "the row has no effect, as line " + above.rule().line() + " matches all its nodes",
+                    columns.of("node"),
+                    "the row has no effect, as line " + above.rule().line() + " matches all its "
+                            + (row.labels().text().isEmpty() ? "nodes" : "series"),
                     "write the exception above the general row"));
         }
         if (group.add(row) > MOST_ALIKE) {
             report(line.problem(
-                    1,
+                    columns.of("node"),
                     "more than " + MOST_ALIKE + " node patterns of " + row.metric() + " begin with \""
                             + row.node().beginning() + "\"",
                     "name the nodes, or give several patterns one row"));
             ended = true;
         }
-        List<LimitRow> others =
-                levels.computeIfAbsent(List.of(row.metric(), row.type(), row.node()), key -> new ArrayList<>());
-        others.forEach(other -> checkOrder(row, other, line));
-        others.add(row);
+        if (row.direction() != LimitDirection.EQUALS) {
+            List<LimitRow> others = levels.computeIfAbsent(
+                    Arrays.asList(
+                            row.metric(),
+                            row.window(),
+                            row.direction(),
+                            row.node(),
+                            row.labels().matchers()),
+                    key -> new ArrayList<>());
+            others.forEach(other -> checkOrder(row, other, line));
+            others.add(row);
+        }
     }
 
     /** A metric that is nearly called like a figure of the appliance is probably meant to be that one. */
@@ -166,7 +176,7 @@ final class LimitTable {
                 && row.metric().length() > 4) {
             FactTypes.nearest(row.metric(), typed)
                     .ifPresent(near -> report(line.problem(
-                                    0,
+                                    columns.of("metric"),
                                     "no built-in metric is called " + row.metric()
                                             + ", so it is read as a metric of your own",
                                     "did you mean " + near + "?")
@@ -181,7 +191,7 @@ final class LimitTable {
         LimitRow milder = otherIsWorse ? row : other;
         if (worse.crossed(milder.limit()) || worse.limit() == milder.limit()) {
             report(line.problem(
-                    3,
+                    columns.of("limit"),
                     milder.severity().wire() + " " + LimitDrl.number(milder.limit()) + " is not before "
                             + worse.severity().wire() + " " + LimitDrl.number(worse.limit()),
                     "the other row is line " + other.rule().line()));
@@ -234,7 +244,7 @@ final class LimitTable {
     /** The row that applies to all nodes of another table's row; null if there is none, or it has the same name. */
     private LimitRow covering(List<Object> limit, LimitRow row) {
         NodeRows group = groups.get(limit);
-        LimitRow covering = group == null ? null : group.covering(row.node());
+        LimitRow covering = group == null ? null : group.covering(row);
         return covering == null || covering.rule().name().equals(row.rule().name()) ? null : covering;
     }
 

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads several label matchers from one text, with or without braces around them: {@code code=~5.., method!="GET"}. */
-final class MatcherList {
+public final class MatcherList {
     /** One matcher: it ends at a comma or space that is neither in quotes nor beside its operator. */
     private static final Pattern MATCHER = Pattern.compile("(?:\"(?:[^\"\\\\]|\\\\.)*+\"?"
             + "|(?:(?<!\\s)\\s++)?(?:=~|!~|!=|=)(?:\\s++(?![^\\s,\"=!]++\\s*+[=!]))?|[^\\s,\"])++");
@@ -20,7 +20,7 @@ final class MatcherList {
      *
      * @throws IllegalArgumentException if one cannot be read, or is probably not meant as it is written
      */
-    static List<LabelMatcher> parse(String text) {
+    public static List<LabelMatcher> parse(String text) {
         return parse(text, (matcher, quoted) -> {});
     }
 

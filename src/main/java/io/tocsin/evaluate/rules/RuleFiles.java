@@ -219,7 +219,7 @@ public final class RuleFiles {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** What the patterns of windows and totals ask for, by the names of the enabled rules that have some; only without errors. */
+    /** What the patterns of windows and totals ask for, by the names of the enabled rules and rows that have some; only without errors. */
     public Map<String, List<WindowNeeds>> windows() {
         Map<String, List<WindowNeeds>> windows = new TreeMap<>();
         enabled()
@@ -228,6 +228,10 @@ public final class RuleFiles {
                         .forEach(pattern -> windows.computeIfAbsent(
                                         rule.info().ref().name(), any -> new ArrayList<>())
                                 .add(new WindowPattern(pattern, rule.text()).needs())));
+        limits().stream()
+                .filter(LimitGroup::windowed)
+                .flatMap(group -> group.rows().stream())
+                .forEach(row -> windows.put(row.rule().name(), List.of(row.needs())));
         return windows;
     }
 
@@ -269,9 +273,7 @@ public final class RuleFiles {
     public Map<String, String> compilable() {
         Map<String, String> texts = input.all();
         if (!limits().isEmpty()) {
-            texts.put(
-                    LimitDrl.FILE,
-                    LimitDrl.rules(limits().stream().map(LimitGroup::metric).collect(Collectors.toSet())));
+            texts.put(LimitDrl.FILE, LimitDrl.rules(limits()));
         }
         return texts;
     }

@@ -83,14 +83,18 @@ public final class RuleInputs {
     }
 
     private static RuleInput of(LimitRow row) {
-        InputSelector metric = InputSelector.equalTo("metric", row.metric());
+        boolean checks = row.window() != null && row.metric().equals(Statistics.HEALTH_CHECK);
+        List<InputSelector> selectors =
+                selectors(row.metric(), checks, row.labels().matchers());
         String node = row.node().text();
-        if (node.equals("*")) {
-            return new RuleInput(row.metric(), Reading.class, List.of(metric), false, false, 0);
+        if (!node.equals("*")) {
+            selectors.add(new InputSelector(
+                    "node", null, row.node().exact() ? Operator.EQUALS : Operator.FITS, List.of(node)));
         }
-        InputSelector nodes =
-                new InputSelector("node", null, row.node().exact() ? Operator.EQUALS : Operator.FITS, List.of(node));
-        return new RuleInput(row.metric() + " of " + node, Reading.class, List.of(metric, nodes), false, false, 0);
+        String text = row.metric()
+                + (node.equals("*") ? "" : " of " + node)
+                + (row.labels().text().isEmpty() ? "" : " with " + row.labels().text());
+        return new RuleInput(text, checks ? HealthCheck.class : Reading.class, selectors, false, false, 0);
     }
 
     private static List<RuleInput> of(RuleOutline rule) {
@@ -139,11 +143,23 @@ public final class RuleInputs {
     /** The series of a window or total: those of its metric, with the labels that it asks for by name. */
     private static RuleInput of(WindowSpec spec, FactPattern pattern, int position) {
         boolean checks = spec.metric().equals(Statistics.HEALTH_CHECK);
+        List<InputSelector> selectors = selectors(spec.metric(), checks, spec.matchers());
+        String where = spec.where().isEmpty() ? "" : ", where == \"" + spec.where() + "\"";
+        return new RuleInput(
+                pattern.name() + "(metric == \"" + spec.metric() + "\"" + where + ")",
+                checks ? HealthCheck.class : Reading.class,
+                selectors,
+                false,
+                pattern.role() == Role.NOT,
+                position);
+    }
+
+    private static List<InputSelector> selectors(String metric, boolean checks, List<LabelMatcher> matchers) {
         List<InputSelector> selectors = new ArrayList<>();
         if (!checks) {
-            selectors.add(InputSelector.equalTo("metric", spec.metric()));
+            selectors.add(InputSelector.equalTo("metric", metric));
         }
-        for (LabelMatcher matcher : spec.matchers()) {
+        for (LabelMatcher matcher : matchers) {
             if (matcher.isRegex() || !matcher.isEqual() || matcher.value().isEmpty()) {
                 continue;
             }
@@ -154,14 +170,7 @@ public final class RuleInputs {
                         InputSelector.LABELS, matcher.name(), Operator.EQUALS, List.of(matcher.value())));
             }
         }
-        String where = spec.where().isEmpty() ? "" : ", where == \"" + spec.where() + "\"";
-        return new RuleInput(
-                pattern.name() + "(metric == \"" + spec.metric() + "\"" + where + ")",
-                checks ? HealthCheck.class : Reading.class,
-                selectors,
-                false,
-                pattern.role() == Role.NOT,
-                position);
+        return selectors;
     }
 
     private static boolean asksForCheck(List<Condition> conditions) {

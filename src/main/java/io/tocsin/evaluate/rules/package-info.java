@@ -20,7 +20,7 @@
  *
  * <ul>
  *   <li>{@link CsvReader} reads the separators and quotes of spreadsheets, and {@link CsvNumber} their numbers.
- *   <li>{@link LimitTable} has the columns of a limit table, and {@link LimitRowParser} reads their cells.
+ *   <li>{@link LimitTable} reads a limit table, {@link LimitColumns} has its columns, and {@link LimitRowParser} reads their cells.
  *   <li>{@link NodeRows} decides which row applies to a node, and {@link LimitDrl} writes the rules that evaluate rows.
  *   <li>{@link NodePattern} matches patterns such as {@code db-*}, also for transient nodes and the nodes of a recovery
  *       action.

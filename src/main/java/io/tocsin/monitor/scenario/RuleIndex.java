@@ -2,6 +2,7 @@ package io.tocsin.monitor.scenario;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.routes.RowTarget;
+import io.tocsin.evaluate.rules.LimitGroup;
 import io.tocsin.evaluate.rules.RightSide;
 import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.model.RuleInfo;
@@ -35,11 +36,11 @@ final class RuleIndex {
     private synchronized Map<RuleInfo, RightSide> rightSides() {
         if (rightSides == null) {
             rightSides = new LinkedHashMap<>();
-            Map<String, Integer> rows = new HashMap<>();
+            Map<LimitGroup, Integer> rows = new HashMap<>();
             for (RuleInfo rule : set.rules()) {
                 if (set.isRouteRow(rule)
                         || RuleFolder.isTable(rule.ref().file())
-                                && rows.merge(conclusion(rule), 1, Integer::sum) > MAX_ROWS) {
+                                && rows.merge(set.limitGroup(rule.ref().name()), 1, Integer::sum) > MAX_ROWS) {
                     continue;
                 }
                 String drl = set.drl(rule.ref().name());
@@ -47,12 +48,6 @@ final class RuleIndex {
             }
         }
         return rightSides;
-    }
-
-    /** {@code queue_depth is too high, warning}: the name of a row without its node. */
-    private static String conclusion(RuleInfo row) {
-        String name = row.ref().name();
-        return name.substring(0, name.indexOf(" of ")) + name.substring(name.lastIndexOf(" is too "));
     }
 
     /** Rules that raise an alert type. */

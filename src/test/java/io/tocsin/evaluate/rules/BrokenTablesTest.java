@@ -29,7 +29,7 @@ class BrokenTablesTest {
                 "ragged-row | 3:22 | the row has 5 columns, it needs 8; a column that is not needed stays empty",
                 "decimal-comma | 2:28 | the row has 9 columns, it needs 8; write a decimal point",
                 "unknown-severity | 2:29 | unknown severity \"urgent\"; there are critical, info, warning",
-                "unknown-direction | 2:15 | unknown direction \"above\"; there are max, min",
+                "unknown-direction | 2:15 | unknown direction \"above\"; there are equals, max, min",
                 "limit-no-number | 2:19 | limit \"100%\" is not a number; write it without a unit",
                 "limit-not-finite | 2:19 | limit \"1e999\" is not a number",
                 "limit-nan | 2:19 | limit \"NaN\" is not a number",
@@ -56,7 +56,7 @@ class BrokenTablesTest {
                 "no-header | 1:1 | column 1 is \"queue_depth\"; the header row is metric,node,direction",
                 "misspelt-header | 1:40 | column 7 is \"severty\"; the header row is",
                 "number-with-two-meanings | 2:19 | limit \"1.500\" is 1500 or 1.500; write 1500, or 1.5000",
-                "column-too-many | 1:57 | there is a ninth column; the last one is runbook",
+                "column-too-many | 1:57 | column 9 is \"note\"; the header row is metric,node",
                 "columns-in-other-order | 1:1 | column 1 is \"node\"",
                 "empty | 1:1 | the table has no header row; its first row is metric,node",
             })
