@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
 import io.tocsin.model.LatencyMetric;
@@ -66,7 +67,7 @@ final class DistributionReadings {
         add(
                 new Metric(
                         head(at, batch, keys.length - 1),
-                        Counters.rateName(name + "_count"),
+                        CounterRate.nameOf(name + "_count"),
                         operations * 1000 / millis,
                         counted),
                 keys.length - 1,

@@ -2,6 +2,7 @@ package io.tocsin.collect.metrics;
 
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,12 +80,12 @@ final class MetricNames {
         Rule known = rules.get(name);
         if (known == null) {
             known = new Rule(
-                    Counters.isCounter(name) || counters.test(name),
+                    CounterRate.isCounter(name) || counters.test(name),
                     dropped.test(name),
                     onePerNode.test(name),
                     background.test(name),
                     name,
-                    Counters.rateName(name),
+                    CounterRate.nameOf(name),
                     uses(name));
             if (rules.size() >= MAX_NAMES) {
                 rules.clear();

@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Metric;
 import java.time.Duration;
@@ -17,7 +18,8 @@ public final class MetricSeries {
     /** The name of its own readings; null if there are none. */
     private final String name;
 
-    private final boolean counter;
+    /** Null unless it is a counter; guarded by this. */
+    private final CounterRate counter;
 
     /** Its places in groups of series; null if there are none. */
     final GroupMember[] members;
@@ -26,19 +28,6 @@ public final class MetricSeries {
     final WholeHistogram histogram;
 
     private String key;
-    private double last = Double.NaN;
-
-    /** The sample before the last. */
-    private double before = Double.NaN;
-
-    /** Whether these are the first two samples of a counter that is new on its target. */
-    private boolean appeared;
-
-    /** Whether the samples are sums of the increases that the source tells. */
-    private boolean summed;
-
-    private double lastRate = Double.NaN;
-    private long lastAt;
 
     /** The newest timestamp that {@link #isOld} has seen, and since when the series has it by Tocsin's clock. */
     private long stamped;
@@ -48,7 +37,7 @@ public final class MetricSeries {
     MetricSeries(Origin origin, String name, boolean counter, GroupMember[] members, WholeHistogram histogram) {
         this.origin = origin;
         this.name = name;
-        this.counter = counter;
+        this.counter = counter ? new CounterRate() : null;
         this.members = members;
         this.histogram = histogram;
     }
@@ -78,8 +67,10 @@ public final class MetricSeries {
      * zero, so its first value counts as an increase, with the rate that its second sample gives.
      */
     public void appeared() {
-        synchronized (this) {
-            appeared = true;
+        if (counter != null) {
+            synchronized (this) {
+                counter.appeared();
+            }
         }
         for (int i = 0; members != null && i < members.length; i++) {
             members[i].group.appeared(members[i]);
@@ -94,10 +85,10 @@ public final class MetricSeries {
         // a counter without readings of its own, too: its increases are added to the last value
         double read = value;
         CounterStep step = null;
-        if (counter) {
+        if (counter != null) {
             synchronized (this) {
-                read = rate(value, at);
-                step = summed ? CounterStep.delta(last - before) : CounterStep.of(before, last, appeared);
+                read = counter.take(value, at);
+                step = counter.step();
             }
         }
         if (name != null && Double.isFinite(read)) {
@@ -110,45 +101,17 @@ public final class MetricSeries {
         }
     }
 
-    /** The increase a second; NaN if there is none. A repeated sample has the same one again, as its request may have failed. */
-    private double rate(double value, long at) {
-        if (at == lastAt && value == last) {
-            return lastRate;
-        }
-        if (at < lastAt + Counters.CLOSEST || Double.isNaN(value)) {
-            return Double.NaN;
-        }
-        lastRate = CounterStep.increase(last, value) * 1000 / (at - lastAt);
-        appeared &= Double.isNaN(before);
-        before = last;
-        last = value;
-        lastAt = at;
-        return lastRate;
-    }
-
-    /**
-     * What the increases of a counter add up to. One that is repeated, as its request may have failed, counts once.
-     *
-     * @param since when the increase began; 0 if unknown
-     * @param at when it ended
-     */
+    /** As {@link CounterRate#sum}; the increase itself if it is no counter. */
     synchronized double sum(double increase, long since, long at) {
-        summed = true;
-        if (at == lastAt && !Double.isNaN(last)) {
-            return last;
-        }
-        if (since > lastAt) {
-            last = Double.isNaN(last) ? 0 : last;
-            lastAt = since;
-        }
-        return Double.isNaN(last) ? increase : last + increase;
+        return counter == null ? increase : counter.sum(increase, since, at);
     }
 
     /** Forgets the samples so far. */
     void end() {
-        synchronized (this) {
-            last = Double.NaN;
-            appeared = false;
+        if (counter != null) {
+            synchronized (this) {
+                counter.end();
+            }
         }
         if (members != null) {
             for (GroupMember member : members) {

@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.model.CounterRate;
 import java.time.Duration;
 import java.util.Arrays;
 
@@ -114,10 +115,10 @@ abstract class SeriesGroup {
 
     synchronized void add(GroupMember member, double value, long time, SampleBatch batch) {
         member.seen = true;
-        if (!member.joined && !join(member) || time <= at - Counters.CLOSEST) {
+        if (!member.joined && !join(member) || time <= at - CounterRate.CLOSEST_MS) {
             return;
         }
-        if (time >= at + Counters.CLOSEST) {
+        if (time >= at + CounterRate.CLOSEST_MS) {
             beginRound(time);
             member.seen = true;
         }

@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import java.util.Arrays;
 
@@ -29,7 +30,7 @@ final class WholeHistogram {
     synchronized void add(double[] bounds, long[] counts, double sum, long at, boolean delta, SampleBatch batch) {
         // it has the same readings again, as its request may have failed
         boolean repeated = at == last.at && Arrays.equals(counts, last.counts);
-        if (!repeated && at < last.at + Counters.CLOSEST) {
+        if (!repeated && at < last.at + CounterRate.CLOSEST_MS) {
             return;
         }
         if (!repeated) {

@@ -4,6 +4,7 @@ import io.tocsin.bus.TelemetryJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
@@ -41,6 +42,23 @@ final class FactText {
         return Text.clean(text.toString());
     }
 
+    /** A series with the first and the last of some of its samples. */
+    static String samples(ScenarioSeries series, int from, int count) {
+        int last = Math.min(from + count, series.samples().size()) - 1;
+        return series.name()
+                + ' '
+                + sample(series.samples().get(from))
+                + (last == from ? "" : " … " + sample(series.samples().get(last)));
+    }
+
+    private static String sample(SeriesNotation.Sample sample) {
+        return switch (sample.kind()) {
+            case VALUE -> Text.number(sample.value());
+            case GAP -> "_";
+            case STALE -> "stale";
+        };
+    }
+
     private static boolean empty(Object value) {
         return value instanceof JsonObject object && object.isEmpty()
                 || value instanceof JsonArray array && array.isEmpty()
@@ -66,6 +84,8 @@ final class FactText {
                     + ", mean "
                     + Text.number(trend.mean()) + ", " + Text.number(trend.slopePerMinute()) + " a minute, baseline "
                     + Text.number(trend.baselineMean());
+        } else if (fact instanceof Statistics statistics) {
+            return Text.clean(statistics + (statistics.fresh() ? "" : " (no longer fresh)"));
         } else if (fact instanceof Source source) {
             return source(source.name(), source.lastSeen(), source.silent());
         } else if (fact instanceof Topology topology) {

@@ -1,6 +1,7 @@
 package io.tocsin.monitor.scenario;
 
 import io.tocsin.evaluate.rules.RuleAttributes;
+import io.tocsin.evaluate.rules.WindowNeeds;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
@@ -8,6 +9,7 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
 import io.tocsin.model.Transition;
+import io.tocsin.monitor.ClusterMonitor;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -155,6 +157,7 @@ final class FailureExplanation {
         }
         candidates.stream().limit(MAX_RULES).forEach(rule -> why.add(matches(rule)));
         Set<String> facts = new LinkedHashSet<>();
+        candidates.forEach(rule -> facts.addAll(windowsFor(rule, node)));
         candidates.forEach(rule -> facts.addAll(factsFor(rule, node)));
         if (facts.isEmpty()) {
             why.add("no telemetry" + (node == null ? "" : " of " + FactText.value(node)) + " for these rules was sent");
@@ -181,6 +184,27 @@ final class FailureExplanation {
 
     private long fired(RuleInfo rule) {
         return simulator.fired().getOrDefault(rule.ref().name(), 0L);
+    }
+
+    /** The windows and totals that a rule names, a few of each pattern, or that it has none. */
+    private List<String> windowsFor(RuleInfo rule, Object node) {
+        List<String> facts = new ArrayList<>();
+        for (ClusterMonitor monitor : simulator.monitors()) {
+            List<WindowNeeds> patterns =
+                    monitor.session().rules().windowNeeds(rule.ref().name());
+            for (WindowNeeds needs : patterns) {
+                List<String> named = monitor.session()
+                        .lookup()
+                        .windows()
+                        .facts(needs.spec())
+                        .filter(fact -> node == null || fact.node() == null || node.equals(fact.node()))
+                        .limit(Math.max(1, MAX_FACTS / patterns.size()))
+                        .map(FactText::fact)
+                        .toList();
+                facts.addAll(named.isEmpty() ? List.of(Text.clean("no " + needs.spec())) : named);
+            }
+        }
+        return facts;
     }
 
     /** Readings and sources of the types that the text of a rule names. */

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects what the steps of a case changed: since the last expectation, for comparison, and in all, for explanations. */
 final class ObservedChanges {
@@ -192,16 +193,24 @@ final class ObservedChanges {
         private static final int MAX_EVENTS = 5_000;
 
         private final List<TimelineEvent> events = new ArrayList<>();
-        private Scenario.Send repeated;
+        private Scenario.Action repeated;
         private Duration firstSent;
         private Duration lastSent;
         private int timesSent;
         private int leftOut;
 
         void sent(Duration at, Scenario.Send send) {
-            if (send != repeated) {
+            repeat(at, send, send == repeated);
+        }
+
+        void scraped(Duration at, Scenario.Scrape scrape) {
+            repeat(at, scrape, repeated instanceof Scenario.Scrape);
+        }
+
+        private void repeat(Duration at, Scenario.Action action, boolean again) {
+            if (!again) {
                 endRepetition();
-                repeated = send;
+                repeated = action;
                 firstSent = at;
                 timesSent = 0;
             }
@@ -258,12 +267,13 @@ final class ObservedChanges {
             if (repeated == null) {
                 return;
             }
-            Scenario.Send send = repeated;
+            Scenario.Action action = repeated;
             repeated = null;
             String repetition = timesSent == 1 ? "" : "  ×" + timesSent + " until " + Text.duration(lastSent);
-            for (ScenarioMessage message : send.messages()) {
-                add(new TimelineEvent(firstSent, "telemetry", FactText.message(message.json()) + repetition, 0));
-            }
+            Stream<String> texts = action instanceof Scenario.Scrape scrape
+                    ? scrape.series().stream().map(series -> FactText.samples(series, scrape.interval(), timesSent))
+                    : ((Scenario.Send) action).messages().stream().map(message -> FactText.message(message.json()));
+            texts.forEach(text -> add(new TimelineEvent(firstSent, "telemetry", text + repetition, 0)));
         }
 
         List<TimelineEvent> events() {

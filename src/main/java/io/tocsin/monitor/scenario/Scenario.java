@@ -69,6 +69,13 @@ public record Scenario(String file, String description, List<Case> cases) {
     record Send(List<ScenarioMessage> messages) implements Action {}
 
     /**
+     * Takes a sample of each series of the case.
+     *
+     * @param interval the number of the sample, from 0
+     */
+    record Scrape(List<ScenarioSeries> series, int interval) implements Action {}
+
+    /**
      * Acknowledges the only open alert that matches.
      *
      * @param match fields of the alert

@@ -29,7 +29,7 @@ public final class ScenarioReader {
 
     private static final Set<String> FILE_KEYS = ordered("description", "cases");
     private static final Set<String> CASE_KEYS =
-            ordered("name", "clusters", "maintenance", "oncall", "pagerduty", "timeline");
+            ordered("name", "clusters", "maintenance", "oncall", "pagerduty", "interval", "series", "timeline");
     private static final Set<String> CLUSTER_KEYS = ordered("nodes", "quorum");
 
     private final ScenarioProblems problems;

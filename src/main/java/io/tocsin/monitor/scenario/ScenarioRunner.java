@@ -194,6 +194,9 @@ public final class ScenarioRunner {
         if (action.action() instanceof Scenario.Send send) {
             observed.timeline().sent(action.at(), send);
             simulator.send(send);
+        } else if (action.action() instanceof Scenario.Scrape scrape) {
+            observed.timeline().scraped(action.at(), scrape);
+            simulator.scrape(scrape);
         } else if (action.action() instanceof Scenario.Acknowledge ack) {
             return command(
                     observed,

@@ -50,6 +50,7 @@ final class ScenarioSimulator implements AutoCloseable {
     private final Set<String> actions;
     private final List<Silence> silences = new ArrayList<>();
     private final List<Takeover> takeovers = new ArrayList<>();
+    private SimulatedScraper scraper = new SimulatedScraper();
     private Instant now = BEGIN;
 
     /**
@@ -154,9 +155,16 @@ final class ScenarioSimulator implements AutoCloseable {
     }
 
     void send(Scenario.Send send) {
+        put(send.messages().stream().map(message -> message.at(now)).toList());
+    }
+
+    void scrape(Scenario.Scrape scrape) {
+        put(scraper.readings(scrape, now));
+    }
+
+    private void put(List<Telemetry> all) {
         Map<String, List<Telemetry>> byCluster = new LinkedHashMap<>();
-        for (ScenarioMessage message : send.messages()) {
-            Telemetry telemetry = message.at(now);
+        for (Telemetry telemetry : all) {
             byCluster
                     .computeIfAbsent(telemetry.cluster(), name -> new ArrayList<>())
                     .add(telemetry);
@@ -212,6 +220,7 @@ final class ScenarioSimulator implements AutoCloseable {
 
     /** Ends all clusters as a crash does, then opens them from what was committed. */
     void restart() {
+        scraper = new SimulatedScraper();
         clusters.values().forEach(ClusterSimulator::close);
         clusters.forEach(this::open);
     }

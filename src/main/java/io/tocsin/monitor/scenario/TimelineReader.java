@@ -86,6 +86,8 @@ final class TimelineReader {
                     "timeline: has " + actions.size() + " messages and other steps",
                     "at most " + MAX_ACTIONS + " are allowed");
         }
+        // the samples of an instant come before its entries
+        actions.addAll(0, new SeriesReader(problems).scrapes(oneCase, last));
         actions.sort(Comparator.comparing(Scenario.TimedAction::at));
         return List.copyOf(actions);
     }

@@ -7,6 +7,7 @@
  * <ul>
  *   <li>{@link ScenarioReader} reads the keys of a file, {@link TimelineReader} its timeline, and
  *       {@link ExpectationReader} what it expects.
+ *   <li>{@link SeriesReader} reads the series of a case, and {@link SimulatedScraper} makes readings of their samples.
  *   <li>{@link FailureExplanation} words the reason of a failure.
  * </ul>
  */
