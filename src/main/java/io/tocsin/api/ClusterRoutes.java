@@ -43,7 +43,7 @@ final class ClusterRoutes {
                 HttpRoute.get("/api/v1/clusters/:cluster/history", Access.VIEWER, this::history)
                         .parameters("since"),
                 HttpRoute.get("/api/v1/series", Access.VIEWER, this::series)
-                        .parameters("cluster", "node", "type", "since", "limit", "cursor"),
+                        .parameters("cluster", "node", "type", "alert_id", "since", "limit", "cursor"),
                 HttpRoute.get("/api/v1/members", Access.VIEWER, ctx -> Responses.send(ctx, members.get())),
                 HttpRoute.get("/api/v1/targets", Access.VIEWER, ctx -> Responses.send(ctx, targets.get())));
     }
@@ -71,13 +71,16 @@ final class ClusterRoutes {
         if (cursor != null && !SERIES_CURSOR.matcher(cursor).matches()) {
             throw RequestParameters.wrongCursor(cursor);
         }
-        Query<String> query = Query.series(
-                parameters.text("cluster"),
-                parameters.text("node"),
-                parameters.text("type"),
-                since(parameters),
-                parameters.number("limit", 100, 1, 1000),
-                cursor == null ? "" : cursor);
+        String alertId = parameters.text("alert_id");
+        Query<String> query = alertId != null
+                ? Query.windowsOfAlert(parameters.text("cluster"), alertId, since(parameters))
+                : Query.series(
+                        parameters.text("cluster"),
+                        parameters.text("node"),
+                        parameters.text("type"),
+                        since(parameters),
+                        parameters.number("limit", 100, 1, 1000),
+                        cursor == null ? "" : cursor);
         Responses.send(ctx, queries.ask(query).map(Buffer::buffer));
     }
 

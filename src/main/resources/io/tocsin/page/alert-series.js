@@ -13,6 +13,13 @@ export function seriesAround(alert) {
   return cachedGet(`/api/v1/series?${query}`, REFRESH_MS);
 }
 
+/** The charts of the windows and totals that an alert rests on, the one with its limit first. */
+export function windowsOf(alert) {
+  const { data } = cachedGet(`/api/v1/series?${new URLSearchParams({ cluster: alert.cluster, alert_id: alert.id })}`, REFRESH_MS);
+  return (data?.series ?? []).filter(({ type, points }) => /^(window|total|finding)$/.test(type) && points.length)
+    .sort((a, b) => b.limits.length - a.limits.length);
+}
+
 /**
  * The series that matches the alert best: by the rules that set its limits, by its name, or by the alert's value. Null if
  * no match is certain.

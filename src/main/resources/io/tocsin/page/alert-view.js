@@ -10,7 +10,7 @@ import { hasCause, isSilenced, startedAt } from './alert-filter.js';
 import { reasons, routing, suppressions } from './alert-reasons.js';
 import { actionButtons, actionError, alertClasses, alertFlags, escalationText, headline, limitText, messageWhenFired, severityLabel } from './alert-row.js';
 import { whatToDo } from './alert-runbook.js';
-import { limitsFor, matchingSeries, seriesAround } from './alert-series.js';
+import { limitsFor, matchingSeries, seriesAround, windowsOf } from './alert-series.js';
 import { isRecovery, timeline, whoKnows } from './alert-timeline.js';
 import { seriesTitle } from './cluster-charts.js';
 import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime } from './format.js';
@@ -45,7 +45,7 @@ export function view() {
   return html`<article class="alert-view ${alertClasses(alert)}">
     ${header(alert)}
     ${output(alert)}
-    ${chart(alert)}
+    ${charts(alert)}
     <div class="columns">
       <div class="stack"><section class="panel pad" aria-labelledby="knows-title"><h2 id="knows-title">Who knows</h2>
         ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${consequences(alert)}</div>
@@ -173,26 +173,30 @@ function silencing(alert) {
   return silenceForm(key, [['this alert', matchersOf(alert)], ...node]);
 }
 
-/** The last hour of the alert's reading with its limits; nothing without a matching series. */
-function chart(alert) {
+/** The last hour of the alert's windows and totals, and of its reading. The limit of a window is none of its readings. */
+function charts(alert) {
+  const windows = windowsOf(alert);
   const { data } = seriesAround(alert);
-  const series = data ? matchingSeries(alert, data.series) : null;
-  if (!series?.points.length) return nothing;
+  const ofGroup = windows.length && windows.every(({ type }) => type !== 'window');
+  const series = data && !ofGroup ? matchingSeries(alert, data.series) : null;
+  const all = windows.map((each) => [each, ...windowTitle(each), each.limits]);
+  if (series?.points.length) {
+    const name = [seriesTitle(series), series.key.percentile].filter(Boolean).join(' ');
+    all.push([series, name, [series.node ?? alert.cluster, series.unit], windows.length ? [] : limitsFor(alert, series)]);
+  }
+  const from = Math.max(serverNow() - HOUR_MS, Math.min(Date.parse(alert.since) - CHART_LEAD_MS, ...all.map(([each]) => each.points[0][0])));
   const events = [[alert.fired_at, 'fired'], [alert.acknowledged_at, 'acknowledged'], [alert.resolved_at, 'resolved']]
     .filter(([at]) => at).map(([at, text]) => ({ at: Date.parse(at), text }));
-  const name = [seriesTitle(series), series.key.percentile].filter(Boolean).join(' ');
-  const chartData = {
-    lines: [{ name, points: series.points, strong: true }],
-    limits: limitsFor(alert, series),
-    events,
-    unit: series.unit,
-    to: serverNow(),
-    from: Math.max(serverNow() - HOUR_MS, Math.min(series.points[0][0], Date.parse(alert.since) - CHART_LEAD_MS)),
-    height: 190,
-  };
-  return html`<section class="panel pad" aria-labelledby="chart-title"><h2 id="chart-title">${name}
-    <span class="small">${series.node ?? alert.cluster}${series.unit ? `, ${series.unit}` : ''}</span></h2>
-    <time-chart class="medium" .data=${chartData}></time-chart></section>`;
+  const [first, ...others] = all.map(([{ points, unit }, name, about, limits], i) => html`<section class="panel pad" aria-labelledby="chart-title${i || ''}">
+    <h2 id="chart-title${i || ''}">${name} <span class="small">${about.filter(Boolean).join(', ')}</span></h2>
+    <time-chart class="medium" .data=${{ lines: [{ name, points, strong: true }], limits, events, unit, from, to: serverNow(), height: 190 }}></time-chart></section>`);
+  return html`${first}${others.length > 1 ? html`<div class="columns">${others}</div>` : others}`;
+}
+
+/** "Increase over 1h" and what it is of; for a value that a rule computes, the name of the rule. */
+function windowTitle({ key, node, labels }) {
+  if (!key.figure) return [capitalize(key.name), []];
+  return [capitalize(humanize(key.figure)) + (key.over && ` over ${key.over}`), [key.name, key.where, node, ...Object.values(labels)]];
 }
 
 /** Type and labels, and the raw documents: those captured for the alert, and the alert itself. */

@@ -165,6 +165,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
                 .with("after", after);
     }
 
+    /** In the form of {@link #series}, the windows and totals that an alert rests on. An older member answers with one series. */
+    public static Query<String> windowsOfAlert(String cluster, String alertId, Duration last) {
+        return series(cluster, null, null, last, 1, "").with("alert_id", alertId);
+    }
+
     /**
      * Why a rule has no finding.
      *

@@ -98,14 +98,35 @@ final class SeriesChart {
     void addLimit(Standing standing) {
         String rule = standing.rule().name();
         if (limits.size() < MAX_LIMITS || limits.containsKey(rule)) {
-            limits.put(
-                    rule,
-                    new JsonObject()
-                            .put("rule", rule)
-                            .put("limit", standing.finding().limit())
-                            .put("limit_type", wire(standing.finding().limitType()))
-                            .put("severity", wire(standing.finding().severity())));
+            limits.put(rule, limit(standing));
         }
+    }
+
+    /** The limit of a finding as JSON. */
+    static JsonObject limit(Standing standing) {
+        return new JsonObject()
+                .put("rule", standing.rule().name())
+                .put("limit", standing.finding().limit())
+                .put("limit_type", wire(standing.finding().limitType()))
+                .put("severity", wire(standing.finding().severity()));
+    }
+
+    /**
+     * The figures in the slots of a chart as JSON, each with its time.
+     *
+     * @param times when the sample of each slot was taken, in milliseconds since 1970
+     * @param oldest the earliest time to include
+     * @param sample the number of the latest sample
+     */
+    static JsonArray points(double[] figures, long[] times, long oldest, long sample) {
+        JsonArray points = new JsonArray();
+        for (long one = Math.max(0, sample - figures.length + 1); one <= sample; one++) {
+            int slot = (int) (one % figures.length);
+            if (Double.isFinite(figures[slot]) && times[slot] >= oldest) {
+                points.add(new JsonArray().add(times[slot]).add(figures[slot]));
+            }
+        }
+        return points;
     }
 
     private static String wire(Wire word) {
@@ -122,28 +143,15 @@ final class SeriesChart {
 
     /** An immutable copy of a chart. */
     record Snapshot(Reading latest, double[] figures, JsonObject[] limits) {
-        /**
-         * The chart as JSON.
-         *
-         * @param times when the sample of each slot was taken, in milliseconds since 1970
-         * @param oldest the earliest time to include
-         * @param sample the number of the latest sample
-         */
+        /** The chart as JSON, with the arguments of {@link #points}. */
         JsonObject json(long[] times, long oldest, long sample) {
-            JsonArray points = new JsonArray();
-            for (long one = Math.max(0, sample - figures.length + 1); one <= sample; one++) {
-                int slot = (int) (one % figures.length);
-                if (!Double.isNaN(figures[slot]) && times[slot] >= oldest) {
-                    points.add(new JsonArray().add(times[slot]).add(figures[slot]));
-                }
-            }
             return new JsonObject()
                     .put("type", latest.type())
                     .put("node", latest.node())
                     .put("key", key(latest))
                     .put("labels", new TreeMap<String, Object>(latest.labels()))
                     .put("unit", unit(latest))
-                    .put("points", points)
+                    .put("points", points(figures, times, oldest, sample))
                     .put("limits", new JsonArray(List.of(limits)));
         }
     }

@@ -31,12 +31,14 @@ final class SeriesCharts {
     private final Map<String, SeriesChart> charts = new HashMap<>();
     private final long[] sampleTimes = new long[SLOTS];
     private final ChartLimit limit;
+    private final WindowCharts windows;
     private String ruleHash = "";
     private long sample = -1;
     private long seriesWithoutChart;
 
     SeriesCharts(ChartLimit limit) {
         this.limit = limit;
+        this.windows = new WindowCharts(limit);
     }
 
     /** Adds the present readings and the limits in the present findings. */
@@ -56,6 +58,7 @@ final class SeriesCharts {
                 limit.release(1);
             }
         }
+        windows.sample(monitor, sample);
         if (sample % SCAN_EVERY == 0 || monitor.session().size() <= SMALL_CLUSTER) {
             seriesWithoutChart = 0;
             lookup.each(this::addChart);
@@ -152,15 +155,21 @@ final class SeriesCharts {
     void close() {
         limit.release(charts.size());
         charts.clear();
+        windows.close();
         seriesWithoutChart = 0;
     }
 
     /**
      * Copies a page of charts. The returned supplier encodes it and may be called on any thread.
      *
-     * @param request {@code {node?, type?, since_ms, after?, limit}}
+     * @param request {@code {node?, type?, since_ms, after?, limit}}, or {@code {alert_id, since_ms}}
      */
     Supplier<JsonObject> page(JsonObject request, Instant now) {
+        long oldest = now.toEpochMilli() - request.getLong("since_ms");
+        if (request.getString("alert_id") != null) {
+            JsonArray ofAlert = windows.json(request.getString("alert_id"), sampleTimes, oldest, sample);
+            return () -> new JsonObject().put("series", ofAlert).putNull("next_cursor");
+        }
         String node = request.getString("node");
         String type = request.getString("type");
         String after = request.getString("after", "");
@@ -180,7 +189,6 @@ final class SeriesCharts {
                 .toList();
         long[] times = sampleTimes.clone();
         long last = sample;
-        long oldest = now.toEpochMilli() - request.getLong("since_ms");
         return () -> {
             JsonArray series = new JsonArray();
             page.forEach(chart -> series.add(chart.json(times, oldest, last)));
