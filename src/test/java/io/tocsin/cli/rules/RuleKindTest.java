@@ -130,9 +130,25 @@ class RuleKindTest {
             scenarios.add(rule.scenario());
         }
         try (Stream<Path> files = Files.list(COOKBOOK)) {
-            assertThat(files).hasSize(2 * cookbook.size());
+            assertThat(files.filter(Files::isRegularFile)).hasSize(2 * cookbook.size());
         }
         List<Object> result = test(rules, scenarios);
+        assertThat(result.get(0)).as("%s", result.get(1)).isEqualTo(0);
+    }
+
+    @Test
+    void examplesOfWindowsPassCheckAndTestsBesideTheShippedRules() throws Exception {
+        copyShipped("");
+        Path windows = Files.createDirectory(rules.resolve("windows"));
+        String guide = Files.readString(Path.of("docs/guides/windows.md"));
+        try (Stream<Path> files = Files.list(COOKBOOK.resolve("windows"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, windows.resolve(file.getFileName()));
+                assertThat(guide).contains(file.getFileName().toString().replace(".scenario.yaml", ".drl"));
+            }
+        }
+        assertThat(RuleCheck.check(rules, false).problems()).isEmpty();
+        List<Object> result = test(rules, List.of(windows));
         assertThat(result.get(0)).as("%s", result.get(1)).isEqualTo(0);
     }
 
