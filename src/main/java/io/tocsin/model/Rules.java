@@ -315,25 +315,20 @@ public final class Rules {
      * A label of a window or total; empty if it has none. {@code node} is its field where it has no such label, and a window also
      * has the {@code cluster}, {@code check} and {@code operation} of its series, as in {@code where}.
      */
-    public static String label(Statistics fact, String name) {
-        String own = fact.labels().get(name);
+    public static String label(Statistics windowOrTotal, String name) {
+        String own = windowOrTotal.labels().get(name);
         if (own != null) {
             return own;
         }
         if (name.equals("node")) {
-            return given(fact.node(), "");
+            return given(windowOrTotal.node(), "");
         }
-        return fact instanceof Window ? SeriesNames.field(fact.key(), name) : "";
+        return windowOrTotal instanceof Window ? SeriesNames.field(windowOrTotal.key(), name) : "";
     }
 
     /** A label of a node or check; {@code node} is its field where it has no such label. Empty if it has none. */
     public static String label(Source source, String name) {
         return source.labels().getOrDefault(name, name.equals("node") ? given(source.node(), "") : "");
-    }
-
-    /** A label of a window or total; {@code node} is its field where it has no such label. Empty if it has none. */
-    public static String label(Statistics windowOrTotal, String name) {
-        return windowOrTotal.labels().getOrDefault(name, name.equals("node") ? given(windowOrTotal.node(), "") : "");
     }
 
     /**
@@ -367,8 +362,8 @@ public final class Rules {
     }
 
     /** The same for the series of a window, or the group of a total. */
-    public static String whichSeries(Statistics fact) {
-        return whichSeries(fact.labels(), fact.node());
+    public static String whichSeries(Statistics windowOrTotal) {
+        return whichSeries(windowOrTotal.labels(), windowOrTotal.node());
     }
 
     private static String whichSeries(Map<String, String> all, String node) {

@@ -20,6 +20,12 @@ export function windowsOf(alert) {
     .sort((a, b) => b.limits.length - a.limits.length);
 }
 
+/** The readings that one of these windows sums up, if they are a metric. */
+export function seriesOfWindow(windows, allSeries) {
+  const name = ({ node, key, labels }) => JSON.stringify([node, key.name, labels]);
+  return allSeries.find((series) => windows.some((each) => each.type === 'window' && name(each) === name(series)));
+}
+
 /**
  * The series that matches the alert best: by the rules that set its limits, by its name, or by the alert's value. Null if
  * no match is certain.

@@ -10,7 +10,7 @@ import { hasCause, isSilenced, startedAt } from './alert-filter.js';
 import { reasons, routing, suppressions } from './alert-reasons.js';
 import { actionButtons, actionError, alertClasses, alertFlags, escalationText, headline, limitText, messageWhenFired, severityLabel } from './alert-row.js';
 import { whatToDo } from './alert-runbook.js';
-import { limitsFor, matchingSeries, seriesAround, windowsOf } from './alert-series.js';
+import { limitsFor, matchingSeries, seriesAround, seriesOfWindow, windowsOf } from './alert-series.js';
 import { isRecovery, timeline, whoKnows } from './alert-timeline.js';
 import { seriesTitle } from './cluster-charts.js';
 import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime } from './format.js';
@@ -177,8 +177,7 @@ function silencing(alert) {
 function charts(alert) {
   const windows = windowsOf(alert);
   const { data } = seriesAround(alert);
-  const ofGroup = windows.length && windows.every(({ type }) => type !== 'window');
-  const series = data && !ofGroup ? matchingSeries(alert, data.series) : null;
+  const series = data && (windows.length ? seriesOfWindow(windows, data.series) : matchingSeries(alert, data.series));
   const all = windows.map((each) => [each, ...windowTitle(each), each.limits]);
   if (series?.points.length) {
     const name = [seriesTitle(series), series.key.percentile].filter(Boolean).join(' ');
@@ -190,7 +189,7 @@ function charts(alert) {
   const [first, ...others] = all.map(([{ points, unit }, name, about, limits], i) => html`<section class="panel pad" aria-labelledby="chart-title${i || ''}">
     <h2 id="chart-title${i || ''}">${name} <span class="small">${about.filter(Boolean).join(', ')}</span></h2>
     <time-chart class="medium" .data=${{ lines: [{ name, points, strong: true }], limits, events, unit, from, to: serverNow(), height: 190 }}></time-chart></section>`);
-  return html`${first}${others.length > 1 ? html`<div class="columns">${others}</div>` : others}`;
+  return html`${first}${others.length > 1 ? html`<div class="charts">${others}</div>` : others}`;
 }
 
 /** "Increase over 1h" and what it is of; for a value that a rule computes, the name of the rule. */

@@ -173,7 +173,7 @@ public final class LimitGroup {
         // a series about the whole cluster has no node; only * fits it
         return rows.first(
                 Objects.requireNonNullElse(node, ""),
-                labelled ? row -> row.labels().compiled().matches(labels) : row -> true);
+                labelled ? row -> row.labels().fit().test(labels) : row -> true);
     }
 
     /**

@@ -1,9 +1,12 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.model.BoundedRegex;
 import io.tocsin.model.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,7 +27,22 @@ public final class MatcherList {
         return parse(text, (matcher, quoted) -> {});
     }
 
-    /** The same, and shows each matcher to a reviewer, with whether its value is in quotes. */
+    /**
+     * Tests whether labels, given by their names, satisfy all matchers.
+     *
+     * @throws IllegalArgumentException if an expression is invalid
+     */
+    static Predicate<UnaryOperator<String>> compile(List<LabelMatcher> matchers) {
+        Predicate<UnaryOperator<String>> all = labels -> true;
+        for (LabelMatcher matcher : matchers) {
+            Predicate<String> value =
+                    matcher.isRegex() ? BoundedRegex.compile(matcher.value())::matches : matcher.value()::equals;
+            all = all.and(labels -> value.test(labels.apply(matcher.name())) == matcher.isEqual());
+        }
+        return all;
+    }
+
+    /** Reads them as {@link #parse(String)} does, and shows each matcher to a reviewer, with whether its value is in quotes. */
     static List<LabelMatcher> parse(String text, BiConsumer<LabelMatcher, Boolean> review) {
         if (text.replaceAll("\"(?:[^\"\\\\]|\\\\.)*+\"", "\"\"").matches(".*[=~]\\s*['‘’“”„].*")) {
             throw new IllegalArgumentException("a value is in single or typographic quotes; write \" or no quotes");

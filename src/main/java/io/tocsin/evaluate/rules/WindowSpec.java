@@ -1,6 +1,5 @@
 package io.tocsin.evaluate.rules;
 
-import io.tocsin.model.BoundedRegex;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.LatencyMetric;
@@ -12,10 +11,10 @@ import io.tocsin.model.Text;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Total;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -73,13 +72,8 @@ public record WindowSpec(boolean total, String metric, String where, String by, 
      * @throws IllegalArgumentException if a matcher or its expression is invalid
      */
     public Predicate<Reading> selector() {
-        List<Predicate<Reading>> tests = new ArrayList<>();
-        for (LabelMatcher matcher : matchers()) {
-            Predicate<String> value =
-                    matcher.isRegex() ? BoundedRegex.compile(matcher.value())::matches : matcher.value()::equals;
-            tests.add(reading -> value.test(label(reading, matcher.name())) == matcher.isEqual());
-        }
-        return tests.stream().reduce(reading -> true, Predicate::and);
+        Predicate<UnaryOperator<String>> fit = MatcherList.compile(matchers());
+        return reading -> fit.test(name -> label(reading, name));
     }
 
     /**

@@ -84,7 +84,7 @@ class LimitProperties {
     }
 
     private static String table(Random random) {
-        StringBuilder table = new StringBuilder(String.join(",", LimitTable.COLUMNS)).append('\n');
+        StringBuilder table = new StringBuilder(String.join(",", LimitColumns.REQUIRED)).append('\n');
         table.append("always,n,max,1,,,info,none: there is always a row\n");
         for (int i = 0; i < 14; i++) {
             boolean max = random.nextBoolean();

@@ -228,7 +228,8 @@ class RouteFilesTest {
 
     @Test
     void listOfNodesInALimitTableIsWarnedOf() {
-        String text = String.join(",", LimitTable.COLUMNS) + "\nqueue_depth,db-1 db-2,max,5,,,warning,none: a test\n";
+        String text =
+                String.join(",", LimitColumns.REQUIRED) + "\nqueue_depth,db-1 db-2,max,5,,,warning,none: a test\n";
         assertThat(new LimitTable("l.csv", text).problems())
                 .singleElement()
                 .asString()
@@ -254,7 +255,7 @@ class RouteFilesTest {
 
     @Test
     void limitTableIsNoneEvenAmongTheRoutes() {
-        assertThat(RouteFiles.isTable("routing/l.csv", String.join(",", LimitTable.COLUMNS)))
+        assertThat(RouteFiles.isTable("routing/l.csv", String.join(",", LimitColumns.REQUIRED)))
                 .isFalse();
         assertThat(RouteFiles.isTable("routing/t.csv", "labels,receiver")).isTrue();
         assertThat(RouteFiles.isTable("threshold/l.csv", "metrc,node")).isFalse();
