@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PromtoolComparisonTest {
     private static final Path COOKBOOK = Path.of("docs/cookbook/windows");
     private static final String HTTP = "http_requests_total";
-    private static final String RPC = "rpc_requests_total";
     private static final int SEEDS = Integer.getInteger("tocsin.seeds", 2);
 
     private static final String RULES = """
@@ -96,16 +95,21 @@ class PromtoolComparisonTest {
         try (Stream<Path> files = Files.list(COOKBOOK)) {
             for (Path file :
                     files.filter(one -> one.toString().endsWith(".drl")).toList()) {
-                // the three rules of the burn rate are levels of one alert, and are compared one by one
-                texts.put(
-                        file.getFileName().toString(),
-                        Files.readString(file)
-                                .replaceFirst("error_budget_burn", "burn_fast")
-                                .replaceFirst("error_budget_burn", "burn_steady")
-                                .replaceFirst("error_budget_burn", "burn_slow"));
+                texts.put(file.getFileName().toString(), separateBurnRates(Files.readString(file)));
             }
         }
         rules = RuleSet.of(texts);
+    }
+
+    /** The three rules of the burn rate are levels of one alert. To be compared one by one, each gets its own type and metric. */
+    private static String separateBurnRates(String drl) {
+        String separate = drl;
+        for (String type : List.of("burn_fast", "burn_steady", "burn_slow")) {
+            int end = separate.indexOf("error_budget_burn") + 1;
+            separate = separate.substring(0, end).replace("rpc_requests", type) + separate.substring(end);
+            separate = separate.replaceFirst("error_budget_burn", type);
+        }
+        return separate;
     }
 
     @AfterAll
@@ -126,9 +130,9 @@ class PromtoolComparisonTest {
                         10,
                         400,
                         all -> requests(all, HTTP, 45, 20, 250)),
-                burn("burn_fast", "1h", "5m", 14.4, 120, 30, all -> requests(all, RPC, 100, 20, 200)),
-                burn("burn_steady", "6h", "30m", 6, 720, 180, all -> requests(all, RPC, 100, 20, 80)),
-                burn("burn_slow", "3d", "6h", 1, 8640, 2160, all -> requests(all, RPC, 100, 20, 15)),
+                burn("burn_fast", "1h", "5m", 14.4, 120, 200),
+                burn("burn_steady", "6h", "30m", 6, 720, 80),
+                burn("burn_slow", "3d", "6h", 1, 8640, 15),
                 new Recipe(
                         "crash_loop",
                         "round(increase(" + restarts + "[1h])) > 3",
@@ -183,16 +187,11 @@ class PromtoolComparisonTest {
                 .formatted(period, limit, metric);
     }
 
-    private static Recipe burn(
-            String type,
-            String over,
-            String lately,
-            double factor,
-            int step,
-            int interval,
-            Consumer<GeneratedSeries> series) {
-        String promql = errors(RPC, over, factor / 1000) + " and " + errors(RPC, lately, factor / 1000);
-        return new Recipe(type, promql, "0s", "service", step, interval, 500, series);
+    private static Recipe burn(String type, String over, String lately, double factor, int step, int failing) {
+        String metric = type + "_total";
+        String promql = errors(metric, over, factor / 1000) + " and " + errors(metric, lately, factor / 1000);
+        return new Recipe(
+                type, promql, "0s", "service", step, step / 4, 500, all -> requests(all, metric, 100, 20, failing));
     }
 
     private static String others(String function) {
