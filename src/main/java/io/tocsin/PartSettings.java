@@ -52,12 +52,12 @@ final class PartSettings {
                 all.telemetry().infoLabels());
         return new CollectSettings(
                 all.host(),
-                all.httpIntake(),
-                all.busIntake(),
+                new CollectSettings.Intake(all.httpIntake(), all.busIntake()),
                 all.probes(),
                 all.sources(),
                 all.proxies(),
                 limits,
-                all.telemetry().maxSeries());
+                all.telemetry().maxSeries(),
+                !all.origin().hasLeftOutAnyOf("collect"));
     }
 }

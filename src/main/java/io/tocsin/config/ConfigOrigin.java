@@ -88,6 +88,11 @@ public final class ConfigOrigin {
         return leftOut.stream().anyMatch(part -> (key + ".").startsWith(part + "."));
     }
 
+    /** Whether the start has left out a section such as {@code collect}, or anything in it, for a mistake. */
+    public boolean hasLeftOutAnyOf(String section) {
+        return leftOut.stream().anyMatch(part -> (part + ".").startsWith(section + "."));
+    }
+
     /** Whether the file has another content than the settings were read from. */
     public boolean isOutdated() {
         return !ConfigFile.hash(source.present()).equals(fileHash);

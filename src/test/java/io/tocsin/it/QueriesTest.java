@@ -140,6 +140,29 @@ class QueriesTest {
         assertThat(tocsin.http().alerts("&alert_type=lag_high")).hasSize(1);
     }
 
+    @Test
+    void queryThatAStartLeavesOutForAMistakeIsNotRemoved() throws IOException {
+        server.answer("lag", vector("12"));
+        start(rules("absence/query", "routing/log"));
+        awaitOpen("lag_high /lag");
+        tocsin.stop();
+
+        String other = "other: {url: '%s', expr: other, every: 5s}, ".formatted(server.url());
+        tocsin.config(config("lag", "lag").replace("expr:", "exrp:").replace("lag: {", other + "lag: {"));
+        tocsin.start();
+        awaitRuns("other", 4);
+        assertThat(subjects(OPEN)).contains("lag_high /lag");
+
+        reload("collect: {}\n");
+        awaitOpen();
+        assertThat(tocsin.output()).contains("query lag was removed");
+    }
+
+    private void awaitRuns(String expression, int more) {
+        int before = server.requests(expression).size();
+        tocsin.skipping(600).until(() -> server.requests(expression).size() >= before + more);
+    }
+
     private JsonObject alert(String type) {
         return tocsin.http().alerts("&alert_type=" + type).get(0);
     }

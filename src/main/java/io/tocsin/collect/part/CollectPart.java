@@ -156,8 +156,9 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                 () -> ownership.owns(Membership.CLUSTER));
         verticles.deploy(checkInWatch);
         List<Protocol> protocols = new ArrayList<>();
-        if (settings.httpIntake().enabled()) {
-            TelemetryProtocol telemetry = new TelemetryProtocol(vertx, settings.httpIntake(), limits, context);
+        if (settings.intake().http().enabled()) {
+            TelemetryProtocol telemetry =
+                    new TelemetryProtocol(vertx, settings.intake().http(), limits, context);
             if (ownership.self() != null) {
                 verticles.deploy(telemetry.forwarder(ownership.self(), ownership::ownerOf));
             }
@@ -168,7 +169,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                     vertx,
                     settings.sources().alertmanager().heartbeats(),
                     settings.sources().mapping(),
-                    settings.httpIntake().maxBody(),
+                    settings.intake().http().maxBody(),
                     limits,
                     context));
         }
@@ -187,7 +188,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     /** Starts the sources that read the event bus, probe, scrape, query and sample this host. */
     private void startSources(CollectSettings settings) throws StartFailure {
         DocumentStore scrapeJobs = services.scrapeJobs();
-        if (settings.busIntake().enabled()) {
+        if (settings.intake().bus().enabled()) {
             verticles.deploy(new BusIntakeVerticle(limits, context));
         }
         verticles.deploy(new CaptureVerticle(context));
@@ -225,7 +226,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         connect(next.proxies());
         applyProbes(next.probes());
         Deployments.await(scraper.replace(next.sources().scrape(), connector), "scrape jobs");
-        Deployments.await(queries.replace(next.sources().queries(), connector), "queries");
+        Deployments.await(queries.replace(next.sources().queries(), next.complete(), connector), "queries");
     }
 
     /** Stops the sources that have started, in the reverse order. */
@@ -243,6 +244,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                 problem -> services.problems().accept("queries", problem));
         queries = new QueryVerticle(
                 settings.sources().queries(),
+                settings.complete(),
                 settings.sources().mapping(),
                 limits.infoLabels(),
                 context,

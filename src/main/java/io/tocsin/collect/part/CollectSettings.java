@@ -13,20 +13,29 @@ import java.util.List;
  * The part of the configuration that the collectors read.
  *
  * @param host the sampling of this host, and the names of its cluster and node
- * @param httpIntake telemetry that arrives over HTTP
- * @param busIntake telemetry that arrives on the event bus
+ * @param intake how telemetry in Tocsin's own format arrives
  * @param probes the checks that Tocsin runs itself
  * @param sources scrape jobs, check-ins and the protocols of other systems
  * @param proxies through which probes and scrapes connect
  * @param limits what a message may contain, and its default time to live
  * @param maxSeries the most series that all sources together may have
+ * @param complete false if the start has left something out for a mistake, so that a missing source may not have been removed
  */
 public record CollectSettings(
         HostSettings host,
-        HttpIntakeSettings httpIntake,
-        BusIntakeSettings busIntake,
+        Intake intake,
         List<ProbeSettings> probes,
         SourceSettings sources,
         ProxySettings proxies,
         Limits limits,
-        int maxSeries) {}
+        int maxSeries,
+        boolean complete) {
+
+    /**
+     * The ways in for Tocsin's own format.
+     *
+     * @param http telemetry that arrives over HTTP
+     * @param bus telemetry that arrives on the event bus
+     */
+    public record Intake(HttpIntakeSettings http, BusIntakeSettings bus) {}
+}

@@ -56,6 +56,7 @@ public final class QueryVerticle extends VerticleBase {
     private Connector connector;
     private QueryClient client;
     private Runnable cancelReview = () -> {};
+    private boolean complete;
     private boolean searchDue = true;
     private boolean searching;
     private boolean stopped;
@@ -74,6 +75,7 @@ public final class QueryVerticle extends VerticleBase {
     /**
      * For all queries.
      *
+     * @param complete false if a mistake in the configuration may hide further queries; a stored one then does not count as removed
      * @param mapping which labels name the cluster and the node
      * @param infoLabels the labels that distinguish no series
      * @param connector reaches the servers
@@ -81,6 +83,7 @@ public final class QueryVerticle extends VerticleBase {
      */
     public QueryVerticle(
             List<QuerySettings> settings,
+            boolean complete,
             MappingSettings mapping,
             Set<String> infoLabels,
             CollectorContext collector,
@@ -88,6 +91,7 @@ public final class QueryVerticle extends VerticleBase {
             DocumentStore documents,
             Members members) {
         this.settings = List.copyOf(settings);
+        this.complete = complete;
         this.mapper = new ResultMapper(mapping, infoLabels);
         this.collector = collector;
         this.connector = connector;
@@ -117,9 +121,10 @@ public final class QueryVerticle extends VerticleBase {
      * Runs other queries from now on. One with the same settings is not touched, a changed one goes on with its series, and those of
      * a removed one end. Any thread, once the verticle runs.
      *
+     * @param allOfThem as {@code complete} of the constructor
      * @param reaching another connector than before has all servers reached anew
      */
-    public Future<Void> replace(List<QuerySettings> others, Connector reaching) {
+    public Future<Void> replace(List<QuerySettings> others, boolean allOfThem, Connector reaching) {
         Promise<Void> replaced = Promise.promise();
         context.runOnContext(turn -> {
             if (reaching != connector) {
@@ -128,6 +133,7 @@ public final class QueryVerticle extends VerticleBase {
             }
             searchDue |= !settings.equals(others);
             settings = List.copyOf(others);
+            complete = allOfThem;
             review();
             replaced.complete();
         });
@@ -169,7 +175,7 @@ public final class QueryVerticle extends VerticleBase {
                 .filter(query -> suspended == null && members.isPlacedHere().test(query.server()))
                 .toList());
         endOthers();
-        if (searchDue && !searching) {
+        if (searchDue && complete && !searching) {
             searchRemoved();
         }
         cancelReview.run();

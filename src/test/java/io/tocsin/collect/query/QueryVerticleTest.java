@@ -128,6 +128,7 @@ class QueryVerticleTest {
         var members = new QueryVerticle.Members(null, any -> placedHere, () -> older, problems::add);
         verticle = new QueryVerticle(
                 settings(queries),
+                true,
                 MappingSettings.DEFAULT,
                 Set.of("version"),
                 router.collector,
