@@ -237,6 +237,10 @@ final class SessionFacts {
         if (restored.check != null) {
             restored.lastReport = Math.max(restored.lastReport, restored.check.lastSeen);
         }
+        // a query has no source that would tell, and ends its series itself
+        if (reading.head().isQueried()) {
+            restored.lastReport = Math.max(restored.lastReport, now.toEpochMilli());
+        }
         sources.startGrace(restored, now);
         restored.expiry = expiries.push(removalOf(restored), restored);
     }

@@ -37,7 +37,7 @@ public record Head(
     /** Among the {@link #infoLabels}, but no label: a scrape target only passes the series on, as a Pushgateway does. */
     public static final String RELAYED = "__relayed__";
 
-    /** Among the {@link #infoLabels}, but no label: the reading is the result of a query, and no sign of life of its node. */
+    /** Among the {@link #infoLabels}, but no label: the reading is a result of a query or an alert about one, and no sign of life of its node. */
     public static final String QUERIED = "__queried__";
 
     public Head {

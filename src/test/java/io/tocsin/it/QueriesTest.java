@@ -158,6 +158,25 @@ class QueriesTest {
         assertThat(tocsin.output()).contains("query lag was removed");
     }
 
+    @Test
+    void alertsThatAreOlderThanStaleAfterOutlastARestart() throws IOException {
+        server.answer("lag", vector("node=db-1 12"));
+        server.answer("bad", FakeQueryServer.error(400, "bad_data", "1:4: parse error"));
+        String bad = "bad: {url: '%s', expr: bad, every: 5s}, ".formatted(server.url());
+        tocsin = new LocalAppliance(folder.resolve("tocsin"), rules("absence/query", "routing/log"))
+                .config(config("lag", "lag").replace("lag: {", bad + "lag: {") + "rules: {stale_after: 1m}\n")
+                .withSkips()
+                .start();
+        awaitOpen("lag_high db-1/lag", "query_failed default{query=bad}");
+        awaitRuns("lag", 14);
+
+        tocsin.stop();
+        tocsin.start();
+        awaitRuns("lag", 3);
+        assertThat(subjects("&state=resolved")).isEmpty();
+        awaitOpen("lag_high db-1/lag", "query_failed default{query=bad}");
+    }
+
     private void awaitRuns(String expression, int more) {
         int before = server.requests(expression).size();
         tocsin.skipping(600).until(() -> server.requests(expression).size() >= before + more);

@@ -6,6 +6,7 @@ import io.tocsin.model.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Identifies an alert about a query or its server. It is sent as an {@link ExternalAlert} without a node, so a rules folder without
@@ -36,7 +37,7 @@ record QueryAlert(String type, String cluster, Map<String, String> labels) {
 
     private ExternalAlert message(String message, Duration ttl, boolean ended, Instant now) {
         Severity severity = type.equals(SERVER_FAILED) ? Severity.CRITICAL : Severity.WARNING;
-        Head head = Head.of(cluster, null, now, ttl).labelled(labels);
+        Head head = Head.of(cluster, null, now, ttl).labelled(labels).without(Set.of(Head.QUERIED));
         return new ExternalAlert(head, type, severity, message, Map.of(), null, ended);
     }
 }
