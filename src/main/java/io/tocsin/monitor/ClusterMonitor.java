@@ -233,9 +233,13 @@ public final class ClusterMonitor implements AutoCloseable {
         advance(receivedAt);
         refused = new ArrayList<>(0);
         List<SystemState> endedResults = new ArrayList<>(0);
+        List<ExternalAlert> queryServers = new ArrayList<>(0);
         for (Telemetry telemetry : batch) {
             if (telemetry instanceof Reading reading) {
                 put(reading);
+                if (FailedQueryServers.isReport(reading)) {
+                    queryServers.add((ExternalAlert) reading);
+                }
             } else if (EndedResults.isEnd(telemetry)) {
                 endedResults.add((SystemState) telemetry);
                 counters.countEvent();
@@ -250,6 +254,10 @@ public final class ClusterMonitor implements AutoCloseable {
                 session.forget(series);
                 endForgotten(because);
             });
+        }
+        if (!queryServers.isEmpty()) {
+            settleReadings();
+            queryServers.forEach(report -> FailedQueryServers.review(report, session, evidence));
         }
         senders.unrepeated(now).forEach(this::take);
         updateNameFindings();

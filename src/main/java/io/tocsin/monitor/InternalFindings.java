@@ -4,6 +4,7 @@ import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.VaryingLabel;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.RuleRef;
 import io.tocsin.model.Rules;
@@ -157,6 +158,16 @@ final class InternalFindings {
                 .subject(report.subject())
                 .warning(Text.clean(Text.cut(report.subject() + ": " + report.problem(), 600)));
         return new Standing(finding, new RuleRef("a member reports its problems", "(built in)", 0), List.of(), 0);
+    }
+
+    /** Stands in for the alert about a failed query server if no rule raises that. */
+    static Standing failedQueryServer(ExternalAlert alert) {
+        Finding finding = Finding.ofCluster(MEMBER_PROBLEM, "-")
+                .subject("query server " + alert.labels().get("server"))
+                .critical(Text.clean(Text.cut(alert.message(), 500)) + "; no rule raises " + alert.alertType()
+                        + ", so add absence/query.drl to the rules")
+                .runbook("docs/runbooks/query.md");
+        return new Standing(finding, TELEMETRY, List.of(), 0);
     }
 
     /** Whether a member reports what an alert is about, and repeats the report as long as it is true. */

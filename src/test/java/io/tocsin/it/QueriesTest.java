@@ -110,7 +110,12 @@ class QueriesTest {
         server.setDown(true);
         tocsin.http()
                 .telemetry(SampleMessages.component("later", "disk", "healthy").put("ttl", "70s"));
-        awaitOpen("node_silent db-1", "node_silent later", "lag_high db-1/lag", "lag_high db-2/lag");
+        // these rules have none for a failed server
+        String builtIn = "member_problem query server " + server.url();
+        awaitOpen("node_silent db-1", "node_silent later", "lag_high db-1/lag", "lag_high db-2/lag", builtIn);
+        JsonObject failed = alert("member_problem");
+        assertThat(failed.getString("severity")).isEqualTo("critical");
+        assertThat(failed.getString("message")).contains("status 503", "add absence/query.drl");
 
         server.answer("lag", vector());
         server.setDown(false);
