@@ -27,6 +27,9 @@ final class QueryRunner {
     /** With so many times {@code result_limit} series, even a partial answer counts against those that it lacks. */
     private static final int MOST_KEPT = 3;
 
+    /** So many answers in a row with nothing but NaN raise an alert. */
+    private static final int ANSWERS_UNTIL_BLIND = 3;
+
     private final QuerySettings query;
     private final QueryClient client;
     private final ResultMapper mapper;
@@ -42,6 +45,10 @@ final class QueryRunner {
     private boolean running;
     private boolean stopped;
     private boolean unansweredBefore;
+
+    /** How many answers in a row had results, and no number among them. */
+    private int answersWithoutNumber;
+
     private long tookMs;
     private volatile QueryStatus status = QueryStatus.of(State.NEW, null);
 
@@ -168,11 +175,12 @@ final class QueryRunner {
         countLeftOut("duplicate", mapped.duplicates());
         countLeftOut("invalid", mapped.invalid());
         State state = results > 0 ? State.OK : history.hasMatched(fingerprint) ? State.EMPTY : State.NEVER_MATCHED;
-        boolean unusable = mapped.mistake() != null && mapped.readings().isEmpty();
+        String mistake = mistake(mapped, history);
+        boolean unusable = mistake != null && mapped.readings().isEmpty();
         show(unusable ? State.FAILED : state, results, mapped, remarks(answer, mapped));
         long missing = history.liveSeries() - mapped.present().size();
-        if (mapped.mistake() != null) {
-            return send(mapped.readings(), QueryAlert.FAILED, "loses results: " + mapped.mistake(), history);
+        if (mistake != null) {
+            return send(mapped.readings(), QueryAlert.FAILED, "loses results: " + mistake, history);
         }
         if (missing > 0 && answer.mayBePartial()) {
             String message = "lacks " + missing + " of its series, and " + warnings(answer);
@@ -180,6 +188,17 @@ final class QueryRunner {
         }
         String empty = "used to match and is now empty, so nothing alerts on it; was a metric or a label renamed?";
         return send(mapped.readings(), state == State.EMPTY && missing == 0 ? QueryAlert.EMPTY : null, empty, history);
+    }
+
+    /** Why results are lost; null if none is. NaN is usual for an idle series, so it counts only if it leaves no reading for a while. */
+    private String mistake(Mapped mapped, QueryHistory history) {
+        boolean noNumber = mapped.notFinite() > 0 && mapped.readings().isEmpty();
+        answersWithoutNumber = noNumber ? Math.min(ANSWERS_UNTIL_BLIND, answersWithoutNumber + 1) : 0;
+        // an alert from before a restart goes on at once
+        boolean blind = answersWithoutNumber == ANSWERS_UNTIL_BLIND || noNumber && history.hasRaisedAlert();
+        return mapped.mistake() == null && blind
+                ? "all of them are NaN, so nothing alerts on it; does it divide zero by zero?"
+                : mapped.mistake();
     }
 
     private static String remarks(QueryAnswer answer, Mapped mapped) {

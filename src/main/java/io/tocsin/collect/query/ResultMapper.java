@@ -30,7 +30,7 @@ record ResultMapper(MappingSettings mapping, Set<String> infoLabels) {
      * @param notFinite how many results were NaN or infinite
      * @param duplicates how many shared their series with another one
      * @param invalid how many were histograms, or had labels beyond the limits
-     * @param mistake why the first duplicate or invalid result was left out; null if there is none
+     * @param mistake why the first duplicate, invalid or infinite result was left out; null if there is none
      */
     record Mapped(
             List<Metric> readings,
@@ -69,9 +69,18 @@ record ResultMapper(MappingSettings mapping, Set<String> infoLabels) {
                 readings.add(same.get(0));
             } else {
                 notFinite++;
+                mistake = mistake == null ? infinite(same.get(0)) : mistake;
             }
         }
         return new Mapped(readings, bySeries.keySet(), notFinite, duplicates, invalid, mistake);
+    }
+
+    /** NaN is beyond no limit, so its loss hides no alert and it gives null. Infinity is beyond all. */
+    private static String infinite(Metric result) {
+        return Double.isNaN(result.value())
+                ? null
+                : Text.cut(result.subject(), 200) + " is infinite, so no limit applies to it;"
+                        + " bound the expression with clamp, or avoid the division by zero";
     }
 
     private static String duplicate(List<Metric> same) {

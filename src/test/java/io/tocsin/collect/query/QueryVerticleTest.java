@@ -338,6 +338,37 @@ class QueryVerticleTest {
     }
 
     @Test
+    void queryWithNothingButNaNIsAWarningAndEndsNoSeries() throws Exception {
+        var none = vector("s=a NaN", "s=b NaN");
+        server.answer("q", vector("s=a 1", "s=b 1"), none, none, vector("s=a 2", "s=b NaN"));
+        start("q");
+        await().until(() -> course().contains("2"));
+        awaitMoreRuns("q");
+        assertThat(everRaised()).isEmpty();
+
+        server.answer("q", none);
+        await().until(() -> stored("q").contains("query_failed"));
+        assertThat(alerts().get("query_failed{query=q}")).contains("all of them are NaN");
+        assertThat(status().getString("state")).isEqualTo("failed");
+        start("q");
+        awaitMoreRuns("q");
+        assertThat(router.all(ExternalAlert.class)).noneMatch(ExternalAlert::ended);
+        assertThat(router.all(SystemState.class)).isEmpty();
+
+        server.answer("q", vector("s=a 3", "s=b NaN"));
+        await().until(() -> alerts().isEmpty());
+    }
+
+    @Test
+    void infiniteResultIsAWarningAsNoLimitSeesIt() throws Exception {
+        server.answer("q", vector("s=a 1", "s=b +Inf"));
+        start("q");
+        await().until(() -> !alerts().isEmpty());
+        assertThat(alerts().get("query_failed{query=q}")).contains("/q{s=b} is infinite");
+        assertThat(course()).containsOnly("1");
+    }
+
+    @Test
     void queryThatWasRemovedWhileNothingRanEndsOnceTheStoreAnswers() throws Exception {
         server.answer("q", vector("s=a 1"), FakeQueryServer.error(422, "execution", "no"));
         start("q");
