@@ -2,6 +2,7 @@ package io.tocsin.fake;
 
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,6 +25,7 @@ public final class FakeQueryServer {
     private final List<MultiMap> requests = new ArrayList<>();
     private String authorization;
     private boolean down;
+    private String scheme;
     private int port;
 
     /** A response. */
@@ -40,9 +42,16 @@ public final class FakeQueryServer {
 
     /** Starts one on a free port. */
     public static FakeQueryServer start(Vertx vertx) {
+        return start(vertx, new HttpServerOptions());
+    }
+
+    /** The same with options, such as those for TLS. */
+    public static FakeQueryServer start(Vertx vertx, HttpServerOptions options) {
         FakeQueryServer fake = new FakeQueryServer();
+        fake.scheme = options.isSsl() ? "https" : "http";
         fake.answer("vector(1)", vector("1"));
-        fake.port = vertx.createHttpServer()
+        fake.port = vertx.createHttpServer(options)
+                .exceptionHandler(failedHandshake -> {})
                 .requestHandler(fake::respond)
                 .listen(0, "127.0.0.1")
                 .await()
@@ -74,7 +83,7 @@ public final class FakeQueryServer {
     }
 
     public String url() {
-        return "http://127.0.0.1:" + port;
+        return scheme + "://127.0.0.1:" + port;
     }
 
     /** Sets the next answers to an expression; the last one is repeated. */

@@ -11,6 +11,7 @@ import io.tocsin.config.Overrides;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.fake.FakeQueryServer;
+import io.tocsin.fake.IssuedCertificate;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
@@ -20,7 +21,11 @@ import io.tocsin.store.DocumentKind;
 import io.tocsin.store.DocumentStore;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -318,6 +323,70 @@ class QueryVerticleTest {
                         "query denied fails: returned status 401, expected 200");
         assertThat(everRaised()).containsExactly("query_failed");
         assertThat(course()).isEmpty();
+    }
+
+    @Test
+    void serverIsVerifiedAndGetsTheClientCertificateAndTheToken() throws Exception {
+        IssuedCertificate root = IssuedCertificate.root("Root", -1, 10);
+        IssuedCertificate own = root.server("metrics.test", -1, 10);
+        IssuedCertificate client = root.server("tocsin", -1, 10);
+        Path ca = root.write(folder.resolve("ca.pem"));
+        server = FakeQueryServer.start(
+                vertx,
+                new HttpServerOptions()
+                        .setSsl(true)
+                        .setKeyCertOptions(new PemKeyCertOptions()
+                                .setCertPath(own.write(folder.resolve("s.crt")).toString())
+                                .setKeyPath(
+                                        own.writeKey(folder.resolve("s.key")).toString()))
+                        .setClientAuth(ClientAuth.REQUIRED)
+                        .setTrustOptions(new PemTrustOptions().addCertPath(ca.toString())));
+        server.require("Bearer SECRETMARK");
+        server.answer("good", vector("1"));
+        Path token = Files.writeString(folder.resolve("token"), "SECRETMARK\n");
+        String keys = ", token_file: '%s', tls: {ca: '%%s', server_name: %%s, cert: '%s', key: '%s'}"
+                .formatted(token, client.write(folder.resolve("c.crt")), client.writeKey(folder.resolve("c.key")));
+        Path otherCa = IssuedCertificate.root("Other", -1, 10).write(folder.resolve("other.pem"));
+        start(
+                "good" + keys.formatted(ca, "metrics.test"),
+                "misnamed" + keys.formatted(ca, "other.test"),
+                "untrusted" + keys.formatted(otherCa, "metrics.test"));
+        await().until(() -> alerts().size() == 2 && course().contains("1"));
+
+        assertThat(alerts().get("query_failed{query=misnamed}")).contains("it is for metrics.test, not for other.test");
+        assertThat(alerts().get("query_failed{query=untrusted}")).contains("certificate");
+        assertThat(server.requests("misnamed")).isEmpty();
+        assertThat(server.requests("untrusted")).isEmpty();
+        assertThat(verticle.list() + " " + alerts() + documents.all()).doesNotContain("SECRETMARK");
+    }
+
+    @Test
+    void wrongLogInOfAllQueriesIsAFailedServer() throws Exception {
+        server.require("Bearer right");
+        start("q, username: tocsin, password: SECRETMARK");
+        await().until(() -> !alerts().isEmpty());
+        assertThat(everRaised()).containsExactly("query_server_failed");
+        assertThat(alerts().toString()).contains("status 401").doesNotContain("SECRETMARK");
+    }
+
+    @Test
+    void answerWithAMillionSeriesIsRefusedAndEndsNothing() throws Exception {
+        String series = "{\"metric\":{\"s\":\"b\"},\"value\":[1,\"1\"]}";
+        var million = new FakeQueryServer.Answer(
+                200, vector().body().replace("[]", "[" + (series + ",").repeat(999_999) + series + "]"));
+        server.answer("q", vector("s=a 1"), million, vector("s=a 2"));
+        server.answer("roomy", million, vector());
+        start("q", "roomy, body_size_limit: 67108864");
+        await().until(() -> router.all(ExternalAlert.class).size() == 4);
+
+        assertThat(router.all(ExternalAlert.class))
+                .filteredOn(alert -> !alert.ended())
+                .extracting(ExternalAlert::message)
+                .satisfiesExactlyInAnyOrder(
+                        message -> assertThat(message).contains("query q", "the limit body_size_limit"),
+                        message -> assertThat(message).contains("query roomy", "more than 1000 results"));
+        assertThat(course()).containsOnly("1", "2");
+        assertThat(router.collector.bodyBytes()).hasValueLessThan(1 << 20);
     }
 
     @Test
