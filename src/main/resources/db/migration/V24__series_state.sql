@@ -5,3 +5,6 @@ CREATE TABLE series_state (
     state   BYTEA   NOT NULL,
     PRIMARY KEY (cluster, block)
 );
+
+-- The epoch of the last claim by a version that saves these blocks. Earlier versions raise the epoch alone.
+ALTER TABLE owner ADD COLUMN state_epoch BIGINT NOT NULL DEFAULT 0;

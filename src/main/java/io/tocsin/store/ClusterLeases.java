@@ -70,7 +70,7 @@ final class ClusterLeases {
         long epoch;
         writer.beginEssential();
         try {
-            epoch = BlockingResult.of(writer.run(what, c -> claims.take(c, CLUSTER, cluster, permit)), what);
+            epoch = BlockingResult.of(writer.run(what, c -> take(c, cluster, permit)), what);
         } finally {
             writer.endEssential();
         }
@@ -80,6 +80,12 @@ final class ClusterLeases {
         // in a transaction the driver fetches rows in portions, so that no answer keeps the server busy for long
         return reader.read(what, h -> h.inTransaction(same -> read(same.getConnection(), cluster, epoch)))
                 .get();
+    }
+
+    private long take(Connection c, String cluster, LeaseClaims.Permit permit) throws SQLException {
+        long epoch = claims.take(c, CLUSTER, cluster, permit);
+        SeriesStates.claim(c, cluster);
+        return epoch;
     }
 
     private LeaseClaims.Permit permit(String what, String cluster) {

@@ -20,6 +20,10 @@ final class SeriesStates {
     private static final String DELETE = "DELETE FROM series_state WHERE cluster = ? AND block = ?";
     private static final String READ =
             "SELECT block, state FROM series_state WHERE cluster = ? AND block > ? ORDER BY block LIMIT " + PAGE;
+    private static final String DELETE_OUTDATED = """
+            DELETE FROM series_state
+            WHERE cluster = ? AND EXISTS (SELECT 1 FROM owner WHERE cluster = ? AND state_epoch <> epoch - 1)""";
+    private static final String CLAIM = "UPDATE owner SET state_epoch = epoch WHERE cluster = ?";
     private static final String DELETE_RETIRED = """
             DELETE FROM series_state WHERE (cluster, block) IN (
                 SELECT cluster, block FROM series_state
@@ -73,6 +77,15 @@ final class SeriesStates {
             saved.execute();
         }
         return true;
+    }
+
+    /**
+     * Takes the blocks of a cluster over, in the transaction that has raised its epoch. They are deleted if the owner before was of
+     * a version that does not save them: they would resolve the alerts that it has fired, and fire those that it has resolved.
+     */
+    static void claim(Connection connection, String cluster) throws SQLException {
+        StatementBatch.update(connection, DELETE_OUTDATED, cluster, cluster);
+        StatementBatch.update(connection, CLAIM, cluster);
     }
 
     /** The blocks of a cluster by number. */

@@ -41,6 +41,7 @@ final class Version7 {
             "ALTER TABLE source DROP COLUMN labels",
             "DROP TABLE document",
             "DROP TABLE series_state",
+            "ALTER TABLE owner DROP COLUMN state_epoch",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}

@@ -67,6 +67,7 @@ class StateSaverTest {
     private volatile CompletableFuture<Void> answer;
 
     private volatile Instant now = MonitorFixture.START;
+    private Path data;
     private SqlStore sqlite;
     private ClusterDirectory directory;
     private String deployment;
@@ -83,6 +84,7 @@ class StateSaverTest {
 
     @BeforeEach
     void open(@TempDir Path data) throws Exception {
+        this.data = data;
         sqlite = TestStores.sqlite(data);
         ownership.assign("default", "m:1");
         start();
@@ -165,6 +167,18 @@ class StateSaverTest {
         start();
         report(30, 2, 100);
         assertThat(openAlerts()).isEqualTo(2);
+    }
+
+    /** The load may have been high all the while, and so have become the baseline. */
+    @Test
+    void trendsFromBeforeAnOwnerOfAnOlderVersionFireNothing() throws Exception {
+        warmUp(2);
+        stop();
+        TestStores.claimUnnoticed(data, "default");
+        now = now.plus(Duration.ofMinutes(30));
+        start();
+        report(30, 2, 100);
+        assertThat(openAlerts()).isZero();
     }
 
     @Test
