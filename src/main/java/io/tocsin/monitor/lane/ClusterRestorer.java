@@ -35,6 +35,9 @@ final class ClusterRestorer {
     /** How much longer than other work restoring an alert may take before a rule counts as stuck. */
     private static final Duration PER_ALERT = Duration.ofMillis(2);
 
+    /** The same for a block of saved windows, with the first readings of their series. */
+    private static final Duration PER_BLOCK = Duration.ofMillis(10);
+
     private final LaneWorker worker;
     private final Context context;
     private final Store store;
@@ -95,7 +98,7 @@ final class ClusterRestorer {
         /** Used by the supervisor. */
         private StuckWorkDetector detector;
 
-        private volatile int openAlerts;
+        private volatile Duration extraTime = Duration.ZERO;
         private volatile SeriesLimit series;
         private volatile boolean abandoned;
 
@@ -114,7 +117,7 @@ final class ClusterRestorer {
                 return null;
             }
             if (detector == null) {
-                detector = new StuckWorkDetector(limit.plus(PER_ALERT.multipliedBy(openAlerts)));
+                detector = new StuckWorkDetector(limit.plus(extraTime));
             }
             StuckWorkDetector.Stuck stuck = detector.check(tracker);
             return stuck == null || stuck.rules().isEmpty() ? null : stuck;
@@ -170,7 +173,7 @@ final class ClusterRestorer {
             List<Telemetry> readings = former == null
                     ? replicator.readingsOfPreviousOwner(cluster, stored, store, now)
                     : former.state.readings();
-            openAlerts = stored.open().size();
+            extraTime = extraTime(stored);
             WorkTracker.Work work = tracker.begin(cluster, plan.rules);
             try {
                 ClusterMonitor monitor = new ClusterMonitor(plan.rules, plan.settings, stored, plan.rulesChanged, now);
@@ -189,6 +192,13 @@ final class ClusterRestorer {
                 tracker.end(work);
             }
         }
+    }
+
+    /** How much longer than other work it may take to restore a cluster before a rule counts as stuck. */
+    static Duration extraTime(ClusterSnapshot stored) {
+        return PER_ALERT
+                .multipliedBy(stored.open().size())
+                .plus(PER_BLOCK.multipliedBy(stored.state().size()));
     }
 
     /**
