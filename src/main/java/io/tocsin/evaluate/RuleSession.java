@@ -577,6 +577,11 @@ public final class RuleSession implements AutoCloseable {
         return facts.series();
     }
 
+    /** Whether it keeps any window or total. Those over a long period outlast their series. */
+    public boolean hasWindows() {
+        return facts.windows().named().stream().anyMatch(tallies -> !tallies.byId.isEmpty());
+    }
+
     /** Says which windows and totals leave series out, as a limit is reached. */
     public WindowLimits windowLimits() {
         return facts.windows().limits();

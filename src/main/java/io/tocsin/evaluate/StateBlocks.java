@@ -71,6 +71,11 @@ public final class StateBlocks {
         now = to.toEpochMilli();
     }
 
+    /** When the session was restored, milliseconds since 1970. Readings from before may be missing. */
+    long restoredAt() {
+        return restoredAt;
+    }
+
     /** Takes stored blocks, before anything is added. One that cannot be read is noted as a problem and deleted. */
     void restore(Map<Integer, byte[]> stored) {
         restoredAt = now;

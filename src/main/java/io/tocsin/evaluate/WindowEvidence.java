@@ -5,6 +5,7 @@ import io.tocsin.evaluate.rules.WindowSpec;
 import io.tocsin.model.Because;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
+import io.tocsin.model.Window;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -119,7 +120,15 @@ public final class WindowEvidence {
                 (needs, tally) -> tally.fact != null
                         && tally.fact.fresh()
                         && (tally.fact.coverage() < needs.coverage()
-                                || needs.countsEvents() && isFirstAfterGap(tally)));
+                                || needs.countsEvents() && (isFirstAfterGap(tally) || mayLackFailures(tally))));
+    }
+
+    /** A kill loses the failures since the last save, so too few of them prove nothing about a check that still fails. */
+    private boolean mayLackFailures(Tally tally) {
+        return tally.owner.countsFailures
+                && tally.fact instanceof Window window
+                && window.value() == 0
+                && windows.spansRestore(tally);
     }
 
     /** An increase takes two readings, so a period that has only the first one after a gap does not show that nothing happens. */

@@ -84,6 +84,11 @@ final class WindowFacts {
         return session.getSessionClock().getCurrentTime();
     }
 
+    /** Whether the period of a tally began before this session, so that a kill may have cost it readings. */
+    boolean spansRestore(Tally tally) {
+        return now() < states.restoredAt() + tally.owner.period;
+    }
+
     /** Keeps what the rules of a set name. A new period begins with what other periods know of the same series. */
     void use(RuleSet rules, SeriesMap series) {
         Map<WindowSpec, Tallies> former = new LinkedHashMap<>(bySpec);

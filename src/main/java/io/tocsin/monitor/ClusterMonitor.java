@@ -840,9 +840,10 @@ public final class ClusterMonitor implements AutoCloseable {
         return alerts.openLives().stream().map(Life::alert).toList();
     }
 
-    /** Whether it has no readings, no sources, no open alerts and none that wait for the report about a maintenance. */
+    /** Whether it has no readings, windows, sources or open alerts, and no alerts that wait for the report about a maintenance. */
     public boolean isEmpty() {
         return session.size() == 0
+                && !session.hasWindows()
                 && session.sources().all().isEmpty()
                 && alerts.openLives().isEmpty()
                 && alerts.unreportedLives().isEmpty();

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.model.CheckResult;
 import io.tocsin.model.Head;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
@@ -40,6 +42,18 @@ class SavedWindowTest {
             then
                 insertLogical(Finding.of("busy", $w).warning("it is busy"));
             end
+            rule "a check keeps failing"
+            when
+                $w : Window(metric == "health_check", where == "check=db", over == "5m", failures >= 20)
+            then
+                insertLogical(Finding.of("keeps_failing", $w).critical("it keeps failing"));
+            end
+            rule "backups fail often"
+            when
+                $w : Window(metric == "health_check", where == "check=backup", over == "7d", failures >= 2)
+            then
+                insertLogical(Finding.of("backups_fail", $w).warning("backups fail often"));
+            end
             """;
 
     private static RuleSet rules;
@@ -68,6 +82,14 @@ class SavedWindowTest {
     private static void report(SavingMonitor monitor, int from, int to, double errors) {
         for (int second = from; second <= to; second += 10) {
             monitor.put(second, requests(second, errors));
+        }
+    }
+
+    /** Reports a check every ten seconds, both ends included. */
+    private static void check(SavingMonitor monitor, String name, int from, int to, CheckResult result) {
+        for (int second = from; second <= to; second += 10) {
+            Head head = Head.of(SavingMonitor.CLUSTER, "n1", at(second), null);
+            monitor.put(second, List.of(new HealthCheck(head, name, result, null, null, null)));
         }
     }
 
@@ -117,6 +139,46 @@ class SavedWindowTest {
 
             report(monitor, 4010, 4400, 0);
             assertThat(monitor.transitions()).containsOnlyOnce("fired", "resolved");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {680, 830})
+    void alertOnACheckThatKeepsFailingOutlastsAKillThatLosesFailures(int killedAt) {
+        try (SavingMonitor monitor = new SavingMonitor(rules)) {
+            check(monitor, "db", 10, 600, CheckResult.FAIL);
+            monitor.save();
+            check(monitor, "db", 610, killedAt, CheckResult.FAIL);
+            monitor.reopen(killedAt + 25);
+            check(monitor, "db", killedAt + 30, 1300, CheckResult.FAIL);
+            assertThat(monitor.transitions()).containsOnlyOnce("fired").doesNotContain("resolved");
+            assertThat(monitor.openAlerts()).singleElement().matches(alert -> !alert.stale());
+
+            check(monitor, "db", 1310, 1600, CheckResult.PASS);
+            assertThat(monitor.transitions()).containsOnlyOnce("fired", "resolved");
+        }
+    }
+
+    @Test
+    void checkThatPassesAfterAKillResolvesItsAlert() {
+        try (SavingMonitor monitor = new SavingMonitor(rules)) {
+            check(monitor, "db", 10, 430, CheckResult.FAIL);
+            monitor.reopen(455);
+            check(monitor, "db", 460, 470, CheckResult.FAIL);
+            check(monitor, "db", 480, 600, CheckResult.PASS);
+            assertThat(monitor.transitions()).containsOnlyOnce("fired", "resolved");
+        }
+    }
+
+    /** A lane retires an empty cluster, which deletes what is saved of it. */
+    @Test
+    void silentClusterIsNotEmptyUntilItsReadingsHaveLeftTheirPeriods() {
+        try (SavingMonitor monitor = new SavingMonitor(rules)) {
+            check(monitor, "backup", 10, 10, CheckResult.FAIL);
+            monitor.put(3 * 86_400, List.of());
+            assertThat(monitor.isEmpty()).isFalse();
+            monitor.put(8 * 86_400, List.of());
+            assertThat(monitor.isEmpty()).isTrue();
         }
     }
 

@@ -106,6 +106,10 @@ final class SavingMonitor implements AutoCloseable {
         return monitor.openAlerts();
     }
 
+    boolean isEmpty() {
+        return monitor.isEmpty();
+    }
+
     /** The kinds of all transitions of alerts so far. */
     List<String> transitions() {
         return transitions;
