@@ -237,8 +237,8 @@ final class SessionFacts {
         if (restored.check != null) {
             restored.lastReport = Math.max(restored.lastReport, restored.check.lastSeen);
         }
-        // a query has no source that would tell, and ends its series itself
-        if (reading.head().isQueried()) {
+        // no source tells when a reading without a node, or the result of a query, was last reported
+        if (reading.head().node() == null || reading.head().isQueried()) {
             restored.lastReport = Math.max(restored.lastReport, now.toEpochMilli());
         }
         sources.startGrace(restored, now);

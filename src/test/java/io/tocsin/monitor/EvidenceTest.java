@@ -1,5 +1,7 @@
 package io.tocsin.monitor;
 
+import java.time.Duration;
+import io.tocsin.model.ExternalAlert;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -102,6 +104,20 @@ class EvidenceTest extends SharedRulesFixture {
         assertThat(fixture.isOpen("memory_usage")).isTrue();
         fixture.advance(24 * 3600);
         assertThat(fixture.isOpen("memory_usage")).isFalse();
+    }
+
+    @Test
+    void alertWithoutANodeThatIsOpenForDaysOutlastsARestart() {
+        int hour = 3600;
+        for (int second = 0; second <= 30 * hour; second += hour / 2) {
+            Head head = Head.of("default", null, MonitorFixture.at(second), Duration.ofHours(1));
+            fixture.put(second, new ExternalAlert(head, "backlog", Severity.CRITICAL, "long", Map.of(), null, false));
+        }
+        fixture.restart(30 * hour + 60);
+        fixture.advance(31 * hour);
+        assertThat(fixture.isOpen("backlog")).isTrue();
+        fixture.advance(55 * hour);
+        assertThat(fixture.isOpen("backlog")).isFalse();
     }
 
     @Test
