@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.model.CheckResult;
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
@@ -90,15 +91,14 @@ final class Course extends Savable implements ExpiryWheel.Target {
             own = 1 - next;
             events = own;
         } else if (step != null) {
-            events = step.increaseSince(counter);
+            events = overlaps(step, next, at) ? CounterStep.growth(counter, step.to()) : step.increaseSince(counter);
             own = Double.isNaN(counter) ? events : step.increase();
         } else if (reading instanceof ThroughputMetric || metric.endsWith("_per_second")) {
             Long count = reading instanceof ThroughputMetric throughput ? throughput.count() : null;
             own = unbroken ? Double.NaN : count == null ? 0 : count;
             events = unbroken ? next * elapsed / 1000 : own;
         } else {
-            double increase = CounterStep.increase(value, next);
-            events = Double.isNaN(increase) ? 0 : Math.max(0, increase);
+            events = Math.max(0, CounterStep.growth(value, next));
         }
         boolean isEvent = events > 0 || changed && step == null && !isCheck(reading);
         long interval = unbroken && !repeated ? elapsed : series.expiresAt - receivedAt;
@@ -119,6 +119,20 @@ final class Course extends Savable implements ExpiryWheel.Target {
             markUnsaved();
         }
         return sample;
+    }
+
+    /**
+     * Whether a step began before the last sample that is known, as when it is repeated or another member has read the counter in
+     * between. A lower first sample then shows no reset.
+     */
+    private boolean overlaps(CounterStep step, double rate, long at) {
+        if (Double.isNaN(counter) || step.kind() == CounterStep.Kind.DELTA) {
+            return false;
+        }
+        if (step.to() == counter && (at <= lastAt || rate == value)) {
+            return true;
+        }
+        return at > lastAt && at - step.millisAt(rate) < lastAt - CounterRate.CLOSEST_MS / 2;
     }
 
     /** The position of a tally among its own; -1 if it does not belong to it. */

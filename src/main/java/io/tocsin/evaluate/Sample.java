@@ -38,7 +38,7 @@ record Sample(Reading reading, double value, Times times, Events events, boolean
             return events.all * period / times.elapsed;
         }
         CounterStep step = reading instanceof Metric metric ? metric.counter() : null;
-        double took = step == null || value <= 0 ? 0 : step.increase() / value * 1000;
+        double took = step == null ? 0 : step.millisAt(value);
         return Math.round(took) > period ? events.own * period / took : events.own;
     }
 }

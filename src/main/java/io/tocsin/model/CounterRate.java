@@ -51,7 +51,7 @@ public final class CounterRate {
         if (at == lastAt && value == last) {
             return lastRate;
         }
-        if (at < lastAt + CLOSEST_MS || Double.isNaN(value)) {
+        if (at < lastAt + CLOSEST_MS || !Double.isFinite(value)) {
             return Double.NaN;
         }
         lastRate = CounterStep.increase(last, value) * 1000 / (at - lastAt);

@@ -254,6 +254,27 @@ class WindowRulesTest {
     }
 
     @Test
+    void counterThatComesBackLowerWasResetThoughItHasOvertakenItsLastValue() {
+        report(15, () -> restartsRead(4, 5, 15));
+        silence(30);
+        report(15, () -> restartsRead(2, 20, 15));
+        assertThat(window().increase()).isEqualTo(1 + 20);
+    }
+
+    @Test
+    void stepsThatOverlapOrAreRepeatedShowNoReset() {
+        report(15, () -> restartsRead(0, 1, 15));
+        report(15, () -> restartsRead(0, 2, 30));
+        report(15, () -> restartsRead(0, 2, 30));
+        assertThat(window().increase()).isEqualTo(2);
+    }
+
+    private List<Telemetry> restartsRead(double from, double to, int seconds) {
+        return List.of(new Metric(
+                head("n1", second), "restarts_per_second", (to - from) / seconds, CounterStep.of(from, to, false)));
+    }
+
+    @Test
     void lostRepeatedAndLateReadingsLeaveTheIncreaseExact() {
         report(15, () -> restarts(1));
         List<Telemetry> late = restarts(1);

@@ -47,6 +47,8 @@ class CounterStepsTest {
     @CsvSource({
         "100 110 2 9 1 4, false, 23",
         "1 1 1, false, 0",
+        "3 3 2 2, false, 2",
+        "0 100 60 130, false, 230",
         "1 1 1, true, 1",
         "2 3 5, true, 5",
         "5000 5001, true, 1"
@@ -73,6 +75,13 @@ class CounterStepsTest {
     void smallStepBackIsACorrection() {
         MetricSeries counter = mapper.series("waits_total", MetricType.COUNTER, TARGET);
         assertThat(increase("90 100 99 101", (batch, value) -> batch.add(counter, value, 0)))
+                .isEqualTo(11);
+    }
+
+    @Test
+    void infiniteSampleIsSkipped() {
+        MetricSeries counter = mapper.series("waits_total", MetricType.COUNTER, TARGET);
+        assertThat(increase("90 100 Infinity 101", (batch, value) -> batch.add(counter, value, 0)))
                 .isEqualTo(11);
     }
 
