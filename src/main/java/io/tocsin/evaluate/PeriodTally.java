@@ -131,12 +131,14 @@ final class PeriodTally extends Tally {
         return now <= nextReadingBy;
     }
 
-    /**
-     * Whether an event has left the period just now, and not because the readings of events that were still going on are missing.
-     * Nothing is missing from a source whose readings outlast the period.
-     */
+    /** Whether an event has left the period just now, and not because the readings of events that were still going on are missing. */
     boolean eventHasLeft(long now) {
-        return eventLeftAt == now && (lastAt > eventsUntil || freshUntil - lastReport > owner.period);
+        return eventLeftAt == now && !eventsWereGoingOn();
+    }
+
+    /** Whether events were going on at its newest reading. Nothing is missing from a source whose readings outlast the period. */
+    boolean eventsWereGoingOn() {
+        return lastAt <= eventsUntil && freshUntil - lastReport <= owner.period;
     }
 
     @Override

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>The series report on time, and cover as much of the period as the rule asks for.
- *   <li>The rule counts events, and one has left the period that was over before its series fell silent.
+ *   <li>The rule asks for many events, and one has left the period that was over before its series fell silent.
  *   <li>The series are gone for good.
  * </ul>
  *
- * <p>Totals over a period in one rule vouch for one another: a counter of errors is often absent until the first error, and its
- * absence is no gap while the counter of all requests reports.
+ * <p>The two sides of a ratio vouch for one another: a counter of errors is often absent until the first error, and its absence is
+ * no gap while the counter of all requests reports. They are totals of one group and period whose increases the rule uses.
  */
 public final class WindowEvidence {
     private final WindowFacts windows;
@@ -54,7 +54,7 @@ public final class WindowEvidence {
     boolean isCurrent(Statistics fact) {
         Tally tally = windows.tally(fact);
         if (tally == null) {
-            return windows.named(WindowSpec.of(fact)) == null;
+            return windows.isUnwanted(fact);
         }
         return tally.ended || tally.fact != null && tally.freshMembers > 0 && tally.isComplete(windows.now());
     }
@@ -72,7 +72,7 @@ public final class WindowEvidence {
         return holdsForAny(fact, because, one -> {
             Tally tally = windows.tally(one);
             if (tally == null) {
-                return windows.named(WindowSpec.of(one)) == null;
+                return windows.isUnwanted(one);
             }
             int before = one instanceof Total total ? total.series() : 1;
             return tally.ended || hasReported(tally, because.lostAt(), before);
@@ -93,24 +93,59 @@ public final class WindowEvidence {
                 && (allBack || tally.lastReport - tally.freshSince >= tally.freshUntil - tally.lastReport);
     }
 
-    private static boolean holdsForAny(Statistics fact, Because because, Predicate<Statistics> test) {
-        if (!isTotalOverPeriod(fact)) {
-            return test.test(fact);
+    private boolean holdsForAny(Statistics fact, Because because, Predicate<Statistics> test) {
+        if (test.test(fact)) {
+            return true;
         }
-        return because.facts().stream().anyMatch(other -> isTotalOverPeriod(other) && test.test((Total) other));
+        return fact instanceof Total total
+                && usesIncrease(total, because)
+                && because.facts().stream()
+                        .anyMatch(one -> one instanceof Total other
+                                && other.over().equals(total.over())
+                                && other.group().equals(total.group())
+                                && usesIncrease(other, because)
+                                && test.test(other));
+    }
+
+    private boolean usesIncrease(Total total, Because because) {
+        return rules.get().windowNeeds(because.rule().name()).stream()
+                .anyMatch(needs -> needs.spec().equals(WindowSpec.of(total))
+                        && needs.fields().contains("increase"));
+    }
+
+    /** Whether a reading of another series has just made old readings leave a total under a reason, whose new ones are missing. */
+    public boolean hasDrained(Because because) {
+        return windows.totalsHaveJustMoved()
+                && because.facts().stream()
+                        .anyMatch(fact -> isTotalOverPeriod(fact) && !isCurrent((Total) fact, because));
     }
 
     private static boolean isTotalOverPeriod(Object fact) {
         return fact instanceof Total total && !total.over().isEmpty();
     }
 
-    /** Whether an event that the rule of a reason counts has left its period just now. */
+    /**
+     * Whether an event has left its period just now, where the rule of a reason asks for many and still has its coverage. That is no
+     * evidence if another of its facts fell silent amid events, as their leaving may be what has ended the finding.
+     */
     public boolean eventHasLeft(Because because) {
-        return anyPattern(
-                because,
-                (needs, tally) -> needs.countsEvents()
-                        && tally instanceof PeriodTally period
-                        && period.eventHasLeft(windows.now()));
+        return anyPattern(because, this::eventHasLeft)
+                && because.facts().stream().noneMatch(fact -> fellSilentAmidEvents(fact, because));
+    }
+
+    private boolean eventHasLeft(WindowNeeds needs, Tally tally) {
+        return needs.countsEvents()
+                && !needs.wantsFew()
+                && (tally.fact == null ? 0 : tally.fact.coverage()) >= needs.coverage()
+                && tally instanceof PeriodTally period
+                && period.eventHasLeft(windows.now());
+    }
+
+    private boolean fellSilentAmidEvents(Object fact, Because because) {
+        return fact instanceof Statistics one
+                && windows.tally(one) instanceof PeriodTally period
+                && period.eventsWereGoingOn()
+                && !isCurrent(one, because);
     }
 
     /** Whether the rule of a reason cannot judge, as a gap has left less coverage than it asks for or needs. */
@@ -133,7 +168,8 @@ public final class WindowEvidence {
 
     /** An increase takes two readings, so a period that has only the first one after a gap does not show that nothing happens. */
     private static boolean isFirstAfterGap(Tally tally) {
-        return tally.fact.coverage() == 0 && !tally.owner.countsFailures;
+        long readings = tally.fact instanceof Total total ? total.count() : ((Window) tally.fact).count();
+        return tally.fact.coverage() == 0 && readings <= tally.members && !tally.owner.countsFailures;
     }
 
     private boolean anyPattern(Because because, BiPredicate<WindowNeeds, Tally> test) {

@@ -58,6 +58,9 @@ final class WindowFacts {
     private final Deque<Tally> changed = new ArrayDeque<>();
     private KieSession session;
 
+    /** When a reading last moved totals on ahead of their timers. */
+    private long totalsMovedAt = Long.MIN_VALUE;
+
     /** What rules name of one metric, and the courses of its series by their keys. */
     private record NamedMetric(String name, List<Tallies> named, Map<String, Course> courses) {}
 
@@ -213,7 +216,8 @@ final class WindowFacts {
             bind(metric, course, series);
         }
         long now = now();
-        if (!reloaded) {
+        if (!reloaded && totalTimers.next() <= now) {
+            totalsMovedAt = now;
             runTimers(totalTimers, now);
         }
         Sample sample = course.take(series, relabelled, reloaded, now);
@@ -539,6 +543,20 @@ final class WindowFacts {
     Tally tally(Statistics fact) {
         Tallies tallies = bySpec.get(WindowSpec.of(fact));
         return tallies == null ? null : tallies.of(fact);
+    }
+
+    /** Whether a reading has just made older ones leave the periods of totals, also of those that it does not belong to. */
+    boolean totalsHaveJustMoved() {
+        return totalsMovedAt == now();
+    }
+
+    /** Whether a fact without a tally needs none: no rule names it, or the labels of its series no longer satisfy its matchers. */
+    boolean isUnwanted(Statistics fact) {
+        if (named(WindowSpec.of(fact)) == null) {
+            return true;
+        }
+        Course course = byMetric.get(fact.metric()).courses().get(fact.key());
+        return course != null && course.labels != null && !course.refused;
     }
 
     /** The tally behind the key of a total; null if there is none. */

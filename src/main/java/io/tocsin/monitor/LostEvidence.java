@@ -158,7 +158,9 @@ record LostEvidence(
         if (!hasSeries(because)) {
             return reading ? null : because.lost(now, because.facts());
         }
-        if (reading && because.facts().stream().anyMatch(fact -> isCurrent(fact, because))) {
+        if (reading
+                && !lookup.windows().hasDrained(because)
+                && because.facts().stream().anyMatch(fact -> isCurrent(fact, because))) {
             return null;
         }
         boolean complete = because.omitted() == 0;

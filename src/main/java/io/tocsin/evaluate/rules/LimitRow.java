@@ -73,7 +73,8 @@ record LimitRow(
         return new WindowNeeds(
                 new WindowSpec(false, metric, labels.text(), "", window.over()),
                 window.leastCoverage(direction),
-                Set.of(window.figure().field));
+                Set.of(window.figure().field),
+                direction == LimitDirection.MIN);
     }
 
     /** Whether it judges this one of the windows of a series. */

@@ -227,7 +227,7 @@ public final class RuleFiles {
                         .filter(WindowPattern::is)
                         .forEach(pattern -> windows.computeIfAbsent(
                                         rule.info().ref().name(), any -> new ArrayList<>())
-                                .add(new WindowPattern(pattern, rule.text()).needs())));
+                                .add(new WindowPattern(pattern, rule.text()).needs(rule.patterns()))));
         limits().stream()
                 .filter(LimitGroup::windowed)
                 .flatMap(group -> group.rows().stream())

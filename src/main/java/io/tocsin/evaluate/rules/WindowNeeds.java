@@ -7,11 +7,15 @@ import java.util.Set;
  *
  * @param spec what it names
  * @param coverage the least coverage that satisfies it; 0 if it does not compare the coverage with a number
- * @param fields the fields that its constraints mention
+ * @param fields its fields that the constraints of the rule mention
+ * @param wantsFew whether it asks for few events or none, so that one event less does not end its match
  */
-public record WindowNeeds(WindowSpec spec, double coverage, Set<String> fields) {
+public record WindowNeeds(WindowSpec spec, double coverage, Set<String> fields, boolean wantsFew) {
+    /** The fields that count events. */
+    static final Set<String> EVENTS = Set.of("increase", "changes", "failures");
+
     /** Whether it counts events, as opposed to judging the level of values. */
     public boolean countsEvents() {
-        return fields.contains("increase") || fields.contains("changes") || fields.contains("failures");
+        return EVENTS.stream().anyMatch(fields::contains);
     }
 }

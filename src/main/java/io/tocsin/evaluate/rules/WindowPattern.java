@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads which windows or totals a pattern names. The engine has to know that before any fact exists, so {@code metric},
@@ -25,7 +25,7 @@ final class WindowPattern {
     private static final Pattern NAMING =
             Pattern.compile("(?<![\\w$.])(?:this\\s*\\.\\s*)?(metric|where|by|over)(?![\\w$])");
     private static final Pattern BINDING = Pattern.compile("\\s*\\$?\\w+\\s*:\\s*\\w+\\s*");
-    private static final Pattern FIELD = Pattern.compile("(?<![\\w$])[a-z]\\w*");
+    private static final Pattern FIELD = Pattern.compile("(?<![\\w$.])(?:(\\$?\\w+)\\s*\\.\\s*)?([a-z]\\w*)");
     private static final Pattern OPENING = Pattern.compile("(?<![\\w$.])(Window|Total)\\s*\\(");
     private static final Map<String, String> EXAMPLES =
             Map.of("metric", "restarts_per_second", "where", "code=~5..", "by", "service", "over", "1h");
@@ -139,17 +139,33 @@ final class WindowPattern {
         return spec;
     }
 
-    WindowNeeds needs() {
+    /** @param all the patterns of its rule, which may use its fields through its variable */
+    WindowNeeds needs(List<FactPattern> all) {
         double coverage = pattern.comparisons("coverage")
                 .filter(one -> one.numeric() && List.of(">", ">=", "==").contains(one.operator()))
                 .mapToDouble(one -> one.operator().equals(">") ? Math.nextUp(one.number()) : one.number())
                 .max()
                 .orElse(0);
-        Set<String> fields = pattern.constraints().stream()
+        Set<String> fields = all.stream().flatMap(this::fieldsIn).collect(Collectors.toUnmodifiableSet());
+        List<Comparison> events =
+                WindowNeeds.EVENTS.stream().flatMap(pattern::comparisons).toList();
+        boolean wantsFew = !events.isEmpty() && events.stream().allMatch(WindowPattern::holdsForFew);
+        return new WindowNeeds(spec, coverage, fields, wantsFew);
+    }
+
+    private static boolean holdsForFew(Comparison events) {
+        return events.operator().startsWith("<")
+                || events.operator().equals("==") && events.numeric() && events.number() == 0;
+    }
+
+    /** The fields of this pattern that the constraints of a pattern mention: {@code increase} or {@code $w.increase}. */
+    private Stream<String> fieldsIn(FactPattern any) {
+        return any.constraints().stream()
                 .flatMap(constraint -> FIELD.matcher(constraint.code()).results())
-                .map(MatchResult::group)
-                .collect(Collectors.toUnmodifiableSet());
-        return new WindowNeeds(spec, coverage, fields);
+                .filter(field -> field.group(1) == null || field.group(1).equals("this")
+                        ? any == pattern
+                        : field.group(1).equals(pattern.tree().getIdentifier()))
+                .map(field -> field.group(2));
     }
 
     /** The edits by which a {@code where}, {@code by} or {@code over} that a pattern leaves out means none, and not any. */
