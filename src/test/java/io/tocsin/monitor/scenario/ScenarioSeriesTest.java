@@ -59,6 +59,8 @@ class ScenarioSeriesTest {
             100 5 _x3 20          | 20
             7x2 10-7x1 1e1        | 13
             0 8 stale 2 4         | 12
+            0 5 stale 2 20        | 25
+            0 10 7 7              | 17
             0 _ _ 15 stale        | 15
             """)
     void counterIsReadAsAScrapedOne(String values, int increase) throws Exception {
