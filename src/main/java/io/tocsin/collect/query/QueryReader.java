@@ -57,7 +57,7 @@ public final class QueryReader {
             return;
         }
         // a password with a slash in it would pass for a port and a path
-        Optional<String> problem = url.matches("[^?]*@.*")
+        Optional<String> problem = url.matches("[^?@]*+@.*")
                 ? Optional.of("contains a user name or password; write them in username and password")
                 : HttpDiscoverySettings.problem(url);
         problem.ifPresent(why -> entry.problem("url", why));

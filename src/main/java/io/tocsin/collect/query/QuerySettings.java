@@ -55,7 +55,12 @@ public record QuerySettings(
 
     /** The URL below which the API is, without a query string. Queries with the same one have one server. */
     String server() {
-        return endpoint.url().replaceFirst("\\?.*", "").replaceFirst("(/api/v1(/query)?)?/*$", "");
+        String url = endpoint.url().replaceFirst("\\?.*", "");
+        int end = url.length();
+        while (end > 0 && url.charAt(end - 1) == '/') {
+            end--;
+        }
+        return url.substring(0, end).replaceFirst("/api/v1(/query)?$", "");
     }
 
     /** The query string of the URL, which may contain secrets; empty if it has none. */

@@ -84,7 +84,10 @@ final class LimitRowParser {
             boolean quoted = cell.indexOf(CsvReader.COMMA) >= 0 || cell.startsWith("#");
             cells.add(quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell);
         }
-        return String.join(",", cells).replaceFirst(",++$", "");
+        while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty()) {
+            cells.remove(cells.size() - 1);
+        }
+        return String.join(",", cells);
     }
 
     private double clear(LimitDirection direction, double limit) {
