@@ -1,18 +1,18 @@
 package io.tocsin.monitor;
 
-import java.time.Duration;
-import io.tocsin.model.ExternalAlert;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
+import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
 import io.tocsin.model.Life;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Severity;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
