@@ -132,8 +132,9 @@ class JobsIT {
                         tuple("node_failure", "Node node2 has become unresponsive")));
         assertThat(tocsin.http().get("/api/v1/clusters/events/readings").body())
                 .contains("event_emission", "persistence_write", "persistence_check", "\"streams\"", "5838471372");
-        assertThat(tocsin.http().get("/api/v1/diagnostics").body())
-                .contains("function_calls", "bottleneck_detection", "largest_processes");
+        await().untilAsserted(() -> assertThat(
+                        tocsin.http().get("/api/v1/diagnostics").body())
+                .contains("function_calls", "bottleneck_detection", "largest_processes"));
     }
 
     private static String curl(String path, String... options) {
