@@ -5,11 +5,15 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.tocsin.bus.LogFamily;
+import io.vertx.core.Completable;
 import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.NodeListener;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * rejoin them before it has finished removing their entries: then messages reach no subscriber, without any error. This
  * member therefore finishes the removal before it rejoins. Other applications may not, so it also registers its
  * subscriptions again for a while after any process has joined, and whenever it finds them missing.
+ *
+ * <p>It also runs the {@link SelectorRepair}, so that this member's messages reach the subscribers in other processes.
  */
 final class RepairingClusterManager extends HazelcastClusterManager {
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
@@ -32,6 +38,12 @@ final class RepairingClusterManager extends HazelcastClusterManager {
     /** How often to register again: the process that removes the entries may not be done when the loss is noticed. */
     private static final int REGISTRATIONS = 5;
 
+    /**
+     * The selector is compared with the map at each of this many checks after the members have changed, as partitions
+     * migrate then, and later once in this many checks.
+     */
+    private static final int COMPARISON_CHECKS = 30;
+
     private final HazelcastInstance hazelcast;
     private final Duration longestRemoval;
 
@@ -40,7 +52,9 @@ final class RepairingClusterManager extends HazelcastClusterManager {
 
     private final AtomicBoolean checking = new AtomicBoolean();
     private final AtomicInteger registrationsLeft = new AtomicInteger();
+    private final AtomicInteger checksSinceChange = new AtomicInteger();
     private volatile boolean watching;
+    private volatile SelectorRepair selectorRepair;
 
     /** @param hazelcast a started member */
     RepairingClusterManager(HazelcastInstance hazelcast) {
@@ -83,6 +97,32 @@ final class RepairingClusterManager extends HazelcastClusterManager {
             if (watching && checking.compareAndSet(false, true)) {
                 getRegistrations(own, (found, failure) -> checked(failure == null && found.isEmpty()));
             }
+            if (watching && comparisonIsDue()) {
+                selectorRepair.compare();
+            }
+        });
+    }
+
+    private boolean comparisonIsDue() {
+        int checks = checksSinceChange.incrementAndGet();
+        return (checks < COMPARISON_CHECKS || checks % COMPARISON_CHECKS == 0)
+                && hazelcast.getLifecycleService().isRunning()
+                && hazelcast.getCluster().getMembers().size() > 1;
+    }
+
+    @Override
+    public void registrationListener(RegistrationListener selector) {
+        selectorRepair = new SelectorRepair(selector, super::getRegistrations);
+        super.registrationListener(selectorRepair);
+    }
+
+    @Override
+    public void getRegistrations(String address, Completable<List<RegistrationInfo>> result) {
+        super.getRegistrations(address, (found, failure) -> {
+            if (failure == null) {
+                selectorRepair.lookedUp(address, found);
+            }
+            result.complete(found, failure);
         });
     }
 
@@ -117,11 +157,13 @@ final class RepairingClusterManager extends HazelcastClusterManager {
             others.add(event.getMember().getAttribute(MemberAnnouncer.ID));
         }
         registrationsLeft.set(REGISTRATIONS);
+        checksSinceChange.set(0);
         super.memberAdded(event);
     }
 
     /** Vert.x has removed all entries of a departed member. */
     private void departedMemberRemoved(String id) {
+        checksSinceChange.set(0);
         synchronized (others) {
             others.remove(id);
             others.notifyAll();
@@ -137,6 +179,7 @@ final class RepairingClusterManager extends HazelcastClusterManager {
         }
         super.stateChanged(event);
         if (event.getState() == LifecycleState.MERGED) {
+            checksSinceChange.set(0);
             synchronized (others) {
                 // no event reports the processes that ended in the meantime
                 others.retainAll(present());

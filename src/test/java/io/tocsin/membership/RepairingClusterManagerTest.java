@@ -9,6 +9,8 @@ import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.multimap.impl.MultiMapService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
 import io.tocsin.notify.LogCapture;
@@ -26,12 +28,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A process was frozen and believes that the others have left. */
+/** Subscriptions get lost, as when a process was frozen and believes that the others have left. */
 @Timeout(600)
 @Tag("fault")
 class RepairingClusterManagerTest {
@@ -82,6 +85,28 @@ class RepairingClusterManagerTest {
             });
         }
         await().until(() -> answers(first));
+    }
+
+    @Test
+    void subscriberWhoseEventWasLostReceivesMessages() throws Exception {
+        Vertx tocsin = member(port);
+        Vertx other = application(new HazelcastClusterManager(instance(FreePorts.free())));
+        // from here on, no process hears of changes in the map
+        ((HazelcastInstanceProxy) instances.get(0))
+                .getOriginal()
+                .node
+                .getNodeEngine()
+                .getEventService()
+                .deregisterAllListeners(MultiMapService.SERVICE_NAME, "__vertx.subs", 0);
+        of(tocsin.eventBus().consumer(ADDRESS, message -> message.reply("here")).completion());
+        await().until(() -> answers(tocsin));
+
+        AtomicBoolean received = new AtomicBoolean();
+        of(other.eventBus().consumer(ADDRESS, message -> received.set(true)).completion());
+        await().until(() -> {
+            tocsin.eventBus().publish(ADDRESS, "alert");
+            return received.get();
+        });
     }
 
     @Test
