@@ -158,6 +158,27 @@ public final class WindowEvidence {
                                 || needs.countsEvents() && (isFirstAfterGap(tally) || mayLackFailures(tally))));
     }
 
+    /**
+     * Until when the windows and totals of a reason are all fresh, if its rule only waits for the coverage that it asks for; otherwise
+     * null. Coverage rises with each reading and falls with each step of the period, so it can cross a limit many times after one gap.
+     */
+    public Instant freshWithoutCoverageUntil(Because because) {
+        if (!anyPattern(because, (needs, tally) -> tally.fact != null && tally.fact.coverage() < needs.coverage())) {
+            return null;
+        }
+        long until = Long.MAX_VALUE;
+        for (Object fact : because.facts()) {
+            if (fact instanceof Statistics one) {
+                Tally tally = windows.tally(one);
+                if (tally == null || tally.freshMembers == 0) {
+                    return null;
+                }
+                until = Math.min(until, tally.freshUntil);
+            }
+        }
+        return until > windows.now() ? Instant.ofEpochMilli(until) : null;
+    }
+
     /** A kill loses the failures since the last save, so too few of them prove nothing about a check that still fails. */
     private boolean mayLackFailures(Tally tally) {
         return tally.owner.countsFailures

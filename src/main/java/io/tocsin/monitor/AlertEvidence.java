@@ -159,7 +159,6 @@ public final class AlertEvidence {
             setInternal(life.alert().key(), null);
         }
         List<Standing> standing = standing(life.alert().key());
-        Boolean fresh = fresh(standing);
         Instant noReadingsUntil = now.isBefore(pausedUntil) ? pausedUntil : restoredAt;
         Cause effective = effectiveCause(life, cause);
         LostEvidence evidence = new LostEvidence(
@@ -171,12 +170,19 @@ public final class AlertEvidence {
                 settings.session().defaultTtl(),
                 settings.session().staleAfter());
         List<Because> lost = evidence.find(life, standing, effective, now);
+        Boolean fresh = standing.isEmpty() && onlyLackCoverage(lost) ? Boolean.TRUE : fresh(standing);
         Instant limit = staleDeadline(life, standing);
         boolean expired = limit != null && !limit.isAfter(now)
                 || standing.isEmpty() && lost.isEmpty() && evidence.expired(life, now);
         boolean resolves = standing.isEmpty() && lost.isEmpty() && life.alert().state() != AlertState.PENDING;
         Double value = resolves ? presentValue(life) : null;
         return new Signal.Findings(standing, lost, effective, fresh, expired, noReadingsUntil, this::validUntil, value);
+    }
+
+    /** Whether there are lost reasons, and all of them have fresh readings that cover too little of their periods. */
+    private boolean onlyLackCoverage(List<Because> lost) {
+        return !lost.isEmpty()
+                && lost.stream().allMatch(one -> session.lookup().windows().freshWithoutCoverageUntil(one) != null);
     }
 
     /** The findings of a key that has no alert yet. */
@@ -422,6 +428,10 @@ public final class AlertEvidence {
             Instant expiry = lost.lostAt().plus(settings.session().staleAfter());
             next = expiry.isAfter(now) ? Deadlines.earliest(next, expiry) : next;
             next = lost.counted() == null ? next : Deadlines.earliest(next, CountedEvidence.nextCheck(now));
+            if (!alert.stale()) {
+                next = Deadlines.earliest(
+                        next, ifLater(session.lookup().windows().freshWithoutCoverageUntil(lost), now));
+            }
         }
         next = Deadlines.earliest(next, toBeRepeated.get(alert.key()));
         next = Deadlines.earliest(next, alert.nextEscalationAt());

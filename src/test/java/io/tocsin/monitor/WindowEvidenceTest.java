@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.Telemetry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An alert on windows and totals does not resolve because readings are missing, and does resolve when they contradict it. */
 class WindowEvidenceTest {
@@ -24,6 +27,12 @@ class WindowEvidenceTest {
                 $w : Window(metric == "jobs", over == "10m", increase < 30, coverage > 0.9)
             then
                 insertLogical(Finding.of("few_jobs", $w).critical("few"));
+            end
+            rule "slow"
+            when
+                $w : Window(metric == "latency", over == "2m", mean > 5, coverage >= 0.9)
+            then
+                insertLogical(Finding.of("slow", $w).critical("slow"));
             end
             rule "few sales"
             when
@@ -137,6 +146,42 @@ class WindowEvidenceTest {
         report(30, () -> failure("prod"));
         report(10, () -> failure("test"));
         assertThat(monitor.kinds("checks")).containsExactly("FIRED", "RESOLVED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 12, 14, 16})
+    void coverageAroundItsLimitChangesAnAlertOnlyTwice(int downtime) {
+        scrape(180, 9);
+        long revision = monitor.alert("slow").revision();
+        second += downtime;
+        scrape(180, 9);
+        assertThat(monitor.kinds("slow")).containsExactly("FIRED", "STALE", "FRESH");
+        assertThat(monitor.alert("slow").revision()).isEqualTo(revision + 2);
+
+        scrape(120, 0);
+        assertThat(monitor.isOpen("slow")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 22})
+    void silenceWhileCoverageIsAroundItsLimitMakesTheAlertStale(int scraped) {
+        scrape(180, 9);
+        second += 12;
+        scrape(scraped, 9);
+        assertThat(monitor.alert("slow").stale()).isFalse();
+        monitor.advance(second + 6);
+        assertThat(monitor.alert("slow").stale()).isTrue();
+    }
+
+    /** Reports a latency every 2 seconds, which is twice in each step of a period of two minutes. */
+    private void scrape(int seconds, double latency) {
+        for (int end = second + seconds; second < end; ) {
+            second += 2;
+            monitor.put(
+                    second,
+                    metric("n1", "latency", second, latency)
+                            .with(head("n1", second).lasting(Duration.ofSeconds(6))));
+        }
     }
 
     private List<Telemetry> failure(String env) {

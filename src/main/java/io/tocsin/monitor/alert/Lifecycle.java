@@ -230,7 +230,10 @@ public final class Lifecycle {
         return end(update, findings.cause(), new Resolution(now, because, null, findings.value()));
     }
 
-    /** There are no findings, but some ended only because readings are missing: the alert stays open. */
+    /**
+     * There are no findings, but some ended only because readings are missing: the alert stays open. It becomes stale unless the
+     * gap is in the past and readings are fresh, and only a finding makes it fresh again.
+     */
     private static Decision unconfirmed(AlertUpdate update, Signal.Findings findings, Instant now) {
         UnconfirmedReasons reasons = new UnconfirmedReasons(findings.lost());
         update.reasons(findings.lost(), reasons.holds(update.holds));
@@ -241,7 +244,8 @@ public final class Lifecycle {
         } else {
             update.symptom = reasons.remainingSymptom(update.symptom);
         }
-        return stale(update, true, findings.cause()).decision();
+        return stale(update, update.stale || !Boolean.TRUE.equals(findings.fresh()), findings.cause())
+                .decision();
     }
 
     private static Decision continued(AlertUpdate update, Signal.Findings findings, Instant now) {

@@ -25,7 +25,8 @@ public sealed interface Signal {
      * @param lost reasons of the alert that have no finding any more although no reading contradicts them. Any other
      *     reason without a finding is over: a fresh reading or a change of rules ended it
      * @param cause what made the rules run
-     * @param fresh whether a reading behind the findings is fresh; null if there is no reading behind them
+     * @param fresh whether a reading behind the findings is fresh; null if there is no reading behind them. Without findings it
+     *     is true if the lost reasons have fresh readings and only lack coverage
      * @param expired whether nothing behind the alert has reported for {@code rules.stale_after}
      * @param noReadingsUntil holds that ended before this instant end then, as no reading could arrive until then; null if
      *     there was no such time
