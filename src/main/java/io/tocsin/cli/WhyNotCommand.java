@@ -20,13 +20,13 @@ import picocli.CommandLine.Parameters;
             "Exits with 1 if the rule does not exist or the node has never reported."
         })
 final class WhyNotCommand extends RemoteCommand {
-    @Parameters(paramLabel = "RULE", description = "Rule name, a unique part of it, or file:line.")
+    @Parameters(paramLabel = "RULE", description = "Rule name, a unique part of it, file:line, or alert type.")
     private String rule;
 
     @Option(
             names = {"-n", "--node"},
             paramLabel = "NAME",
-            description = "Node to explain. Default: any.")
+            description = "Node to explain, or a group of totals, such as a service. Default: any.")
     private String node;
 
     @Option(

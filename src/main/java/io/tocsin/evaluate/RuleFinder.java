@@ -5,24 +5,27 @@ import io.tocsin.model.Text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds a rule by its name, by a part of the name that no other rule has, or by its file and line. */
+/** Finds a rule by its name, by a part of the name that no other rule has, by its file and line, or by its alert type. */
 public final class RuleFinder {
     private static final int MAX_LISTED = 5;
     private static final int MAX_SUGGESTED = 3;
 
+    private final RuleSet set;
     private final List<RuleInfo> rules;
 
     /** Searches the rules of a set. */
     public RuleFinder(RuleSet rules) {
+        this.set = rules;
         this.rules = rules.rules();
     }
 
     /**
      * The rule that a user means.
      *
-     * @param words its name, a part of it in any case, or {@code file:line}
+     * @param words its name, a part of it in any case, {@code file:line}, or the alert type that it raises
      * @throws IllegalArgumentException if there is none or more than one; the message lists the candidates
      */
     public RuleInfo find(String words) {
@@ -42,10 +45,27 @@ public final class RuleFinder {
         }
         String quoted = Text.quoted(words, 80);
         if (found.isEmpty()) {
-            throw new IllegalArgumentException("there is no rule " + quoted + suggestion(wanted));
+            return raising(wanted, quoted);
         }
         throw new IllegalArgumentException(
                 quoted + " matches " + found.size() + " rules: " + list(found) + "; write more of the name");
+    }
+
+    /** The only rule that raises an alert type. */
+    private RuleInfo raising(String type, String quoted) {
+        Pattern finding = Pattern.compile("Finding\\s*\\.of\\w*\\(\\s*\"" + Pattern.quote(type) + "\"");
+        List<RuleInfo> found = rules.stream()
+                .filter(rule -> !set.isRouteRow(rule))
+                .filter(rule -> finding.matcher(set.drl(rule.ref().name())).find())
+                .toList();
+        if (found.size() == 1) {
+            return found.get(0);
+        }
+        throw new IllegalArgumentException(
+                found.isEmpty()
+                        ? "there is no rule " + quoted + suggestion(type)
+                        : quoted + " is the alert type of " + found.size() + " rules: " + list(found)
+                                + "; name one of them");
     }
 
     private String suggestion(String wanted) {

@@ -4,6 +4,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Telemetry;
+import io.tocsin.model.Total;
 import io.tocsin.model.Trend;
 import java.util.HashMap;
 import java.util.List;
@@ -13,17 +14,21 @@ import java.util.Map;
 final class FactBase {
     private final List<Object> facts;
     private final String node;
+    private final boolean isGroup;
     private final Map<Class<?>, List<Object>> byType = new HashMap<>();
     private final Map<Class<?>, List<Object>> ofNode = new HashMap<>();
 
     /**
      * Some facts.
      *
-     * @param node the node in question; null for any
+     * @param node the node in question, or else a group of totals; null for any
      */
     FactBase(List<Object> facts, String node) {
         this.facts = facts;
         this.node = node;
+        this.isGroup = node != null
+                && facts.stream().anyMatch(fact -> node.equals(group(fact)))
+                && facts.stream().noneMatch(fact -> node.equals(node(fact)));
     }
 
     List<Object> of(Class<?> type) {
@@ -31,7 +36,7 @@ final class FactBase {
                 type, wanted -> facts.stream().filter(wanted::isInstance).toList());
     }
 
-    /** The facts of a type that are about the node in question, or about no single node. */
+    /** The facts of a type that are about the node or group in question, or about no single one. */
     List<Object> ofNode(Class<?> type) {
         return node == null
                 ? of(type)
@@ -39,6 +44,7 @@ final class FactBase {
                         type,
                         wanted -> of(wanted).stream()
                                 .filter(fact -> node(fact) == null || node(fact).equals(node))
+                                .filter(fact -> !isGroup || group(fact) == null || node.equals(group(fact)))
                                 .toList());
     }
 
@@ -49,6 +55,15 @@ final class FactBase {
                 || type == Trend.class
                 || Statistics.class.isAssignableFrom(type)
                 || type == Alert.class;
+    }
+
+    /** The group of a total that is about no node; null for any other fact. */
+    private static String group(Object fact) {
+        return fact instanceof Total total
+                        && total.node() == null
+                        && !total.by().isEmpty()
+                ? total.group()
+                : null;
     }
 
     private static String node(Object fact) {

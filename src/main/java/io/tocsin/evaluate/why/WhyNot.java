@@ -44,7 +44,7 @@ public final class WhyNot {
      * Traces the rule over some facts.
      *
      * @param all every fact of a session of the {@linkplain #factTypes rule's types}
-     * @param node the node that a match must be about; null for any
+     * @param node the node, or else the group of totals, that a match must be about; null for any
      */
     public Explanation explain(List<Object> all, String node) {
         FactBase facts = new FactBase(all, node);

@@ -15,6 +15,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Text;
+import io.tocsin.model.Total;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -38,9 +39,18 @@ final class WhyNotAnswer {
     private final WhyNotPhrases phrases;
     private final boolean enabled;
 
+    /** The total about no node that was found although the request names an unknown node; null otherwise. */
+    private final Total unrelated;
+
     WhyNotAnswer(WhyNotRequest request, Explanation explanation) {
         this.request = request;
-        this.explanation = explanation;
+        Object about = explanation.attempts().isEmpty()
+                ? null
+                : explanation.attempts().get(0).about();
+        this.unrelated = !request.nodeKnown() && about instanceof Total total && total.node() == null ? total : null;
+        this.explanation = unrelated == null
+                ? explanation
+                : new Explanation(false, explanation.complete(), true, List.of(), 0, null);
         this.phrases = new WhyNotPhrases(request);
         this.enabled = !RuleAttributes.isDisabled(request.rule());
     }
@@ -51,7 +61,7 @@ final class WhyNotAnswer {
         if (request.fault() != null) {
             suppressed.add(WhyNotOutcome.suppressed("quarantine", phrases.quarantined()));
         }
-        String first = null;
+        String first = unrelated == null ? null : WhyNotPhrases.choice(unrelated);
         for (MatchTrace attempt : explanation.attempts()) {
             List<WhyNotOutcome> outcomes = WhyNotOutcome.ofEach(request, attempt);
             outcomes.forEach(outcome -> outcome.suppressed().forEach(suppressed::add));
@@ -221,6 +231,14 @@ final class WhyNotAnswer {
                     ? ""
                     : node() + " has never reported" + knownNodes() + "; ";
             return unknownNode + (first == null ? "there are no facts to match" : first);
+        }
+
+        /** What to ask instead of an unknown node, for a rule on a total. */
+        static String choice(Total total) {
+            return total.by().isEmpty()
+                    ? "the rule is about no single node, so leave out --node"
+                    : "the rule is about totals by " + total.by() + ", so --node takes one of their groups, such as "
+                            + Text.quoted(total.group(), 80);
         }
 
         private String knownNodes() {

@@ -6,6 +6,7 @@ import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.model.Total;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.oncall.Recipients;
 import java.time.Duration;
@@ -71,8 +72,12 @@ record WhyNotRequest(
         return explanation.complete() && facts.size() < MAX_FACTS;
     }
 
-    /** Whether the node has ever reported; also true if the request is for any node. */
+    /** Whether the node has ever reported; also true if the request is for any node or names a group of totals. */
     boolean nodeKnown() {
-        return node == null || nodes.contains(node);
+        return node == null
+                || nodes.contains(node)
+                || facts.stream()
+                        .anyMatch(fact ->
+                                fact instanceof Total total && !total.by().isEmpty() && node.equals(total.group()));
     }
 }

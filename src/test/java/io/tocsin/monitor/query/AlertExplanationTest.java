@@ -1,6 +1,7 @@
 package io.tocsin.monitor.query;
 
 import static io.tocsin.monitor.SampleTelemetry.component;
+import static io.tocsin.monitor.SampleTelemetry.head;
 import static io.tocsin.monitor.SampleTelemetry.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,10 +13,12 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Life;
+import io.tocsin.model.Metric;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.monitor.MonitorFixture;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -232,6 +235,52 @@ class AlertExplanationTest {
         assertThat(problem(finder, "memry is hihg")).contains("there is no rule", "did you mean \"memory is high\"");
         assertThat(problem(finder, "quux")).isEqualTo("there is no rule \"quux\"; GET /api/v1/rules lists all 3");
         assertThat(problem(finder, "")).startsWith("there is no rule \"\"");
+    }
+
+    @Test
+    void ruleIsFoundByItsAlertType() throws RuleProblems {
+        assertThat(new RuleFinder(rules).find("memory_usage").ref().name()).isEqualTo("memory is high");
+        try (RuleSet shipped = RuleSet.load(Path.of("rules"))) {
+            assertThat(problem(new RuleFinder(shipped), "queue_depth_high"))
+                    .startsWith("\"queue_depth_high\" is the alert type of ")
+                    .contains("\"queue_depth of any node is too high, warning\"");
+        }
+    }
+
+    @Test
+    void nodeSelectsAGroupOfTotals() {
+        try (RuleSet totals = rules(MonitorFixture.HEADER + """
+                        rule "errors" when
+                            Total(metric == "errors", by == "service", $g : group, $errors : sum)
+                            $t : Total(metric == "calls", by == "service", group == $g, ratio($errors, sum) > 0.05)
+                        then insertLogical(Finding.of("error_ratio", $t).critical("errors")); end
+                        """);
+                MonitorFixture shop = new MonitorFixture(totals)) {
+            shop.put(0, of("checkout", "errors", 50), of("search", "errors", 1));
+            shop.put(0, of("checkout", "calls", 100), of("search", "calls", 100), of("cart", "calls", 100));
+            assertThat(whyNot(shop, totals, "errors", "checkout").getBoolean("holds"))
+                    .isTrue();
+            assertThat(whyNot(shop, totals, "errors", "vm").getBoolean("holds")).isTrue();
+
+            JsonObject healthy = whyNot(shop, totals, "errors", "search");
+            assertThat(healthy.getBoolean("holds")).isFalse();
+            assertThat(healthy.getBoolean("node_known")).isTrue();
+            assertThat(healthy.getString("says")).contains("> 0.05").doesNotContain("never reported");
+            assertThat(whyNot(shop, totals, "errors", "cart").getString("says"))
+                    .startsWith("there is no Total")
+                    .contains(" of cart");
+
+            JsonObject unknown = whyNot(shop, totals, "errors", "serch");
+            assertThat(unknown.getBoolean("holds")).isFalse();
+            assertThat(unknown.getString("says"))
+                    .isEqualTo("serch has never reported (known nodes: vm); the rule is about totals by service,"
+                            + " so --node takes one of their groups, such as \"checkout\"");
+        }
+    }
+
+    private static Metric of(String service, String name, double value) {
+        return new Metric(
+                head("default", "vm", MonitorFixture.at(0), null).labelled(Map.of("service", service)), name, value);
     }
 
     private static String problem(RuleFinder finder, String words) {
