@@ -22,7 +22,7 @@ class JavaCommandTest {
     void earlierVersionRunsWithoutTheFlagsThatItsLauncherLacks() throws IOException {
         assertThat(command(folder.resolve("tocsin.jar")))
                 .contains("-XX:+UseG1GC")
-                .noneMatch(flag -> flag.startsWith("-XX:InitialHeapSize"));
+                .doesNotContain("-XX:-UsePerfData");
     }
 
     private List<String> command(Path jar) throws IOException {
