@@ -127,10 +127,13 @@ final class PhoneLogs {
 
         synchronized T inMemory() {
             madeInMemory = true;
-            if (changed == null) {
-                apply(null);
+            // the sender and the provider's callbacks have threads of their own, and no transaction orders them here
+            synchronized (copies) {
+                if (changed == null) {
+                    apply(null);
+                }
+                return stored();
             }
-            return stored();
         }
 
         private void apply(String stored) {
