@@ -290,6 +290,7 @@ public final class Appliance implements AutoCloseable {
                 .auditTo(store.audit(), members.memberName())
                 .through(() -> reconfiguration.inForce().proxies())
                 .answerTo(answerLinks, store.usedLinks())
+                .notes(store.notes())
                 .runbooks(Runbooks.beside(settings.rules().path()))
                 .startClosed();
         http.deploy(api);

@@ -650,6 +650,23 @@ class ApiContractTest {
     }
 
     @Test
+    void notesAnswerAsDescribed() {
+        send(component("noted", "c", "unhealthy"));
+        String add = "POST /api/v1/alerts/{id}/notes";
+        String delete = "DELETE /api/v1/notes/{id}";
+        String path = "/api/v1/alerts/" + alert("noted") + "/notes";
+        examples(add, path);
+        assertDescribed(add, 400, call("POST", path, "{\"created_by\": \"ann\"}"));
+        assertDescribed("GET /api/v1/alerts/{id}/notes", 200, call("GET", path, null));
+        assertDescribed("GET /api/v1/notes", 200, call("GET", "/api/v1/notes", null));
+        String note = "/api/v1/notes/"
+                + json(path).getJsonArray("notes").getJsonObject(0).getString("id");
+        assertDescribed(delete, 400, call("DELETE", note, null));
+        assertDescribed(delete, 200, call("DELETE", note + "?deleted_by=ann", null));
+        assertDescribed(delete, 404, call("DELETE", note + "?deleted_by=ann", null));
+    }
+
+    @Test
     void handsOffAnswersAsDescribed() {
         send(component("kept", "c", "unhealthy"));
         String ofAlert = "POST /api/v1/alerts/{id}/hands-off";

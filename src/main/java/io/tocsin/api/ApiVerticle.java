@@ -16,6 +16,7 @@ import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.AuditLog;
+import io.tocsin.store.NoteStore;
 import io.tocsin.store.RecordStore;
 import io.tocsin.store.UsedLink;
 import io.vertx.core.Future;
@@ -47,6 +48,7 @@ public final class ApiVerticle extends VerticleBase {
     private Supplier<ProxySettings> proxies = () -> ProxySettings.NONE;
     private AnswerLinks links;
     private RecordStore<UsedLink> usedLinks;
+    private NoteStore notes;
     private Runbooks runbooks = Runbooks.SHIPPED;
     private HttpSecurity security;
     private BlockingReads reads;
@@ -87,6 +89,12 @@ public final class ApiVerticle extends VerticleBase {
     public ApiVerticle answerTo(AnswerLinks made, RecordStore<UsedLink> used) {
         links = made;
         usedLinks = used;
+        return this;
+    }
+
+    /** Serves the notes on alerts from this store. */
+    public ApiVerticle notes(NoteStore stored) {
+        notes = stored;
         return this;
     }
 
@@ -184,6 +192,7 @@ public final class ApiVerticle extends VerticleBase {
         ApiPorts ports = sources.ports();
         reads = new BlockingReads(vertx, sources.metrics());
         routes.add(new AlertRoutes(ports.monitor().queries(), reads, sources.history()).routes());
+        routes.add(new NoteRoutes(reads, sources.history(), notes, sources.clock()).routes());
         routes.add(new RunbookRoutes(reads, sources.history(), runbooks).routes());
         routes.add(new WhyRoutes(ports.monitor().queries(), reads, sources.history(), sources.clock()).routes());
         routes.add(new CommandRoutes(ports.monitor().commands().caller()).routes());

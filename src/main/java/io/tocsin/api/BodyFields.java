@@ -15,6 +15,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Reads and checks the fields of a request's JSON body. Errors name a key as the sender wrote it. */
 final class BodyFields {
@@ -71,6 +72,18 @@ final class BodyFields {
 
     /** A text; null if it is missing or null. */
     String optional(String key, int maxLength) {
+        return Text.clean(raw(key, maxLength));
+    }
+
+    /** A text that keeps its line breaks, with spaces for tabs and no white space around it; empty if it is missing or null. */
+    String lines(String key, int maxLength) {
+        String text = raw(key, maxLength);
+        return text == null
+                ? ""
+                : text.strip().replace("\t", "    ").lines().map(Text::clean).collect(Collectors.joining("\n"));
+    }
+
+    private String raw(String key, int maxLength) {
         String name = keys.written(json, key);
         Object value = json.getValue(name);
         if (value == null) {
@@ -82,7 +95,7 @@ final class BodyFields {
         if (text.length() > maxLength) {
             throw HttpFault.invalid(name + ": " + text.length() + " characters; allowed: at most " + maxLength);
         }
-        return Text.clean(text);
+        return text;
     }
 
     /** A list of texts that must have at least one, none of them blank. */

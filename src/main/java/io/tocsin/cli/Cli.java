@@ -87,6 +87,7 @@ public final class Cli {
         all.put("ack", () -> new AckCommand());
         all.put("escalate", () -> new EscalateCommand());
         all.put("resolve", () -> new ResolveCommand());
+        all.put("note", () -> new NoteCommand());
         all.put("silence", () -> new SilenceCommand());
         all.put("oncall", () -> new OnCallCommand());
         all.put("route", () -> new RouteCommand());

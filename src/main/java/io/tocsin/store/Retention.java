@@ -80,6 +80,7 @@ final class Retention {
                 + sliced("diagnostic", (c, most) -> diagnostics(c, "at < ?", diagnosed, most))
                 + trimDiagnostics()
                 + sliced("audit", expired("audit", "id", "at", now.minus(keep.audit())))
+                + sliced("note", (c, most) -> SqlNotes.deleteExpired(c, now.minus(keep.audit()), most))
                 + RecordTable.ALL.stream()
                         .mapToInt(table -> records(table, now))
                         .sum()

@@ -67,7 +67,8 @@ final class Schema {
             "V21__phone_log.sql 697861377",
             "V22__node_labels.sql -1543254349",
             "V23__document.sql -866456939",
-            "V24__series_state.sql -994180533");
+            "V24__series_state.sql -994180533",
+            "V25__note.sql 1602328548");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

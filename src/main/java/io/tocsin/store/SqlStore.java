@@ -56,6 +56,7 @@ public final class SqlStore implements Store {
     private final SqlOutbox outbox;
     private final SqlHistory history;
     private final SqlAudit audit;
+    private final NoteStore notes;
     private final RecordStore<Silence> silences;
     private final RecordStore<Takeover> takeovers;
     private final PhoneStore phone;
@@ -119,6 +120,7 @@ public final class SqlStore implements Store {
                 mode.alone());
         this.history = new SqlHistory(reader, degradedMode, rows);
         this.audit = new SqlAudit(reader, writer);
+        this.notes = new SqlNotes(reader, writer);
         this.silences = new SqlRecords<>(RecordTable.SILENCES, reader, writer);
         this.takeovers = new SqlRecords<>(RecordTable.TAKEOVERS, reader, writer);
         this.phone = new PhoneStore(reader, writer, history, outbox, degradedMode);
@@ -200,6 +202,11 @@ public final class SqlStore implements Store {
     @Override
     public AuditLog audit() {
         return audit;
+    }
+
+    @Override
+    public NoteStore notes() {
+        return notes;
     }
 
     @Override

@@ -24,6 +24,9 @@ public interface Store extends AutoCloseable {
     /** Actions of users and programs. */
     AuditLog audit();
 
+    /** What people wrote about alerts; kept as long as the alert, and at least as long as the audit log. */
+    NoteStore notes();
+
     /** Times in which receivers are not notified of some alerts, by their end; kept for 30 days after it. */
     RecordStore<Silence> silences();
 
@@ -144,7 +147,8 @@ public interface Store extends AutoCloseable {
     /**
      * Deletes what is past its {@linkplain RetentionSettings retention}: alerts with their transitions and notifications,
      * diagnostics, also those beyond the newest 100,000, and audit entries; silences and takeovers 30 days after their end;
-     * used links 7 days after their expiry; rule sets that no alert refers to; the saved state of retired clusters.
+     * used links 7 days after their expiry; notes whose alerts are gone; rule sets that no alert refers to;
+     * the saved state of retired clusters.
      * The number of lives of a key is never deleted.
      * Returns the number of deleted rows. Blocks.
      */

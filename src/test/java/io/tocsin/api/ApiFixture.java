@@ -177,6 +177,7 @@ final class ApiFixture implements AutoCloseable {
                                 (clock == null ? time : clock)::instant,
                                 () -> List.of("log", "slack")))
                 .auditTo(audit, "m1")
+                .notes(new NoNotes())
                 .answerTo(links, usedLinks);
         result(vertx.deployVerticle(verticle));
         port = verticle.actualPort();

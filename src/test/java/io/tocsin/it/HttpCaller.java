@@ -13,8 +13,21 @@ import java.util.List;
 
 /** The calls that tests make beyond those of benches. */
 final class HttpCaller extends MemberClient {
+    private final String token;
+
     HttpCaller(String address) {
+        this(address, null);
+    }
+
+    /** Sends a token with each request. */
+    HttpCaller(String address, String token) {
         super(address);
+        this.token = token;
+    }
+
+    @Override
+    protected HttpRequest.Builder request(String path) {
+        return token == null ? super.request(path) : super.request(path).header("Authorization", "Bearer " + token);
     }
 
     Answer delete(String path) {

@@ -42,6 +42,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -963,6 +964,73 @@ abstract class StoreContract {
         assertThat(store.purge(at(0).plus(Duration.ofDays(400)))).isZero();
         assertThat(store.purge(at(1).plus(Duration.ofDays(400)))).isEqualTo(1);
         assertThat(actions(null, null, null)).containsExactly("b");
+    }
+
+    private Optional<Note> note(String id, Life on, long second, Note.Verdict verdict, String message) {
+        Note note = new Note(id, on.alert().id(), on.alert().key(), at(second), "ann", verdict, message);
+        return done(store.notes().add(note));
+    }
+
+    @Test
+    void verdictWrittenLastCountsThoughAClockIsBehind() {
+        Life alert = life("main", "n1", 1, 1, AlertState.RESOLVED);
+        String id = alert.alert().id();
+        note("c", alert, 60, Note.Verdict.REAL, "");
+        note("b", alert, 10, Note.Verdict.NOISE, "");
+        note("a", alert, 10, null, "two\nlines");
+
+        assertThat(store.notes().of(id)).extracting(Note::id).containsExactly("c", "b", "a");
+        assertThat(store.notes().verdicts(at(0))).isEqualTo(Map.of(id, Note.Verdict.NOISE));
+        assertThat(store.notes().verdicts(at(61))).isEmpty();
+        NoteStore.Page first = store.notes().page(new NoteStore.Query(null, null, null, 2));
+        assertThat(first.notes()).extracting(Note::message).containsExactly("two\nlines", "");
+        assertThat(store.notes()
+                        .page(new NoteStore.Query(null, null, first.next(), 2))
+                        .notes())
+                .extracting(Note::id)
+                .containsExactly("c");
+        done(store.notes().remove("b"));
+        assertThat(store.notes().verdicts(at(0))).isEqualTo(Map.of(id, Note.Verdict.REAL));
+    }
+
+    @Test
+    void previousNoteIsTheLastTextOnAnEarlierAlertOfTheKey() {
+        Life ninth = life("main", "n1", 9, 1, AlertState.RESOLVED);
+        Life tenth = life("main", "n1", 10, 1, AlertState.FIRING);
+        note("old", ninth, 1, null, "first guess");
+        note("text", ninth, 2, null, "the backup");
+        note("bare", ninth, 3, Note.Verdict.NOISE, "");
+        note("own", tenth, 4, null, "again");
+        note("other", life("main", "n2", 1, 1, AlertState.FIRING), 5, null, "another node");
+
+        assertThat(store.notes().previous(tenth.alert())).map(Note::id).contains("text");
+        assertThat(store.notes().previous(ninth.alert())).isEmpty();
+    }
+
+    @Test
+    void noteOutlivesItsAlertUntilTheAuditLogEndsAndStaysWithAnOpenOne() {
+        long epoch = store.claim("main").epoch();
+        Life ended = life("main", "n1", 1, 1, AlertState.RESOLVED);
+        Life open = life("main", "n2", 1, 1, AlertState.FIRING);
+        done(store.commit(SampleTransactions.of("main", epoch, change(ended), change(open))));
+        note("ended", ended, 0, null, "renewed by hand");
+        note("open", open, 0, null, "known");
+
+        store.purge(at(0).plus(Duration.ofDays(399)));
+        assertThat(store.history().life(ended.alert().id())).isEmpty();
+        assertThat(store.notes().find("ended")).isPresent();
+        store.purge(at(0).plus(Duration.ofDays(401)));
+        assertThat(store.notes().find("ended")).isEmpty();
+        assertThat(store.notes().find("open")).isPresent();
+    }
+
+    @Test
+    void notesOnAnAlertAreLimited() {
+        Life alert = life("main", "n1", 1, 1, AlertState.FIRING);
+        for (int i = 0; i < NoteStore.MOST_PER_ALERT; i++) {
+            assertThat(note("n" + i, alert, i, null, "text")).isPresent();
+        }
+        assertThat(note("more", alert, 0, null, "text")).isEmpty();
     }
 
     private static Silence silence(String id, long endsAt, long updatedAt) {

@@ -42,6 +42,7 @@ final class Version7 {
             "DROP TABLE document",
             "DROP TABLE series_state",
             "ALTER TABLE owner DROP COLUMN state_epoch",
+            "DROP TABLE note",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}

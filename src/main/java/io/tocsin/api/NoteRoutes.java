@@ -1,0 +1,198 @@
+package io.tocsin.api;
+
+import io.tocsin.bus.CommandKeys;
+import io.tocsin.model.Alert;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Tokens;
+import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpFault;
+import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestParameters;
+import io.tocsin.serve.Responses;
+import io.tocsin.store.History;
+import io.tocsin.store.Note;
+import io.tocsin.store.NoteStore;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** Adds, lists and deletes the notes on alerts, with their verdicts. */
+final class NoteRoutes {
+    @Limit("characters of a note")
+    private static final int MAX_MESSAGE_LENGTH = 4096;
+
+    private static final int MAX_WORD_LENGTH = 64;
+    private static final int ID_BYTES = 6;
+    private static final CommandKeys KEYS = CommandKeys.of("message", "verdict", "created_by");
+    private static final String EXAMPLE =
+            "{\"message\": \"the nightly backup\", \"verdict\": \"noise\", \"created_by\": \"ann\"}";
+
+    private final BlockingReads reads;
+    private final History history;
+    private final NoteStore notes;
+    private final Clock clock;
+
+    NoteRoutes(BlockingReads reads, History history, NoteStore notes, Clock clock) {
+        this.reads = reads;
+        this.history = history;
+        this.notes = notes;
+        this.clock = clock;
+    }
+
+    List<HttpRoute> routes() {
+        return List.of(
+                HttpRoute.get("/api/v1/notes", Access.VIEWER, this::list)
+                        .parameters("alert_type", "since", "limit", "cursor"),
+                HttpRoute.get("/api/v1/alerts/:id/notes", Access.VIEWER, this::ofAlert),
+                HttpRoute.post("/api/v1/alerts/:id/notes", Access.RESPONDER, this::add)
+                        .audited("note"),
+                HttpRoute.delete("/api/v1/notes/:id", Access.RESPONDER, this::delete)
+                        .parameters("deleted_by")
+                        .audited("delete_note"));
+    }
+
+    private void add(RoutingContext ctx) {
+        String alertId = RequestParameters.path(ctx, "id", "alert", MAX_WORD_LENGTH);
+        BodyFields fields = BodyFields.of(ctx, KEYS, EXAMPLE);
+        Caller caller = Caller.of(ctx);
+        String author = caller.actorIn(fields, "created_by");
+        String message = fields.lines("message", MAX_MESSAGE_LENGTH);
+        Note.Verdict verdict = verdict(fields.optional("verdict", MAX_WORD_LENGTH));
+        if (message.isEmpty() && verdict == null) {
+            throw HttpFault.invalid("message: is missing or blank; a note needs a message, a verdict or both");
+        }
+        String id = HexFormat.of().formatHex(Tokens.random(ID_BYTES));
+        Responses.send(
+                ctx,
+                reads.read(() -> fired(alertId))
+                        .map(alert -> new Note(id, alertId, alert.key(), clock.instant(), author, verdict, message))
+                        .compose(note -> written(ctx, notes.add(note)))
+                        .map(stored -> audited(caller, stored.orElseThrow(NoteRoutes::tooMany))));
+    }
+
+    /** A pending alert that does not fire is discarded, and a later one gets its id. */
+    private Alert fired(String alertId) {
+        Alert alert = AlertRoutes.stored(history, alertId).alert();
+        if (alert.firedAt() == null) {
+            throw new HttpFault(409, "alert " + alertId + " has not fired; only an alert that has fired takes notes");
+        }
+        return alert;
+    }
+
+    private static HttpFault tooMany() {
+        return new HttpFault(
+                409, "the alert has " + NoteStore.MOST_PER_ALERT + " notes, which is the limit; delete one first");
+    }
+
+    private static Note.Verdict verdict(String word) {
+        return word == null
+                ? null
+                : Arrays.stream(Note.Verdict.values())
+                        .filter(verdict -> verdict.wire().equals(word))
+                        .findFirst()
+                        .orElseThrow(() -> HttpFault.invalid(
+                                "verdict: found " + HttpFault.quoted(word) + "; allowed: real, noise"));
+    }
+
+    private void delete(RoutingContext ctx) {
+        String id = Caller.endedId(ctx, "deleted_by", "note");
+        Caller caller = Caller.of(ctx);
+        Responses.send(
+                ctx,
+                reads.read(() -> notes.find(id))
+                        .map(found -> found.orElseThrow(() -> HttpFault.notFound(
+                                "there is no note " + HttpFault.quoted(id) + "; GET /api/v1/notes lists them")))
+                        .compose(note -> {
+                            if (!caller.identity().role().grants(Access.ADMIN)
+                                    && !note.author().equals(caller.identity().name())) {
+                                throw new HttpFault(
+                                        403,
+                                        "the note is by " + note.author()
+                                                + "; only its author or an admin may delete it");
+                            }
+                            return written(ctx, notes.remove(id)).map(gone -> audited(caller, note));
+                        }));
+    }
+
+    /** The audit log does not get the text, so that a password that was pasted by mistake can be deleted. */
+    private static JsonObject audited(Caller caller, Note note) {
+        caller.auditDetails(
+                note.alertId(),
+                "note " + note.id()
+                        + (note.verdict() == null ? "" : ", " + note.verdict().wire())
+                        + (caller.detail() == null ? "" : "; " + caller.detail()));
+        return document(note);
+    }
+
+    private static <T> Future<T> written(RoutingContext ctx, CompletionStage<T> write) {
+        return Future.fromCompletionStage(write, ctx.vertx().getOrCreateContext());
+    }
+
+    private void ofAlert(RoutingContext ctx) {
+        String id = ctx.pathParam("id");
+        Responses.send(
+                ctx,
+                reads.read(
+                        () -> ofAlert(AlertRoutes.stored(history, id).alert()).toBuffer()));
+    }
+
+    private JsonObject ofAlert(Alert alert) {
+        List<Note> own = notes.of(alert.id());
+        Note previous = notes.previous(alert).orElse(null);
+        return new JsonObject()
+                .put("alert_id", alert.id())
+                .put("verdict", wire(Note.verdictOf(own)))
+                .put("notes", documents(own))
+                .put("previous", previous == null ? null : document(previous))
+                .put("previous_verdict", previous == null ? null : wire(Note.verdictOf(notes.of(previous.alertId()))));
+    }
+
+    private void list(RoutingContext ctx) {
+        RequestParameters parameters = RequestParameters.of(ctx);
+        Duration since = parameters.duration("since", null);
+        NoteStore.Query query = new NoteStore.Query(
+                parameters.text("alert_type"),
+                since == null ? null : clock.instant().minus(since),
+                parameters.cursor(),
+                parameters.number("limit", 100, 1, 1000));
+        Responses.send(ctx, reads.read(() -> page(query).toBuffer()));
+    }
+
+    private JsonObject page(NoteStore.Query query) {
+        try {
+            NoteStore.Page page = notes.page(query);
+            return new JsonObject().put("notes", documents(page.notes())).put("next_cursor", page.next());
+        } catch (IllegalArgumentException e) {
+            throw HttpFault.invalid(e.getMessage());
+        }
+    }
+
+    private static JsonArray documents(List<Note> notes) {
+        return new JsonArray(notes.stream().map(NoteRoutes::document).toList());
+    }
+
+    private static JsonObject document(Note note) {
+        return new JsonObject()
+                .put("id", note.id())
+                .put("alert_id", note.alertId())
+                .put("key", note.key().toString())
+                .put("cluster", note.key().cluster())
+                .put("alert_type", note.key().alertType())
+                .put("subject", note.key().subject())
+                .put("created_at", note.at().toString())
+                .put("created_by", note.author())
+                .put("verdict", wire(note.verdict()))
+                .put("message", note.message());
+    }
+
+    private static String wire(Note.Verdict verdict) {
+        return verdict == null ? null : verdict.wire();
+    }
+}
