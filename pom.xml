@@ -37,6 +37,10 @@
     <it.partitions>${partitions}</it.partitions>
     <!-- tests with this JUnit tag run with -Pfaults alone -->
     <excludedGroups>fault</excludedGroups>
+    <!-- the archive with Java is named for the machine that builds it -->
+    <tocsin.platform>linux-x64</tocsin.platform>
+    <!-- whoever publishes the Debian package gives a name and an address with -Ddeb.maintainer -->
+    <deb.maintainer>The Tocsin authors &lt;&gt;</deb.maintainer>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
     <!-- not every module is published at every patch version: vertx-web is not at 5.2.4 -->
@@ -521,6 +525,13 @@
         <directory>src/bench/resources</directory>
       </resource>
       <resource>
+        <directory>${project.basedir}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>NOTICE</include>
+        </includes>
+      </resource>
+      <resource>
         <!-- "tocsin init" writes them as files to edit -->
         <directory>${project.basedir}</directory>
         <targetPath>io/tocsin/shipped</targetPath>
@@ -829,13 +840,18 @@
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <!-- they would overwrite each other; each is in META-INF/third-party -->
+                    <exclude>META-INF/LICENSE*</exclude>
                   </excludes>
                 </filter>
               </filters>
               <transformers>
                 <!-- Drools and Vert.x find their parts through service files: merged, never overwritten -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>${project.basedir}/LICENSE</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
                   <addHeader>false</addHeader>
                   <encoding>UTF-8</encoding>
@@ -903,11 +919,32 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- what applications had when 0.1.0 was released: they still join the bus -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.9.0</version>
         <executions>
           <execution>
+            <!-- the licences that libraries bring; those that they lack are in src/main/resources/META-INF/third-party -->
+            <id>licences</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includes>**/*LICENSE*,**/*NOTICE*,THIRD-PARTY.txt,about.html</includes>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/third-party</outputDirectory>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <stripVersion>true</stripVersion>
+              <stripType>true</stripType>
+              <outputFile>${project.build.outputDirectory}/META-INF/third-party/libraries.txt</outputFile>
+              <outputScope>false</outputScope>
+              <sort>true</sort>
+              <silent>true</silent>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- what applications had when 0.1.0 was released: they still join the bus -->
             <id>vertx-0.1.0</id>
             <phase>pre-integration-test</phase>
             <goals>
@@ -1113,6 +1150,17 @@
   </build>
   <profiles>
     <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <tocsin.platform>linux-arm64</tocsin.platform>
+      </properties>
+    </profile>
+    <profile>
       <!-- kills, partitions, frozen members, churn, upgrade, packages: only the tests that "mvn -B verify" leaves out -->
       <id>faults</id>
       <properties>
@@ -1177,6 +1225,27 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
       <build>
         <plugins>
           <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <id>release-sbom</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputFormat>json</outputFormat>
+                  <outputName>tocsin-${project.version}.cdx</outputName>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
@@ -1194,6 +1263,7 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
                     <argument>${project.build.directory}</argument>
                     <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
+                    <argument>${deb.maintainer}</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -1226,14 +1296,14 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
                 </configuration>
               </execution>
               <execution>
-                <id>release-linux-x64</id>
+                <id>release-with-java</id>
                 <phase>package</phase>
                 <goals>
                   <goal>single</goal>
                 </goals>
                 <configuration>
                   <descriptors>
-                    <descriptor>src/package/linux-x64.xml</descriptor>
+                    <descriptor>src/package/with-java.xml</descriptor>
                   </descriptors>
                 </configuration>
               </execution>
@@ -1335,8 +1405,10 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
                     <exec executable="sh" dir="${project.build.directory}" failonerror="true">
                       <env key="LC_ALL" value="C"/>
                       <arg value="-c"/>
-                      <arg value="sha256sum tocsin-*.tar.gz tocsin_*.deb >SHA256SUMS"/>
+                      <arg value="sha256sum tocsin-*.tar.gz tocsin_*.deb tocsin-${project.version}.cdx.json >SHA256SUMS"/>
                     </exec>
+                    <!-- under a name without the version, for docker/Dockerfile -->
+                    <copy file="${project.build.directory}/tocsin-${project.version}.tar.gz" tofile="${project.build.directory}/package/tocsin.tar.gz"/>
                   </target>
                 </configuration>
               </execution>

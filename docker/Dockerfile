@@ -3,9 +3,12 @@
 # The reason of what is not obvious stands in docker/README.md.
 
 FROM debian:12-slim AS build
-ADD target/tocsin-*-linux-x64.tar.gz /opt/
+# The runtime is made here, from Debian's JDK for the processor of the image: x86-64 or ARM64.
+RUN apt-get update && apt-get install -y --no-install-recommends openjdk-17-jdk-headless
+ADD target/package/tocsin.tar.gz /opt/
 RUN mv /opt/tocsin-* /opt/tocsin \
  && cd /opt/tocsin \
+ && sh lib/make-runtime.sh "/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)" runtime \
  && sed -i -E 's/^  (calls_for|quiet_hours|shift_notices):/  # \1:/' config/tocsin.yaml \
  && for each in run commands; do sh lib/archive-classes.sh runtime/bin/java /opt/tocsin/lib/tocsin.jar rules $each lib; done
 

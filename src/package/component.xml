@@ -4,15 +4,7 @@
   <!-- what both archives contain -->
   <fileSets>
     <fileSet>
-      <includes>
-        <include>README.md</include>
-        <include>LICENSE</include>
-        <include>NOTICE</include>
-        <include>CHANGELOG.md</include>
-        <include>config/**</include>
-        <include>rules/**</include>
-        <include>docs/**</include>
-      </includes>
+      <directory>${project.build.directory}/package/manual</directory>
       <outputDirectory/>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -1,0 +1,43 @@
+# This workflow has been checked with actionlint, but has not run on GitHub yet.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    # The tests fetch programs such as Prometheus from Debian's packages.
+    container:
+      image: debian:12
+      options: --init --shm-size 1g
+    timeout-minutes: 90
+    steps:
+      - name: Install the JDK, Maven and git
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends ca-certificates curl git maven openjdk-17-jdk-headless openssl procps unzip
+      - uses: actions/checkout@v5
+        with:
+          # The upgrade tests build earlier releases from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Run all tests
+        run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          .ci/run
+      - name: Keep the reports of a failed run
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: target/*-reports

@@ -1,0 +1,44 @@
+# Builds the release files from a tag such as v0.2.0, and attaches them to a draft, which a person then publishes.
+# This workflow has been checked with actionlint, but has not run on GitHub yet.
+name: Release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: write
+
+jobs:
+  release:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # The archive for Linux contains this Java, so it is the newest update of a build that runs on many distributions.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          check-latest: true
+      - name: Check that the tag names the version in pom.xml
+        run: |
+          version=$(mvn -B -q help:evaluate -Dexpression=project.version -DforceStdout)
+          if [ "v$version" != "$GITHUB_REF_NAME" ]; then
+            echo "The tag is $GITHUB_REF_NAME, but pom.xml has the version $version." >&2
+            exit 1
+          fi
+      - name: Build the release files
+        env:
+          MAINTAINER: ${{ vars.DEB_MAINTAINER }}
+        run: mvn -B package -Prelease -DskipTests ${MAINTAINER:+"-Ddeb.maintainer=$MAINTAINER"}
+      - name: Attach them to a draft
+        working-directory: target
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          mapfile -t files < <(cut -c 67- SHA256SUMS)
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "Tocsin ${GITHUB_REF_NAME#v}" \
+            --notes-file ../CHANGELOG.md SHA256SUMS "${files[@]}"
