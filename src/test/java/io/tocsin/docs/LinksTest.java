@@ -3,6 +3,7 @@ package io.tocsin.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -14,6 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every page and heading of the documentation that pages, settings and messages refer to exists. */
 class LinksTest {
@@ -26,7 +30,8 @@ class LinksTest {
     private static final Map<Path, Set<String>> ANCHORS = new ConcurrentHashMap<>();
 
     static Set<Path> pages() throws IOException {
-        try (Stream<Path> files = Stream.of("docs", "rules", "docker").flatMap(folder -> below(folder, ".md"))) {
+        try (Stream<Path> files =
+                Stream.of("docs", "rules", "docker", ".github").flatMap(folder -> below(folder, ".md"))) {
             return Stream.concat(Stream.of(Path.of("README.md"), Path.of("CHANGELOG.md")), files)
                     .collect(Collectors.toSet());
         }
@@ -57,21 +62,32 @@ class LinksTest {
 
     @Test
     void everyRelativeLinkLeadsToAFileAndItsHeading() throws IOException {
-        assertThat(pages())
-                .hasSizeGreaterThan(40)
-                .allSatisfy(page -> LINK.matcher(prose(page))
-                        .results()
-                        .map(link -> link.group(1) == null ? link.group(2) : link.group(1))
-                        .filter(target -> !target.matches("\\w+:.*"))
-                        .forEach(target -> assertLeadsSomewhere(
-                                target, page, file -> file.isEmpty() ? page : page.resolveSibling(file))));
+        assertThat(pages()).hasSizeGreaterThan(40).allSatisfy(LinksTest::assertLinksWork);
+    }
+
+    @Test
+    void linksAlsoWorkInTheManualOfARelease(@TempDir Path release) throws IOException, InterruptedException {
+        Process copy = new ProcessBuilder("sh", "src/package/copy-manual.sh", release.toString())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(copy.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(copy.waitFor()).as(said).isZero();
+        assertThat(below(release.toString(), ".md")).hasSizeGreaterThan(40).allSatisfy(LinksTest::assertLinksWork);
+    }
+
+    private static void assertLinksWork(Path page) {
+        LINK.matcher(prose(page))
+                .results()
+                .map(link -> link.group(1) == null ? link.group(2) : link.group(1))
+                .filter(target -> !target.matches("\\w+:.*"))
+                .forEach(target ->
+                        assertLeadsSomewhere(target, page, file -> file.isEmpty() ? page : page.resolveSibling(file)));
     }
 
     private static void assertLeadsSomewhere(String target, Path from, Function<String, Path> resolve) {
         int hash = target.indexOf('#');
         Path to = resolve.apply(hash < 0 ? target : target.substring(0, hash)).normalize();
         assertThat(to).as("%s in %s", target, from).exists();
-        assertThat(hasMoved(to)).as("%s in %s has moved", target, from).isFalse();
         if (hash >= 0) {
             assertThat(ANCHORS.computeIfAbsent(to, LinksTest::anchors))
                     .as("%s in %s", target, from)
@@ -87,6 +103,32 @@ class LinksTest {
                 .allSatisfy(file -> MENTION.matcher(CodeBlocks.read(file))
                         .results()
                         .forEach(mention -> assertLeadsSomewhere(mention.group(), file, Path::of)));
+    }
+
+    /** People keep their edited rules and configuration through an upgrade, with the comments that name these places. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "accounts.md",
+                "alerts.md#route-alerts-to-a-team",
+                "alerts.md#silences-and-maintenance",
+                "api.md#event-bus",
+                "clustering.md#postgresql",
+                "configuration.md",
+                "metrics.md",
+                "notifications.md#a-channel-for-each-team",
+                "notifications.md#change-the-wording",
+                "notifications.md#phones-and-chat-services",
+                "notifications.md#push-from-tocsin",
+                "prometheus.md#map-another-exporter",
+                "prometheus.md#scrape-exporters",
+                "rule-reference.md",
+                "rules.md#limit-tables",
+                "rules.md#recovery-actions",
+                "sources.md#nagios-plugins"
+            })
+    void placesThatReleasedRulesAndSettingsNameStay(String place) {
+        assertLeadsSomewhere(place, Path.of("docs"), Path.of("docs")::resolve);
     }
 
     @Test
@@ -106,14 +148,9 @@ class LinksTest {
         String text = CodeBlocks.read(index);
         assertThat(CodeBlocks.read(Path.of("README.md"))).contains("(" + index + ")");
         assertThat(below("docs", ".md"))
-                .filteredOn(page -> !page.equals(index) && !page.startsWith("docs/runbooks") && !hasMoved(page))
+                .filteredOn(page -> !page.equals(index) && !page.startsWith("docs/runbooks"))
                 .hasSizeGreaterThan(20)
                 .allSatisfy(page ->
                         assertThat(text).contains("(" + index.getParent().relativize(page) + ")"));
-    }
-
-    /** Whether the page is only the line that leads readers of an earlier version to the new place. */
-    private static boolean hasMoved(Path page) {
-        return page.toString().endsWith(".md") && CodeBlocks.read(page).matches("Moved to \\[.*\\)\\.\\R");
     }
 }
