@@ -58,7 +58,7 @@ final class ScenarioCheck {
         try {
             Scenario scenario = ScenarioReader.read(folder.resolve(file));
             for (Scenario.Case one : scenario.cases()) {
-                if (expectedLists(one).findAny().isEmpty()) {
+                if (expectedLists(one).findAny().isEmpty() && firing(one).findAny().isEmpty()) {
                     String what = "case \"" + one.name() + "\" expects nothing, so it proves nothing";
                     problems.add(RuleProblem.error(file, 1, 1, what, "add expect:"));
                 }
@@ -82,7 +82,8 @@ final class ScenarioCheck {
 
     /** Whether a case expects nothing of these rules, or at some moment nothing at all. */
     private boolean staysSilent(Scenario.Case one) {
-        return expectsOnlyOthers(one)
+        return firing(one).anyMatch(firing -> anyOf(alertTypes, firing.doesNotFire(), "alert_type"))
+                || expectsOnlyOthers(one)
                 || expectations(one)
                         .anyMatch(expect -> lists(expect).findAny().isPresent()
                                 && lists(expect).allMatch(List::isEmpty));
@@ -109,6 +110,10 @@ final class ScenarioCheck {
                 .map(Scenario.TimedAction::action)
                 .filter(Scenario.Expect.class::isInstance)
                 .map(Scenario.Expect.class::cast);
+    }
+
+    private static Stream<Scenario.Firing> firing(Scenario.Case one) {
+        return expectations(one).map(Scenario.Expect::firing).filter(Objects::nonNull);
     }
 
     private static Stream<List<?>> expectedLists(Scenario.Case one) {

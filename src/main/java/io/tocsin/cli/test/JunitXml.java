@@ -57,7 +57,7 @@ final class JunitXml {
                 .forEach(result -> byFile.computeIfAbsent(result.file(), file -> new ArrayList<>())
                         .add(result));
         Map<String, String> suites = new LinkedHashMap<>();
-        byFile.forEach((file, cases) -> suites.put(file, suite(file, cases)));
+        byFile.forEach((file, cases) -> suites.put(file, suite(file, cases, results.knownToFail().contains(file))));
         Map<String, List<RuleProblem>> invalid = new LinkedHashMap<>();
         results.problems()
                 .forEach(problem -> invalid.computeIfAbsent(problem.file(), file -> new ArrayList<>())
@@ -66,13 +66,13 @@ final class JunitXml {
         return suites;
     }
 
-    private String suite(String file, List<CaseResult> results) {
+    private String suite(String file, List<CaseResult> results, boolean knownToFail) {
         StringBuilder cases = new StringBuilder();
         Duration took = Duration.ZERO;
         long failures = 0;
         for (CaseResult result : results) {
             took = took.plus(result.took());
-            failures += result.passed() ? 0 : 1;
+            failures += result.passed() || knownToFail ? 0 : 1;
             cases.append("    <testcase classname=\"")
                     .append(escaped(name(file)))
                     .append("\" name=\"")
@@ -81,6 +81,8 @@ final class JunitXml {
                     .append(seconds(result.took()));
             if (result.passed()) {
                 cases.append("\"/>\n");
+            } else if (knownToFail) {
+                cases.append("\">\n      <skipped/>\n    </testcase>\n");
             } else {
                 cases.append("\">\n").append(failure(result)).append("    </testcase>\n");
             }

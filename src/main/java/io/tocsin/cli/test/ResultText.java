@@ -36,10 +36,15 @@ final class ResultText {
         this.verbose = verbose;
     }
 
-    void print(CaseResult result) {
+    /** @param knownToFail whether its file says {@code known_failure: true} */
+    void print(CaseResult result, boolean knownToFail) {
         if (!result.file().equals(file)) {
             endOfFile();
             file = result.file();
+        }
+        if (knownToFail) {
+            marked(result);
+            return;
         }
         if (!result.passed()) {
             line(style.red("✗ ") + result.file() + ":" + result.line() + "  " + style.bold(result.name()));
@@ -52,6 +57,19 @@ final class ResultText {
             if (verbose) {
                 timeline(result);
             }
+        }
+    }
+
+    private void marked(CaseResult result) {
+        String title = result.file() + ":" + result.line() + "  " + result.name();
+        if (result.passed()) {
+            line(style.green("✓ ") + title);
+            line(style.amber("  this guard passes now; delete its line known_failure, so that test fails if it breaks again"));
+        } else {
+            line(style.amber("known failure ") + title);
+        }
+        if (verbose) {
+            timeline(result);
         }
     }
 
@@ -86,7 +104,8 @@ final class ResultText {
                     .forEach(rule -> line("  " + style.faint(rule.ref().place()) + "  "
                             + rule.ref().name()));
         }
-        String counts = results.passed() + " passed, " + results.failed() + " failed";
+        String counts = results.passed() + " passed, " + results.failed() + " failed"
+ + (results.knownFailures() == 0 ? "" : ", " + Text.counted(results.knownFailures(), "known failure"));
         String details = String.format(
                 Locale.ROOT,
                 " (%d %s%s, %.1f simulated hours in %.2f s%s)",

@@ -118,15 +118,19 @@ public final class TestRun {
     int run(RuleSet rules, ScenarioRunner runner, ScenarioSelection selection, boolean all)
             throws IOException, InterruptedException {
         ResultText text = new ResultText(terminal, output, selection.files() == 1, options.verbose());
+        Set<String> knownToFail = selection.scenarios().stream()
+                .filter(Scenario::knownFailure)
+                .map(Scenario::file)
+                .collect(Collectors.toSet());
         long began = System.nanoTime();
         List<CaseResult> cases = runParallel(runner, selection.scenarios(), result -> {
             if (!output.json()) {
-                text.print(result);
+                text.print(result, knownToFail.contains(result.file()));
             }
         });
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         RuleCoverage coverage = RuleCoverage.of(rules, selection, all && coversFolder(), cases);
-        ScenarioResults results = new ScenarioResults(cases, selection.problems(), selection.files(), coverage, took);
+        ScenarioResults results = new ScenarioResults(cases, selection.problems(), selection.files(), coverage, took, knownToFail);
         if (output.json()) {
             terminal.out().println(ResultJson.of(results).encodePrettily());
         } else {
@@ -198,10 +202,11 @@ public final class TestRun {
 
         static JsonObject of(ScenarioResults results) {
             JsonArray cases = new JsonArray();
-            results.cases().forEach(result -> cases.add(oneCase(result)));
+            results.cases().forEach(result -> cases.add(oneCase(result).put("known_failure", results.isKnownFailure(result))));
             JsonObject json = new JsonObject()
                     .put("passed", results.passed())
                     .put("failed", results.failed())
+                    .put("known_failures", results.knownFailures())
                     .put("files", results.files())
                     .put("simulated_hours", rounded(results.simulatedHours()))
                     .put("seconds", results.seconds())

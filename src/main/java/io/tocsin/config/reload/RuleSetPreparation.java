@@ -23,8 +23,9 @@ import java.util.stream.Stream;
  * @param optional whether the rules in force stay if there is no such folder
  * @param check runs checks and scenarios
  * @param store keeps the rule texts
+ * @param guards checks the guards
  */
-record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Store store) {
+record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Store store, Guards guards) {
     /**
      * Prepares the rules in the folder.
      *
@@ -63,6 +64,7 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
             if (!keepsShippedRules()) {
                 store.saveRules(rules.hash(), rules.rules(), rules.texts());
             }
+            guards.accept();
             return prepared;
         } catch (StoreException unavailable) {
             return prepared.failed("the rules cannot be saved in the store: " + unavailable.getMessage());
@@ -79,6 +81,7 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
                 problems.addAll(new ThresholdOnlyChange(before, rules)
                         .classify(scenarios, files -> checkInForce(before, files)));
             }
+            problems.addAll(guards.judge(before, rules, force));
             problems.addAll(newReviewProblems(before, rules, force));
             if (!problems.stream().allMatch(RuleProblem::warning)) {
                 return rejected(problems, true, scenarios, startNanos);

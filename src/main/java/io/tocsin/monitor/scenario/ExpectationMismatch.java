@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param at after the beginning of the case
  * @param line the line of the scenario file
- * @param list alerts, notifications, escalations or recoveries; ack, resolve or rule for a failure without comparison
+ * @param list alerts, notifications, escalations, recoveries, fires or does_not_fire; ack, resolve or rule for a failure without comparison
  * @param expected the expected item; null if none was expected
  * @param got the closest actual item; null if there is none
  * @param why explains it, a line each

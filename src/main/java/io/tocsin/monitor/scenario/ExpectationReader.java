@@ -4,13 +4,16 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Text;
 import io.tocsin.model.Wire;
 import io.tocsin.platform.settings.YamlNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Reads and checks {@code expect}: its lists, the fields that their items may name, and the values of closed choices. */
@@ -58,9 +61,13 @@ final class ExpectationReader {
             "rule_hash");
 
     private static final Set<String> LISTS =
-            ScenarioReader.ordered("alerts", "notifications", "escalations", "recoveries");
+            ScenarioReader.ordered("alerts", "notifications", "escalations", "recoveries", "fires", "does_not_fire");
+    private static final Set<String> FIRING_FIELDS =
+ ScenarioReader.ordered("alert_type", "node", "subject", "cluster", "severity");
     private static final Map<String, Set<String>> FIELDS = Map.of(
             "alerts", ALERT_FIELDS,
+ "fires", FIRING_FIELDS,
+ "does_not_fire", FIRING_FIELDS,
             "notifications", andAlertFields("receiver", "change", "first", "waits"),
             "escalations", andAlertFields("level", "to", "reason"),
             "recoveries", andAlertFields("action", "attempt"));
@@ -95,17 +102,42 @@ final class ExpectationReader {
     }
 
     /** The expectation; null, after reporting why, if it is invalid. */
-    Scenario.Action read(YamlNode node) {
+    Scenario.Action read(YamlNode node, Duration at) {
         if (!(node instanceof YamlNode.Mapping lists) || lists.entries().isEmpty()) {
             problems.expected(node, "expect", "one or more of " + String.join(", ", LISTS));
             return null;
         }
-        problems.unknownKeys(lists, LISTS);
+        Set<String> keys = new LinkedHashSet<>(LISTS);
+        keys.add("from");
+        problems.unknownKeys(lists, keys);
         return new Scenario.Expect(
                 list(lists, "alerts"),
                 list(lists, "notifications"),
                 list(lists, "escalations"),
-                list(lists, "recoveries"));
+                list(lists, "recoveries"),
+                firing(lists, at));
+    }
+
+    private Scenario.Firing firing(YamlNode.Mapping lists, Duration at) {
+        Duration from = TimelineReader.duration(problems, lists, "from", false);
+        if (from != null && from.compareTo(at) > 0) {
+            problems.expected(lists.get("from"), "from", "a time up to the entry's at, " + Text.duration(at));
+        }
+        if (lists.get("fires") != null || lists.get("does_not_fire") != null) {
+            return new Scenario.Firing(singleAlerts(lists, "fires"), singleAlerts(lists, "does_not_fire"), from);
+        }
+        if (lists.get("from") != null) {
+            problems.add(lists.place("from"), "from: applies to fires and does_not_fire only", "add one of them");
+        }
+        return null;
+    }
+
+    /** An empty list is refused, as it could not fail. */
+    private List<Map<String, Object>> singleAlerts(YamlNode.Mapping lists, String name) {
+        if (lists.get(name) instanceof YamlNode.Sequence list && list.items().isEmpty()) {
+            problems.expected(list, name, "at least one alert, such as {" + example(name) + "}");
+        }
+        return Objects.requireNonNullElse(list(lists, name), List.of());
     }
 
     private List<Map<String, Object>> list(YamlNode.Mapping lists, String name) {
@@ -132,6 +164,7 @@ final class ExpectationReader {
     private static String example(String list) {
         return switch (list) {
             case "alerts" -> "alert_type: memory_usage, node: n1, state: firing";
+            case "fires", "does_not_fire" -> "alert_type: memory_usage, node: n1";
             case "notifications" -> "receiver: log, change: fired";
             case "recoveries" -> "action: restart-store, node: n1";
             default -> "level: 1, to: [oncall]";

@@ -76,9 +76,9 @@ final class FactText {
     }
 
     /** A fact that a rule matched. */
-    static String fact(Object fact) {
+    static String fact(Instant begin, Object fact) {
         if (fact instanceof Reading reading) {
-            return reading(reading);
+            return reading(begin, reading);
         } else if (fact instanceof Trend trend) {
             return "trend of " + trend.metric() + ' ' + trend.subject() + ": now " + Text.number(trend.value())
                     + ", mean "
@@ -87,7 +87,7 @@ final class FactText {
         } else if (fact instanceof Statistics statistics) {
             return Text.clean(statistics + (statistics.fresh() ? "" : " (no longer fresh)"));
         } else if (fact instanceof Source source) {
-            return source(source.name(), source.lastSeen(), source.silent());
+            return source(begin, source.name(), source.lastSeen(), source.silent());
         } else if (fact instanceof Topology topology) {
             return "topology " + topology.nodes() + ", quorum " + topology.quorum();
         } else if (fact instanceof Alert alert) {
@@ -97,18 +97,18 @@ final class FactText {
         return value(fact);
     }
 
-    static String reading(Reading reading) {
-        return message(TelemetryJson.encode(reading)) + " (" + at(reading.receivedAt())
+    static String reading(Instant begin, Reading reading) {
+        return message(TelemetryJson.encode(reading)) + " (" + at(begin, reading.receivedAt())
                 + (reading.fresh() ? ")" : ", no longer fresh)");
     }
 
-    static String source(String name, Instant lastSeen, boolean silent) {
-        return "source " + name + ", last seen " + at(lastSeen) + (silent ? ", silent" : "");
+    static String source(Instant begin, String name, Instant lastSeen, boolean silent) {
+        return "source " + name + ", last seen " + at(begin, lastSeen) + (silent ? ", silent" : "");
     }
 
     /** The time since the beginning of the case. */
-    static String at(Instant instant) {
-        return instant == null ? "never" : Text.duration(Duration.between(ScenarioSimulator.BEGIN, instant));
+    static String at(Instant begin, Instant instant) {
+        return instant == null ? "never" : Text.duration(Duration.between(begin, instant));
     }
 
     /** An expected item: the fields that it names. */

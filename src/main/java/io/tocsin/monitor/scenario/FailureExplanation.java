@@ -78,7 +78,7 @@ final class FailureExplanation {
         List<String> why = new ArrayList<>();
         Transition last = observed.lastStateChange(alertId);
         if (last != null) {
-            why.add(last.kind().wire() + " at " + FactText.at(last.at()) + ": " + last.detail());
+            why.add(last.kind().wire() + " at " + FactText.at(observed.begin(), last.at()) + ": " + last.detail());
         }
         observed.alerts().stream()
                 .filter(alert -> alert.id().equals(alertId) && alert.state() == AlertState.PENDING)
@@ -86,7 +86,7 @@ final class FailureExplanation {
         for (Because because : observed.because(alertId)) {
             why.add("rule \"" + because.rule().name() + "\" (" + because.rule().place() + ") reports "
                     + because.severity().wire() + ": " + because.message());
-            because.facts().stream().limit(MAX_FACTS).forEach(fact -> why.add("  matched " + FactText.fact(fact)));
+            because.facts().stream().limit(MAX_FACTS).forEach(fact -> why.add("  matched " + FactText.fact(observed.begin(), fact)));
         }
         return why;
     }
@@ -105,7 +105,7 @@ final class FailureExplanation {
         if (similar.isEmpty()) {
             for (Alert alert : similar(expected, observed.lapsed())) {
                 Transition end = observed.lastStateChange(alert.id());
-                why.add("it was pending since " + FactText.at(alert.since()) + " and lapsed at " + FactText.at(end.at())
+                why.add("it was pending since " + FactText.at(observed.begin(), alert.since()) + " and lapsed at " + FactText.at(observed.begin(), end.at())
                         + ": " + end.detail());
             }
             rulesFor(expected.get("alert_type"), expected.get("node"), why);
@@ -128,7 +128,7 @@ final class FailureExplanation {
 
     private String since(Alert alert) {
         Transition last = observed.lastStateChange(alert.id());
-        return FactText.at(last == null ? alert.since() : last.at());
+        return FactText.at(observed.begin(), last == null ? alert.since() : last.at());
     }
 
     /** When a pending alert would fire; empty for others. */
@@ -139,7 +139,7 @@ final class FailureExplanation {
         return observed.because(alert.id()).stream()
                 .map(because -> alert.since().plus(because.holdFor()))
                 .min(Instant::compareTo)
-                .map(fires -> ", and fires at " + FactText.at(fires) + " if the condition lasts")
+                .map(fires -> ", and fires at " + FactText.at(observed.begin(), fires) + " if the condition lasts")
                 .orElse("");
     }
 
@@ -199,7 +199,7 @@ final class FailureExplanation {
                         .facts(needs.spec())
                         .filter(fact -> node == null || fact.node() == null || node.equals(fact.node()))
                         .limit(Math.max(1, MAX_FACTS / patterns.size()))
-                        .map(FactText::fact)
+                        .map(each -> FactText.fact(observed.begin(), each))
                         .toList();
                 facts.addAll(named.isEmpty() ? List.of(Text.clean("no " + needs.spec())) : named);
             }
@@ -214,7 +214,7 @@ final class FailureExplanation {
             boolean read = rule.text().contains(reading.getClass().getSimpleName() + "(")
                     || reading.metric() != null && rule.text().contains('"' + reading.metric() + '"');
             if (read && (node == null || node.equals(reading.node()))) {
-                facts.add(FactText.reading(reading));
+                facts.add(FactText.reading(observed.begin(), reading));
             }
         }
         if (rule.text().contains("Source(")) {
@@ -222,7 +222,7 @@ final class FailureExplanation {
                     .monitors()
                     .forEach(monitor -> monitor.session().sources().all().stream()
                             .filter(source -> node == null || node.equals(source.node()))
-                            .forEach(source -> facts.add(FactText.source(
+                            .forEach(source -> facts.add(FactText.source(observed.begin(), 
                                     source.node() + (source.check() == null ? "" : "/" + source.check()),
                                     source.lastSeen(),
                                     source.silent()))));
@@ -282,7 +282,7 @@ final class FailureExplanation {
                             : ", acknowledged by " + alert.ack().by())
                     + (next == null
                             ? endOfHold(alert)
-                            : ", level " + (alert.level() + 1) + " is due at " + FactText.at(next)));
+                            : ", level " + (alert.level() + 1) + " is due at " + FactText.at(observed.begin(), next)));
         }
     }
 

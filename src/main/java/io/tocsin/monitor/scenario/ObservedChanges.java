@@ -45,7 +45,24 @@ final class ObservedChanges {
     private final Map<String, Transition> lastStateChange = new HashMap<>();
     private final Map<String, List<Because>> because = new HashMap<>();
     private final Map<String, String> escalatingRule = new HashMap<>();
-    private final Timeline timeline = new Timeline();
+    private final Instant begin;
+    private final Timeline timeline;
+    private final FiringPeriods firing;
+
+    /** For a case that begins at an instant. */
+    ObservedChanges(Instant begin) {
+        this.begin = begin;
+        this.timeline = new Timeline(begin);
+        this.firing = new FiringPeriods(begin);
+    }
+
+    Instant begin() {
+        return begin;
+    }
+
+    FiringPeriods firing() {
+        return firing;
+    }
 
     void add(ClusterMonitor monitor, Step step) {
         for (Transaction.Change change : step.transaction().changes()) {
@@ -106,6 +123,7 @@ final class ObservedChanges {
                     .put("to", new JsonArray(new ArrayList<>(transition.to())))
                     .put("reason", transition.detail()));
         }
+        firing.add(alert, transition.at());
         timeline.changed(alert, transition);
     }
 
@@ -192,12 +210,17 @@ final class ObservedChanges {
     static final class Timeline {
         private static final int MAX_EVENTS = 5_000;
 
+        private final Instant begin;
         private final List<TimelineEvent> events = new ArrayList<>();
         private Scenario.Action repeated;
         private Duration firstSent;
         private Duration lastSent;
         private int timesSent;
         private int leftOut;
+
+        private Timeline(Instant begin) {
+            this.begin = begin;
+        }
 
         void sent(Duration at, Scenario.Send send) {
             repeat(at, send, send == repeated);
@@ -225,7 +248,7 @@ final class ObservedChanges {
                 text = "level " + alert.level() + " of " + text + ", to " + String.join(", ", transition.to());
             }
             add(
-                    Duration.between(ScenarioSimulator.BEGIN, transition.at()),
+                    Duration.between(begin, transition.at()),
                     transition.kind().wire(),
                     text,
                     0);
@@ -241,7 +264,7 @@ final class ObservedChanges {
                     receivers.add(notifications.get(i++).receiver());
                 }
                 add(
-                        Duration.between(ScenarioSimulator.BEGIN, first.createdAt()),
+                        Duration.between(begin, first.createdAt()),
                         "notified",
                         String.join(", ", receivers) + ": " + first.change().wire() + ' '
                                 + first.alert().alertType() + ' '

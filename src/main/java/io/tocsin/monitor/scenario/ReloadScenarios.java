@@ -50,7 +50,7 @@ public final class ReloadScenarios {
     public record Case(String file, String name, int line, boolean passed) {}
 
     /**
-     * Runs the scenarios below a folder. Blocks.
+     * Runs the scenarios below a folder, except the guards, which {@link GuardCheck} runs. Blocks.
      *
      * @param files selects and orders the names of the scenario files
      */
@@ -79,8 +79,8 @@ public final class ReloadScenarios {
                 continue;
             }
             try {
-                for (CaseResult result :
-                        runner.run(ScenarioReader.read(tree.files().get(name)))) {
+                Scenario scenario = ScenarioReader.read(tree.files().get(name));
+                for (CaseResult result : scenario.guard() ? List.<CaseResult>of() : runner.run(scenario)) {
                     cases.add(new Case(name, Text.clean(result.name()), result.line(), result.passed()));
                     if (!result.passed()) {
                         problems.add(failure(name, result));

@@ -6,6 +6,9 @@ import io.tocsin.model.Topology;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.silence.MaintenanceSettings;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,15 +19,27 @@ import java.util.Set;
  * @param file its path as shown
  * @param description one line; may be empty
  * @param cases its cases, each of which starts without telemetry and alerts
+ * @param guard whether an edit of the rules is refused if it makes one of its cases fail, even if only a number changes
+ * @param knownFailure whether it is a guard that is known to fail until the rules are corrected
  */
-public record Scenario(String file, String description, List<Case> cases) {
+public record Scenario(String file, String description, List<Case> cases, boolean guard, boolean knownFailure) {
     public Scenario {
         cases = List.copyOf(cases);
     }
 
     /** The same with other cases. */
     public Scenario with(List<Case> some) {
-        return new Scenario(file, description, some);
+        return new Scenario(file, description, some, guard, knownFailure);
+    }
+
+    /**
+     * When a case begins on the simulated clock, which matters to rules that ask for the time of day.
+     *
+     * @param zone the time zone of those rules, as {@code rules.zone}
+     */
+    public record Start(Instant at, ZoneId zone) {
+        /** A Monday at 03:00 UTC. */
+        static final Start DEFAULT = new Start(ScenarioSimulator.BEGIN, ZoneOffset.UTC);
     }
 
     /**
@@ -32,6 +47,7 @@ public record Scenario(String file, String description, List<Case> cases) {
      *
      * @param name what it shows
      * @param line where it is written
+     * @param start when it begins
      * @param clusters the declared topologies, by monitored cluster
      * @param maintenance the declared maintenance windows
      * @param onCall the declared people and rotas
@@ -41,6 +57,7 @@ public record Scenario(String file, String description, List<Case> cases) {
     public record Case(
             String name,
             int line,
+            Start start,
             Map<String, Topology> clusters,
             List<MaintenanceSettings> maintenance,
             OnCallSettings onCall,
@@ -106,11 +123,23 @@ public record Scenario(String file, String description, List<Case> cases) {
     /** Kills the appliance and restores it from the store. */
     record Restart() implements Action {}
 
-    /** Compares what happened since the last expectation. A null list is not compared; an empty one means none. */
+    /**
+     * Compares what happened since the last expectation. A null list is not compared; an empty one means none.
+     *
+     * @param firing what is expected of single alerts, whatever else happens; null if nothing
+     */
     public record Expect(
             List<Map<String, Object>> alerts,
             List<Map<String, Object>> notifications,
             List<Map<String, Object>> escalations,
-            List<Map<String, Object>> recoveries)
+            List<Map<String, Object>> recoveries,
+            Firing firing)
             implements Action {}
+
+    /**
+     * Alerts that are, or are not, firing at some moment of a period. A severity in an item stands for it and all higher ones.
+     *
+     * @param from when the period begins, after the beginning of the case; null for the last expectation
+     */
+    public record Firing(List<Map<String, Object>> fires, List<Map<String, Object>> doesNotFire, Duration from) {}
 }

@@ -12,8 +12,13 @@ import io.tocsin.platform.settings.YamlNode;
 import io.tocsin.platform.settings.YamlReader;
 import io.tocsin.silence.MaintenanceReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,11 +30,11 @@ import java.util.Set;
 /** Reads scenario files and reports every problem of a file at once, with line and column. */
 public final class ScenarioReader {
     @Limit("bytes of a scenario file")
-    private static final long MAX_FILE_BYTES = 1 << 20;
+    public static final long MAX_FILE_BYTES = 1 << 20;
 
-    private static final Set<String> FILE_KEYS = ordered("description", "cases");
+    private static final Set<String> FILE_KEYS = ordered("description", "guard", "known_failure", "cases");
     private static final Set<String> CASE_KEYS =
-            ordered("name", "clusters", "maintenance", "oncall", "pagerduty", "interval", "series", "timeline");
+            ordered("name", "begins", "zone", "clusters", "maintenance", "oncall", "pagerduty", "interval", "series", "readings", "timeline");
     private static final Set<String> CLUSTER_KEYS = ordered("nodes", "quorum");
 
     private final ScenarioProblems problems;
@@ -46,7 +51,22 @@ public final class ScenarioReader {
     public static Scenario read(Path path) throws ScenarioFault {
         String file = Text.clean(path.toString());
         ScenarioProblems problems = new ScenarioProblems(file);
-        YamlNode.Mapping keys = keys(path, problems);
+        return read(file, keys(path, problems), problems);
+    }
+
+    /**
+     * Reads the text of a file.
+     *
+     * @throws ScenarioFault if it is invalid
+     */
+    public static Scenario read(String name, String text) throws ScenarioFault {
+        String file = Text.clean(name);
+        ScenarioProblems problems = new ScenarioProblems(file);
+        YamlNode root = YamlReader.read(file, text.getBytes(StandardCharsets.UTF_8), reportTo(problems));
+        return read(file, keys(root, problems), problems);
+    }
+
+    private static Scenario read(String file, YamlNode.Mapping keys, ScenarioProblems problems) throws ScenarioFault {
         Scenario scenario = keys == null ? null : new ScenarioReader(problems).scenario(file, keys);
         problems.throwIfAny();
         return scenario;
@@ -68,10 +88,15 @@ public final class ScenarioReader {
             problems.add(top, "cannot be read: " + Text.clean(FileErrors.reason(fault)), "");
             return null;
         }
-        YamlNode root = YamlReader.read(
-                path,
-                (place, key, what, hint) ->
-                        problems.add(place, key.isEmpty() ? what : Text.clean(key) + ": " + what, hint));
+        return keys(YamlReader.read(path, reportTo(problems)), problems);
+    }
+
+    private static YamlReader.Problems reportTo(ScenarioProblems problems) {
+        return (place, key, what, hint) ->
+                problems.add(place, key.isEmpty() ? what : Text.clean(key) + ": " + what, hint);
+    }
+
+    private static YamlNode.Mapping keys(YamlNode root, ScenarioProblems problems) {
         if (root == null || root instanceof YamlNode.Mapping) {
             return (YamlNode.Mapping) root;
         }
@@ -108,7 +133,44 @@ public final class ScenarioReader {
                 problems.expected(item, "a case", "keys such as name and timeline");
             }
         }
-        return new Scenario(file, text(keys, "description", false), cases);
+        boolean guard = flag(keys, "guard");
+        boolean knownFailure = flag(keys, "known_failure");
+        if (knownFailure && !guard) {
+            problems.add(keys.place("known_failure"), "known_failure: only a guard can be one", "add guard: true");
+        }
+        return new Scenario(file, text(keys, "description", false), cases, guard, knownFailure);
+    }
+
+    private boolean flag(YamlNode.Mapping keys, String key) {
+        YamlNode node = keys.get(key);
+        if (node != null && !(node.plain() instanceof Boolean)) {
+            problems.expected(node, key, "true or false");
+        }
+        return node != null && Boolean.TRUE.equals(node.plain());
+    }
+
+    private Scenario.Start start(YamlNode.Mapping keys) {
+        Instant at = Scenario.Start.DEFAULT.at();
+        ZoneId zone = Scenario.Start.DEFAULT.zone();
+        try {
+            at = keys.get("begins") == null ? at : instant(text(keys, "begins", false));
+        } catch (DateTimeException invalid) {
+            problems.expected(keys.get("begins"), "begins", "a time from 1970 to 2199 such as 2026-01-05T03:00:00Z");
+        }
+        try {
+            zone = keys.get("zone") == null ? zone : ZoneId.of(text(keys, "zone", false));
+        } catch (DateTimeException invalid) {
+            problems.expected(keys.get("zone"), "zone", "a time zone such as Europe/Berlin");
+        }
+        return new Scenario.Start(at, zone);
+    }
+
+    private static Instant instant(String text) {
+        OffsetDateTime time = OffsetDateTime.parse(text);
+        if (time.getYear() < 1970 || time.getYear() > 2199) {
+            throw new DateTimeException("out of range");
+        }
+        return time.toInstant();
     }
 
     private Scenario.Case oneCase(YamlNode.Mapping keys, Map<String, Integer> lines) {
@@ -124,14 +186,16 @@ public final class ScenarioReader {
         }
         OnCallSettings onCall =
                 OnCallReader.read(keys, problem -> problems.add(problem.place(), problem.message(), ""));
+        Scenario.Start start = start(keys);
         return new Scenario.Case(
                 name,
                 line,
+                start,
                 clusters(keys),
                 MaintenanceReader.read(keys, problem -> problems.add(problem.place(), problem.message(), "")),
                 onCall,
                 pagerDuty(keys.get("pagerduty")),
-                new TimelineReader(problems, onCall).timeline(keys));
+                new TimelineReader(problems, onCall, start.at()).timeline(keys));
     }
 
     /** The receiver {@code pagerduty}, and those that the case lists under that key. */

@@ -53,7 +53,7 @@ public final class ScenarioRunner {
     public void warmUp() {
         Map<String, Topology> any = Map.of("-", new Topology("-", List.of("-"), 1));
         new ScenarioSimulator(
-                        rules, new Recipients(receivers), Set.of(), any, List.of(), Set.of(), (monitor, step) -> {})
+                        rules, Scenario.Start.DEFAULT, new Recipients(receivers), Set.of(), any, List.of(), Set.of(), (monitor, step) -> {})
                 .close();
     }
 
@@ -94,11 +94,12 @@ public final class ScenarioRunner {
     private CaseResult run(
             String file, Scenario.Case one, WorkTracker tracker, AtomicReference<Scenario.TimedAction> current) {
         long began = System.nanoTime();
-        ObservedChanges observed = new ObservedChanges();
+        ObservedChanges observed = new ObservedChanges(one.start().at());
         List<ExpectationMismatch> mismatches = new ArrayList<>();
         Map<String, Long> fired;
         try (ScenarioSimulator simulator = new ScenarioSimulator(
                 rulesFor(file),
+                one.start(),
                 recipients(one),
                 one.pagerDuty(),
                 one.clusters(),
@@ -110,7 +111,7 @@ public final class ScenarioRunner {
                 current.set(action);
                 WorkTracker.Work work = tracker.begin(one.name(), rules);
                 simulator.advance(action.at());
-                observed.reach(ScenarioSimulator.BEGIN.plus(action.at()));
+                observed.reach(one.start().at().plus(action.at()));
                 if (action.action() instanceof Scenario.Expect expect) {
                     FailureExplanation why = new FailureExplanation(index, simulator, observed, firedBefore);
                     List<ExpectationMismatch> found = compare(why, observed, action, expect);
@@ -289,6 +290,10 @@ public final class ScenarioRunner {
         if (expect.recoveries() != null) {
             compare(why, action, "recoveries", expect.recoveries(), observed.recoveries(), mismatches);
         }
+        if (expect.firing() != null) {
+            mismatches.addAll(observed.firing().compare(expect.firing(), action, why));
+        }
+        observed.firing().expected(action.at());
         observed.clear();
         return mismatches;
     }

@@ -51,7 +51,8 @@ final class ScenarioSimulator implements AutoCloseable {
     private final List<Silence> silences = new ArrayList<>();
     private final List<Takeover> takeovers = new ArrayList<>();
     private SimulatedScraper scraper = new SimulatedScraper();
-    private Instant now = BEGIN;
+    private final Scenario.Start start;
+    private Instant now;
 
     /**
      * Opens the declared clusters.
@@ -64,6 +65,7 @@ final class ScenarioSimulator implements AutoCloseable {
      */
     ScenarioSimulator(
             RuleSet rules,
+            Scenario.Start start,
             Recipients recipients,
             Set<String> pagerDuty,
             Map<String, Topology> declared,
@@ -71,6 +73,8 @@ final class ScenarioSimulator implements AutoCloseable {
             Set<String> actions,
             BiConsumer<ClusterMonitor, Step> steps) {
         this.rules = rules;
+        this.start = start;
+        this.now = start.at();
         this.recipients = recipients;
         this.pagerDuty = pagerDuty;
         this.declared = declared;
@@ -92,7 +96,7 @@ final class ScenarioSimulator implements AutoCloseable {
     }
 
     private void open(String name, ClusterSimulator cluster) {
-        SessionSettings session = new SessionSettings(name, declared.get(name), TTL, STALE_AFTER, limit);
+        SessionSettings session = new SessionSettings(name, declared.get(name), TTL, STALE_AFTER, limit, start.zone());
         cluster.open(
                 new MonitorSettings(
                         session,
@@ -129,7 +133,7 @@ final class ScenarioSimulator implements AutoCloseable {
 
     /** Advances all clusters. Each deadline on the way is a step of its own, as in the appliance. */
     void advance(Duration at) {
-        Instant to = BEGIN.plus(at);
+        Instant to = start.at().plus(at);
         for (ClusterSimulator due = nextDue(to); due != null; due = nextDue(to)) {
             due.monitor().advance(due.monitor().nextDue());
             commit(due);

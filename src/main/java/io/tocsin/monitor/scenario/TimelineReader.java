@@ -10,6 +10,7 @@ import io.tocsin.platform.settings.YamlNode;
 import io.tocsin.silence.MatcherSet;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -46,8 +47,10 @@ final class TimelineReader {
     private final List<Scenario.TimedAction> actions = new ArrayList<>();
 
     private final OnCallSettings onCall;
+    private final Instant begin;
 
-    TimelineReader(ScenarioProblems problems, OnCallSettings onCall) {
+    TimelineReader(ScenarioProblems problems, OnCallSettings onCall, Instant begin) {
+        this.begin = begin;
         this.onCall = onCall;
         this.problems = problems;
     }
@@ -87,6 +90,7 @@ final class TimelineReader {
                     "at most " + MAX_ACTIONS + " are allowed");
         }
         // the samples of an instant come before its entries
+        actions.addAll(0, new ReadingsReader(problems, begin).sends(oneCase, last));
         actions.addAll(0, new SeriesReader(problems).scrapes(oneCase, last));
         actions.sort(Comparator.comparing(Scenario.TimedAction::at));
         return List.copyOf(actions);
@@ -127,7 +131,7 @@ final class TimelineReader {
             add(at, entry.place("restart"), new Scenario.Restart());
         }
         if (entry.get("expect") != null) {
-            add(at, entry.place("expect"), new ExpectationReader(problems).read(entry.get("expect")));
+            add(at, entry.place("expect"), new ExpectationReader(problems).read(entry.get("expect"), at));
         }
         for (String key : ENTRY_KEYS) {
             if (entry.get(key) != null && entry.get(key).plain() == null) {
@@ -231,9 +235,9 @@ final class TimelineReader {
             if (one instanceof YamlNode.Mapping fields) {
                 try {
                     messages.add(
-                            ScenarioMessage.of(new JsonObject(fields.plain()), ScenarioSimulator.BEGIN.plus(first)));
+                            ScenarioMessage.of(new JsonObject(fields.plain()), begin.plus(first)));
                 } catch (IllegalArgumentException rejected) {
-                    rejected(fields, rejected.getMessage());
+                    rejected(problems, fields, rejected.getMessage());
                 }
             } else {
                 problems.expected(one, "send", "a message such as {type: resource_usage, node: n1, …}");
@@ -243,7 +247,7 @@ final class TimelineReader {
     }
 
     /** Reports the API's error at the field that it names. */
-    private void rejected(YamlNode.Mapping message, String error) {
+    static void rejected(ScenarioProblems problems, YamlNode.Mapping message, String error) {
         Matcher field = FIELD.matcher(error);
         String[] parts = error.split("; ", 2);
         problems.add(
@@ -367,8 +371,12 @@ final class TimelineReader {
         return Text.clean(String.valueOf(node.plain()));
     }
 
-    /** A duration; null, after reporting why, if it is missing or invalid. */
     private Duration duration(YamlNode.Mapping mapping, String key, boolean required) {
+        return duration(problems, mapping, key, required);
+    }
+
+    /** A duration; null, after reporting why, if it is missing or invalid. */
+    static Duration duration(ScenarioProblems problems, YamlNode.Mapping mapping, String key, boolean required) {
         YamlNode node = mapping.get(key);
         if (node == null || node.plain() == null) {
             if (required && node == null) {

@@ -142,6 +142,7 @@ class DemoRulesTest {
         List<Change> changes = new ArrayList<>();
         try (ScenarioSimulator simulator = new ScenarioSimulator(
                 rules,
+                Scenario.Start.DEFAULT,
                 new Recipients(Set.of("log", "slack", "pagerduty")),
                 Set.of("pagerduty"),
                 clusters,
