@@ -58,7 +58,8 @@ final class ScenarioCheck {
         try {
             Scenario scenario = ScenarioReader.read(folder.resolve(file));
             for (Scenario.Case one : scenario.cases()) {
-                if (expectedLists(one).findAny().isEmpty() && firing(one).findAny().isEmpty()) {
+                if (expectedLists(one).findAny().isEmpty()
+                        && firing(one).findAny().isEmpty()) {
                     String what = "case \"" + one.name() + "\" expects nothing, so it proves nothing";
                     problems.add(RuleProblem.error(file, 1, 1, what, "add expect:"));
                 }

@@ -57,7 +57,8 @@ final class JunitXml {
                 .forEach(result -> byFile.computeIfAbsent(result.file(), file -> new ArrayList<>())
                         .add(result));
         Map<String, String> suites = new LinkedHashMap<>();
-        byFile.forEach((file, cases) -> suites.put(file, suite(file, cases, results.knownToFail().contains(file))));
+        byFile.forEach((file, cases) ->
+                suites.put(file, suite(file, cases, results.knownToFail().contains(file))));
         Map<String, List<RuleProblem>> invalid = new LinkedHashMap<>();
         results.problems()
                 .forEach(problem -> invalid.computeIfAbsent(problem.file(), file -> new ArrayList<>())

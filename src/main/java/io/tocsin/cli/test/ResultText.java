@@ -64,7 +64,8 @@ final class ResultText {
         String title = result.file() + ":" + result.line() + "  " + result.name();
         if (result.passed()) {
             line(style.green("✓ ") + title);
-            line(style.amber("  this guard passes now; delete its line known_failure, so that test fails if it breaks again"));
+            line(style.amber(
+                    "  this guard passes now; delete its line known_failure, so that test fails if it breaks again"));
         } else {
             line(style.amber("known failure ") + title);
         }
@@ -105,7 +106,7 @@ final class ResultText {
                             + rule.ref().name()));
         }
         String counts = results.passed() + " passed, " + results.failed() + " failed"
- + (results.knownFailures() == 0 ? "" : ", " + Text.counted(results.knownFailures(), "known failure"));
+                + (results.knownFailures() == 0 ? "" : ", " + Text.counted(results.knownFailures(), "known failure"));
         String details = String.format(
                 Locale.ROOT,
                 " (%d %s%s, %.1f simulated hours in %.2f s%s)",

@@ -17,7 +17,12 @@ import java.util.Set;
  * @param knownToFail the files of the guards that say {@code known_failure: true}
  */
 public record ScenarioResults(
-        List<CaseResult> cases, List<RuleProblem> problems, int files, RuleCoverage coverage, Duration took, Set<String> knownToFail) {
+        List<CaseResult> cases,
+        List<RuleProblem> problems,
+        int files,
+        RuleCoverage coverage,
+        Duration took,
+        Set<String> knownToFail) {
     /** Results without a guard that is known to fail. */
     public ScenarioResults(
             List<CaseResult> cases, List<RuleProblem> problems, int files, RuleCoverage coverage, Duration took) {

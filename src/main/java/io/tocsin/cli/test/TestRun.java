@@ -130,7 +130,8 @@ public final class TestRun {
         });
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         RuleCoverage coverage = RuleCoverage.of(rules, selection, all && coversFolder(), cases);
-        ScenarioResults results = new ScenarioResults(cases, selection.problems(), selection.files(), coverage, took, knownToFail);
+        ScenarioResults results =
+                new ScenarioResults(cases, selection.problems(), selection.files(), coverage, took, knownToFail);
         if (output.json()) {
             terminal.out().println(ResultJson.of(results).encodePrettily());
         } else {
@@ -202,7 +203,8 @@ public final class TestRun {
 
         static JsonObject of(ScenarioResults results) {
             JsonArray cases = new JsonArray();
-            results.cases().forEach(result -> cases.add(oneCase(result).put("known_failure", results.isKnownFailure(result))));
+            results.cases()
+                    .forEach(result -> cases.add(oneCase(result).put("known_failure", results.isKnownFailure(result))));
             JsonObject json = new JsonObject()
                     .put("passed", results.passed())
                     .put("failed", results.failed())

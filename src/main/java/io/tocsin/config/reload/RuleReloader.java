@@ -50,8 +50,12 @@ final class RuleReloader extends Reloader {
         this.settings = settings;
         this.activeRules = activeRules;
         this.watcher = services.watcher();
-        this.preparation =
-                new RuleSetPreparation(settings.folder(), settings.optional(), services.check(), services.store(), new Guards(settings.folder()));
+        this.preparation = new RuleSetPreparation(
+                settings.folder(),
+                settings.optional(),
+                services.check(),
+                services.store(),
+                new Guards(settings.folder()));
         this.clock = services.clock()::instant;
         this.registry = services.registry();
         this.commands = services.commands();

@@ -63,14 +63,20 @@ final class ExpectationReader {
     private static final Set<String> LISTS =
             ScenarioReader.ordered("alerts", "notifications", "escalations", "recoveries", "fires", "does_not_fire");
     private static final Set<String> FIRING_FIELDS =
- ScenarioReader.ordered("alert_type", "node", "subject", "cluster", "severity");
+            ScenarioReader.ordered("alert_type", "node", "subject", "cluster", "severity");
     private static final Map<String, Set<String>> FIELDS = Map.of(
-            "alerts", ALERT_FIELDS,
- "fires", FIRING_FIELDS,
- "does_not_fire", FIRING_FIELDS,
-            "notifications", andAlertFields("receiver", "change", "first", "waits"),
-            "escalations", andAlertFields("level", "to", "reason"),
-            "recoveries", andAlertFields("action", "attempt"));
+            "alerts",
+            ALERT_FIELDS,
+            "fires",
+            FIRING_FIELDS,
+            "does_not_fire",
+            FIRING_FIELDS,
+            "notifications",
+            andAlertFields("receiver", "change", "first", "waits"),
+            "escalations",
+            andAlertFields("level", "to", "reason"),
+            "recoveries",
+            andAlertFields("action", "attempt"));
     private static final Map<String, Set<String>> CHOICES = Map.of(
             "state", words(AlertState.values()),
             "severity", words(Severity.values()),

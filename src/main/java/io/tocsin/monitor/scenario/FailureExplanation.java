@@ -86,7 +86,9 @@ final class FailureExplanation {
         for (Because because : observed.because(alertId)) {
             why.add("rule \"" + because.rule().name() + "\" (" + because.rule().place() + ") reports "
                     + because.severity().wire() + ": " + because.message());
-            because.facts().stream().limit(MAX_FACTS).forEach(fact -> why.add("  matched " + FactText.fact(observed.begin(), fact)));
+            because.facts().stream()
+                    .limit(MAX_FACTS)
+                    .forEach(fact -> why.add("  matched " + FactText.fact(observed.begin(), fact)));
         }
         return why;
     }
@@ -105,8 +107,8 @@ final class FailureExplanation {
         if (similar.isEmpty()) {
             for (Alert alert : similar(expected, observed.lapsed())) {
                 Transition end = observed.lastStateChange(alert.id());
-                why.add("it was pending since " + FactText.at(observed.begin(), alert.since()) + " and lapsed at " + FactText.at(observed.begin(), end.at())
-                        + ": " + end.detail());
+                why.add("it was pending since " + FactText.at(observed.begin(), alert.since()) + " and lapsed at "
+                        + FactText.at(observed.begin(), end.at()) + ": " + end.detail());
             }
             rulesFor(expected.get("alert_type"), expected.get("node"), why);
         }
@@ -222,7 +224,8 @@ final class FailureExplanation {
                     .monitors()
                     .forEach(monitor -> monitor.session().sources().all().stream()
                             .filter(source -> node == null || node.equals(source.node()))
-                            .forEach(source -> facts.add(FactText.source(observed.begin(), 
+                            .forEach(source -> facts.add(FactText.source(
+                                    observed.begin(),
                                     source.node() + (source.check() == null ? "" : "/" + source.check()),
                                     source.lastSeen(),
                                     source.silent()))));

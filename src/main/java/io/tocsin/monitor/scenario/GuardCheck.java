@@ -75,7 +75,8 @@ public final class GuardCheck {
         inForce.guards().forEach((name, text) -> {
             if (!edited.guards().containsKey(name)) {
                 run.guard(name, text, "removes");
-                run.problems.add(new RuleProblem(name, 1, 1, "this guard is removed, and protects no later edit", "", true));
+                run.problems.add(
+                        new RuleProblem(name, 1, 1, "this guard is removed, and protects no later edit", "", true));
             } else if (!text.equals(edited.guards().get(name))) {
                 run.guard(name, text, "changes");
             }
@@ -85,7 +86,8 @@ public final class GuardCheck {
                     run.late.get(0),
                     1,
                     1,
-                    Text.counted(run.late.size(), "guard") + " from this one on did not run within " + Text.duration(limit),
+                    Text.counted(run.late.size(), "guard") + " from this one on did not run within "
+                            + Text.duration(limit),
                     "delete or shorten some guards",
                     !run.rulesDiffer));
         }
@@ -145,7 +147,9 @@ public final class GuardCheck {
         return switch (result.mismatches().get(0).list()) {
             case "does_not_fire" -> "this edit would bring back a false page: " + name;
             case "fires" -> "this edit would lose a real page: " + name;
-            default -> "this edit breaks the guard " + name + ": " + Text.clean(Text.cut(result.failures().get(0), MAX_FAILURE_LENGTH));
+            default ->
+                "this edit breaks the guard " + name + ": "
+                        + Text.clean(Text.cut(result.failures().get(0), MAX_FAILURE_LENGTH));
         };
     }
 }

@@ -247,11 +247,7 @@ final class ObservedChanges {
             if (transition.kind() == ChangeKind.ESCALATED) {
                 text = "level " + alert.level() + " of " + text + ", to " + String.join(", ", transition.to());
             }
-            add(
-                    Duration.between(begin, transition.at()),
-                    transition.kind().wire(),
-                    text,
-                    0);
+            add(Duration.between(begin, transition.at()), transition.kind().wire(), text, 0);
         }
 
         private void notified(List<Notification> notifications) {

@@ -17,7 +17,8 @@ import java.util.TreeMap;
 /** Reads the key {@code readings} of one case: messages that are sent again and again, each time with other numbers. */
 final class ReadingsReader {
     private static final Set<String> KEYS = ScenarioReader.ordered("send", "from", "step", "values");
-    private static final String EXAMPLE = "{send: {type: metric, node: n1, name: load}, from: 0s, step: 15s, values: {value: 1 2 9x20}}";
+    private static final String EXAMPLE =
+            "{send: {type: metric, node: n1, name: load}, from: 0s, step: 15s, values: {value: 1 2 9x20}}";
 
     private final ScenarioProblems problems;
     private final Instant begin;
@@ -114,12 +115,15 @@ final class ReadingsReader {
                 return Map.of();
             }
             try {
-                List<Sample> samples = SeriesNotation.expand(written.text(), values.isEmpty() ? samplesLeft : SeriesReader.MAX_SAMPLES);
+                List<Sample> samples = SeriesNotation.expand(
+                        written.text(), values.isEmpty() ? samplesLeft : SeriesReader.MAX_SAMPLES);
                 if (samples.contains(Sample.STALE)) {
-                    throw new IllegalArgumentException("stale is for series only; write _ for a step without a message");
+                    throw new IllegalArgumentException(
+                            "stale is for series only; write _ for a step without a message");
                 }
                 if (!values.isEmpty() && samples.size() != count) {
-                    throw new IllegalArgumentException("has " + Text.counted(samples.size(), "value") + ", and the field before it has " + count);
+                    throw new IllegalArgumentException(
+                            "has " + Text.counted(samples.size(), "value") + ", and the field before it has " + count);
                 }
                 count = samples.size();
                 values.put(field, samples);

@@ -33,8 +33,18 @@ public final class ScenarioReader {
     public static final long MAX_FILE_BYTES = 1 << 20;
 
     private static final Set<String> FILE_KEYS = ordered("description", "guard", "known_failure", "cases");
-    private static final Set<String> CASE_KEYS =
-            ordered("name", "begins", "zone", "clusters", "maintenance", "oncall", "pagerduty", "interval", "series", "readings", "timeline");
+    private static final Set<String> CASE_KEYS = ordered(
+            "name",
+            "begins",
+            "zone",
+            "clusters",
+            "maintenance",
+            "oncall",
+            "pagerduty",
+            "interval",
+            "series",
+            "readings",
+            "timeline");
     private static final Set<String> CLUSTER_KEYS = ordered("nodes", "quorum");
 
     private final ScenarioProblems problems;

@@ -53,7 +53,14 @@ public final class ScenarioRunner {
     public void warmUp() {
         Map<String, Topology> any = Map.of("-", new Topology("-", List.of("-"), 1));
         new ScenarioSimulator(
-                        rules, Scenario.Start.DEFAULT, new Recipients(receivers), Set.of(), any, List.of(), Set.of(), (monitor, step) -> {})
+                        rules,
+                        Scenario.Start.DEFAULT,
+                        new Recipients(receivers),
+                        Set.of(),
+                        any,
+                        List.of(),
+                        Set.of(),
+                        (monitor, step) -> {})
                 .close();
     }
 

@@ -234,8 +234,7 @@ final class TimelineReader {
         for (YamlNode one : all) {
             if (one instanceof YamlNode.Mapping fields) {
                 try {
-                    messages.add(
-                            ScenarioMessage.of(new JsonObject(fields.plain()), begin.plus(first)));
+                    messages.add(ScenarioMessage.of(new JsonObject(fields.plain()), begin.plus(first)));
                 } catch (IllegalArgumentException rejected) {
                     rejected(problems, fields, rejected.getMessage());
                 }

@@ -28,7 +28,7 @@ class GuardCheckTest {
                 values: {value: 1 1 9x5 1 _ 1}
               timeline:
               - at: 5m
-                expect: {does_not_fire: [{alert_type: load_high, subject: n1}]}
+                expect: {does_not_fire: [{alert_type: load_high, node: n1}]}
             """;
 
     private static final String REAL = NOISE.replace("does_not_fire: [{", "fires: [{severity: warning, ");
@@ -38,10 +38,12 @@ class GuardCheckTest {
     private static RuleSet rules(String hold, String severity) throws Exception {
         return RuleSet.of(Map.of(
                 "limits.csv",
-                "metric,node,direction,limit,clear,hold,severity,runbook\nload,*,max,5,," + hold + "," + severity + ",none: test\n"));
+                "metric,node,direction,limit,clear,hold,severity,runbook\nload,*,max,5,," + hold + "," + severity
+                        + ",none: test\n"));
     }
 
-    private List<RuleProblem> judge(String hold, Map<String, String> guards, String newHold, Map<String, String> newGuards) throws Exception {
+    private List<RuleProblem> judge(
+            String hold, Map<String, String> guards, String newHold, Map<String, String> newGuards) throws Exception {
         try (RuleSet before = rules(hold, "warning");
                 RuleSet after = rules(newHold, "warning")) {
             return new GuardCheck(threads, Duration.ofMinutes(5))
@@ -50,7 +52,10 @@ class GuardCheckTest {
     }
 
     private static List<String> errors(List<RuleProblem> problems) {
-        return problems.stream().filter(one -> !one.warning()).map(RuleProblem::text).toList();
+        return problems.stream()
+                .filter(one -> !one.warning())
+                .map(RuleProblem::text)
+                .toList();
     }
 
     @Test
@@ -71,10 +76,12 @@ class GuardCheckTest {
 
     @Test
     void guardThatFailsAlreadyBlocksNothing() throws Exception {
-        assertThat(judge("1m", Map.of(FILE, NOISE), "2m", Map.of(FILE, NOISE))).singleElement().satisfies(one -> {
-            assertThat(one.warning()).isTrue();
-            assertThat(one.what()).startsWith("known failure");
-        });
+        assertThat(judge("1m", Map.of(FILE, NOISE), "2m", Map.of(FILE, NOISE)))
+                .singleElement()
+                .satisfies(one -> {
+                    assertThat(one.warning()).isTrue();
+                    assertThat(one.what()).startsWith("known failure");
+                });
         assertThat(judge("1m", Map.of(FILE, NOISE), "5m", Map.of(FILE, NOISE))).isEmpty();
     }
 
@@ -93,17 +100,21 @@ class GuardCheckTest {
     @Test
     void guardIsRemovedWithAWarningByAnEditThatDoesNotBreakIt() throws Exception {
         for (String hold : List.of("5m", "6m")) {
-            assertThat(judge("5m", Map.of(FILE, NOISE), hold, Map.of())).singleElement().satisfies(one -> {
-                assertThat(one.warning()).isTrue();
-                assertThat(one.what()).contains("is removed");
-            });
+            assertThat(judge("5m", Map.of(FILE, NOISE), hold, Map.of()))
+                    .singleElement()
+                    .satisfies(one -> {
+                        assertThat(one.warning()).isTrue();
+                        assertThat(one.what()).contains("is removed");
+                    });
         }
     }
 
     @Test
     void invalidFileKeepsItsGuardAndOtherScenariosAreNone() {
-        assertThat(GuardCheck.guardsAmong(Map.of(FILE, "cases: ["), Map.of(FILE, NOISE))).isEqualTo(Map.of(FILE, NOISE));
-        assertThat(GuardCheck.guardsAmong(Map.of(FILE, NOISE.replace("guard: true", "")), Map.of(FILE, NOISE))).isEmpty();
+        assertThat(GuardCheck.guardsAmong(Map.of(FILE, "cases: ["), Map.of(FILE, NOISE)))
+                .isEqualTo(Map.of(FILE, NOISE));
+        assertThat(GuardCheck.guardsAmong(Map.of(FILE, NOISE.replace("guard: true", "")), Map.of(FILE, NOISE)))
+                .isEmpty();
     }
 
     @Test
@@ -128,10 +139,12 @@ class GuardCheckTest {
             warning  | does_not_fire: [{node: n1}], from: 3m59s          | false
             warning  | does_not_fire: [{node: n1}], from: 4m             | true
             """)
-    void singleAlertsAreComparedByLeastSeverityAndPeriod(String severity, String expect, boolean passes) throws Exception {
+    void singleAlertsAreComparedByLeastSeverityAndPeriod(String severity, String expect, boolean passes)
+            throws Exception {
         Scenario scenario = ScenarioReader.read(FILE, NOISE.replaceFirst("expect: .*", "expect: {" + expect + "}"));
         try (RuleSet rules = rules("1m", severity)) {
-            assertThat(new ScenarioRunner(rules, threads).run(scenario).get(0).passed()).isEqualTo(passes);
+            assertThat(new ScenarioRunner(rules, threads).run(scenario).get(0).passed())
+                    .isEqualTo(passes);
         }
     }
 
@@ -149,8 +162,10 @@ class GuardCheckTest {
         try (RuleSet rules = RuleSet.of(Map.of("a.drl", drl))) {
             ScenarioRunner runner = new ScenarioRunner(rules, threads);
             String inBerlin = REAL.replace("  readings:", "  zone: Europe/Berlin\n  readings:");
-            assertThat(runner.run(ScenarioReader.read(FILE, inBerlin)).get(0).failures()).isEmpty();
-            assertThat(runner.run(ScenarioReader.read(FILE, REAL)).get(0).passed()).isFalse();
+            assertThat(runner.run(ScenarioReader.read(FILE, inBerlin)).get(0).failures())
+                    .isEmpty();
+            assertThat(runner.run(ScenarioReader.read(FILE, REAL)).get(0).passed())
+                    .isFalse();
         }
     }
 
@@ -164,8 +179,8 @@ class GuardCheckTest {
             9x5                                     | 9x999999              | too many samples
             1 _ 1}                                  | 1, other: 1}          | has 1 value, and the field before it has 9
             {value: 1                               | {valeu: 1             | value
-            [{alert_type: load_high, subject: n1}]  | []                    | expected at least one alert
-            subject: n1                             | state: firing         | unknown key "state"
+            [{alert_type: load_high, node: n1}]  | []                    | expected at least one alert
+            node: n1                             | state: firing         | unknown key "state"
             """)
     void mistakeIsReportedWithItsPlace(String right, String wrong, String error) {
         assertThatThrownBy(() -> ScenarioReader.read(FILE, NOISE.replace(right, wrong)))
