@@ -57,6 +57,14 @@ final class HttpCaller extends MemberClient {
         return await().until(() -> send(request), answer -> answer.status() != 503);
     }
 
+    /** A call with a token. */
+    Answer withToken(String token, String method, String path, HttpRequest.BodyPublisher json) {
+        return send(request(path)
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "application/json")
+                .method(method, json));
+    }
+
     /** Sends telemetry; fails if it is not accepted. */
     void telemetry(JsonObject message) {
         Answer answer = post("/api/v1/telemetry", message);

@@ -46,6 +46,7 @@ final class LocalAppliance implements AutoCloseable {
     /** Null for the real time. */
     private RunningClock time;
 
+    private Clock clock = Clock.systemUTC();
     private Path data;
     private Appliance appliance;
 
@@ -91,6 +92,12 @@ final class LocalAppliance implements AutoCloseable {
     /** Gives it a clock whose time a test can {@linkplain #skipping skip}. */
     LocalAppliance withSkips() {
         time = new RunningClock();
+        return withClock(time.clock());
+    }
+
+    /** Gives it another clock than the real one. */
+    LocalAppliance withClock(Clock other) {
+        clock = other;
         return this;
     }
 
@@ -139,7 +146,7 @@ final class LocalAppliance implements AutoCloseable {
         }
         log.enterThread();
         try {
-            appliance = Appliance.start(config.settings(), time == null ? Clock.systemUTC() : time.clock());
+            appliance = Appliance.start(config.settings(), clock);
             appliance.announce(config.warnings().stream().map(Object::toString).toList());
         } catch (StartException e) {
             log.stop();

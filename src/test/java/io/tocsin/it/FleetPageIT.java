@@ -1,0 +1,17 @@
+package io.tocsin.it;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * The web UI with thirty servers and two teams, as one class in one thread so that all views share an appliance and a browser. One
+ * group runs alone with {@code -Dit.test=FleetOutageCases}.
+ */
+@Order(3)
+class FleetPageIT extends FleetCases {
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Outages extends FleetOutageCases {}
+}
