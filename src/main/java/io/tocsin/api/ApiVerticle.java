@@ -228,6 +228,7 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new ServiceRoutes(reads, sources).routes());
         routes.add(new StreamRoutes(streams()).routes());
         routes.add(new DiagnosticRoutes(reads, sources.history()).routes());
+        routes.add(new McpRoutes(reads, sources.clock()).routes());
         routes.add(new PageRoutes(page).routes());
         Answers answers = security.answers(
                 ports, id -> reads.read(() -> sources.history().life(id).map(Life::alert)));

@@ -38,7 +38,8 @@ final class ClusterRoutes {
         return List.of(
                 HttpRoute.get("/api/v1/clusters", Access.VIEWER, this::clusters),
                 HttpRoute.get("/api/v1/clusters/:cluster/health", Access.VIEWER, ctx -> state(ctx, Query::health)),
-                HttpRoute.get("/api/v1/clusters/:cluster/readings", Access.VIEWER, ctx -> state(ctx, Query::readings)),
+                HttpRoute.get("/api/v1/clusters/:cluster/readings", Access.VIEWER, this::readings)
+                        .parameters("node", "type"),
                 HttpRoute.get("/api/v1/clusters/:cluster/nodes", Access.VIEWER, ctx -> state(ctx, Query::nodes)),
                 HttpRoute.get("/api/v1/clusters/:cluster/history", Access.VIEWER, this::history)
                         .parameters("since"),
@@ -50,6 +51,11 @@ final class ClusterRoutes {
 
     private void clusters(RoutingContext ctx) {
         Responses.send(ctx, queries.ask(Query.clusters()));
+    }
+
+    private void readings(RoutingContext ctx) {
+        RequestParameters parameters = RequestParameters.of(ctx);
+        state(ctx, cluster -> Query.readings(cluster, parameters.text("node"), parameters.text("type")));
     }
 
     private void history(RoutingContext ctx) {

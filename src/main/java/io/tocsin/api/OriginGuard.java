@@ -92,7 +92,7 @@ final class OriginGuard {
         return found;
     }
 
-    private static boolean namesLoopback(String authority) {
+    static boolean namesLoopback(String authority) {
         HostAndPort address = HostAndPort.parseAuthority(authority, -1);
         return address != null && Loopback.isOrSubdomain(address.host());
     }

@@ -14,6 +14,7 @@
  *   <li>{@link AuditRoutes} has the filters of the audit log, and {@link AnswerRoutes} the requests behind a link in a
  *       notification.
  *   <li>{@link AlertmanagerRoutes} serves Alertmanager's API for amtool, karma and Grafana.
+ *   <li>{@link McpRoutes} serves the Model Context Protocol for assistants.
  *   <li>{@link StreamHub} feeds the live stream, and {@link StreamFilter} has its filters.
  *   <li>{@link HttpSecurity} has the checks that every request passes. {@link OriginGuard} sets the security headers
  *       and refuses requests from other sites.

@@ -6,6 +6,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.UnavailableException;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.http.HttpHeaders;
@@ -60,7 +61,10 @@ public final class Responses {
 
     /** Answers unless the client is gone; HEAD gets the headers alone. */
     public static void write(RoutingContext ctx, int status, String type, Buffer body) {
-        if (!ctx.response().ended() && !ctx.response().closed()) {
+        Promise<Buffer> subrequest = Subrequest.take(ctx);
+        if (subrequest != null) {
+            subrequest.complete(body);
+        } else if (!ctx.response().ended() && !ctx.response().closed()) {
             write(ctx.request(), status, type, body);
         }
     }
@@ -105,6 +109,11 @@ public final class Responses {
             return;
         }
         HttpFault fault = fault(ctx, ctx.failure());
+        Promise<Buffer> subrequest = Subrequest.take(ctx);
+        if (subrequest != null) {
+            subrequest.fail(fault);
+            return;
+        }
         if (fault.status() == Failure.BUSY && !ctx.response().headers().contains(HttpHeaders.RETRY_AFTER)) {
             ctx.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
         }

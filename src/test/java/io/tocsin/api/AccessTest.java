@@ -159,6 +159,10 @@ class AccessTest {
         if (PUBLIC.contains(call.replace("HEAD", "GET")) || call.endsWith("/api/v1/session")) {
             return true;
         }
+        if (call.equals("POST /mcp")) {
+            // its tools only read
+            return role != Role.INGEST;
+        }
         if (call.equals("POST /api/v1/push/check")) {
             // whoever opens the page ends the subscription of the person before
             return role != Role.INGEST;

@@ -130,6 +130,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
         return of(JsonArray.class, "readings").with("cluster", cluster);
     }
 
+    /** The same for one node and one type of telemetry; null stands for all. */
+    public static Query<JsonArray> readings(String cluster, String node, String type) {
+        return readings(cluster).with("node", node).with("type", type);
+    }
+
     /**
      * {@code {mark, readings, omitted}}: the readings that came after an earlier result.
      *

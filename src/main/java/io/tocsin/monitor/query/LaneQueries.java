@@ -56,7 +56,8 @@ public final class LaneQueries {
             case "health" -> monitor == null ? null : health(monitor);
             case "suppressed" -> monitor == null ? null : SuppressionReasons.of(monitor, query.getString("alert_id"));
             case "routed" -> monitor == null ? null : RoutingReasons.of(monitor, query.getString("alert_id"));
-            case "readings" -> monitor == null ? null : readings(monitor);
+            case "readings" ->
+                monitor == null ? null : readings(monitor, query.getString("node"), query.getString("type"));
             case "readings-since" -> monitor == null ? null : ChangedReadings.of(monitor, query);
             case "nodes" -> monitor == null ? null : NodeMatrix.of(monitor);
             case "rules" -> rules(monitors.values(), rules);
@@ -197,9 +198,13 @@ public final class LaneQueries {
                         : health.with(Head.of(monitor.cluster(), null, monitor.now(), null)));
     }
 
-    private static JsonArray readings(ClusterMonitor monitor) {
+    private static JsonArray readings(ClusterMonitor monitor, String node, String type) {
         JsonArray readings = new JsonArray();
-        monitor.session().readings().stream().limit(MAX_READINGS).forEach(reading -> readings.add(json(reading)));
+        monitor.session().readings().stream()
+                .filter(reading ->
+                        (node == null || node.equals(reading.node())) && (type == null || type.equals(reading.type())))
+                .limit(MAX_READINGS)
+                .forEach(reading -> readings.add(json(reading)));
         return readings;
     }
 
