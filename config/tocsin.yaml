@@ -144,11 +144,12 @@ watchdog:
 telemetry:
   default_ttl: 60s              # how long a message without a ttl of its own counts as     TOCSIN__TELEMETRY__DEFAULT_TTL
                                 # fresh; 1s or more
-  record: false                 # true: record telemetry for ./tocsin replay                TOCSIN__TELEMETRY__RECORD
+  record: true                  # true: record telemetry for why-not --at, tune and         TOCSIN__TELEMETRY__RECORD
+                                # replay; default: false
   # record_dir: data/recordings # folder; default: recordings in --data DIR                 TOCSIN__TELEMETRY__RECORD_DIR
   record_file_mb: 64            # MiB of one file; 1 to 1024                                TOCSIN__TELEMETRY__RECORD_FILE_MB
   record_total_mb: 2048         # MiB of all files, at least two; the oldest are deleted    TOCSIN__TELEMETRY__RECORD_TOTAL_MB
-                                # beyond it; 2 to 10000000
+                                # beyond it, and when the disk runs short; 2 to 10000000
   max_clusters: 2000            # monitored clusters; 1 to 1000000                          TOCSIN__TELEMETRY__MAX_CLUSTERS
   max_series: 1000000           # series of all clusters; 1 to 100000000                    TOCSIN__TELEMETRY__MAX_SERIES
   timing_window: 10s            # raw timings of this window become one throughput and its  TOCSIN__TELEMETRY__TIMING_WINDOW

@@ -31,6 +31,7 @@ x-settings: &settings
   TOCSIN__ONCALL__CALLS_FOR: critical
   TOCSIN__ONCALL__QUIET_HOURS: "22:00-07:00"
   TOCSIN__ONCALL__SHIFT_NOTICES: "true"
+  TOCSIN__TELEMETRY__RECORD: "true"
   TOCSIN__RECEIVERS__SLACK__URL_FILE: /run/secrets/slack_url
   TOCSIN__RECEIVERS__SLACK__LINK: http://127.0.0.1:8626
   TOCSIN__RECEIVERS__PAGERDUTY__ROUTING_KEY_FILE: /run/secrets/pagerduty_key

@@ -66,6 +66,7 @@ spec:
         - {name: TOCSIN__ONCALL__CALLS_FOR, value: critical}
         - {name: TOCSIN__ONCALL__QUIET_HOURS, value: "22:00-07:00"}
         - {name: TOCSIN__ONCALL__SHIFT_NOTICES, value: "true"}
+        - {name: TOCSIN__TELEMETRY__RECORD, value: "true"}
         - {name: TOCSIN__RECEIVERS__SLACK__URL_FILE, value: /run/secrets/tocsin/slack_url}
         - {name: TOCSIN__RECEIVERS__PAGERDUTY__ROUTING_KEY_FILE, value: /run/secrets/tocsin/pagerduty_key}
         ports: [{name: http, containerPort: 8626}]

@@ -41,6 +41,7 @@ import io.tocsin.monitor.health.MemberStatusVerticle;
 import io.tocsin.monitor.part.MonitorPart;
 import io.tocsin.monitor.part.SeriesCapacity;
 import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.monitor.replay.Replays;
 import io.tocsin.notify.NotifyCalls;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.notify.ReceiverSettings;
@@ -267,7 +268,8 @@ public final class Appliance implements AutoCloseable {
                 new OnCallPorts(clock),
                 new NotifyPorts(clock),
                 new Port<>(StatusReport.class, clock),
-                new Port<>(RuleReloads.class, clock));
+                new Port<>(RuleReloads.class, clock),
+                new Port<>(Replays.class, clock));
         http = new Deployments(vertx);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
     }
@@ -333,6 +335,7 @@ public final class Appliance implements AutoCloseable {
                 vertx, onCall, store, members.ownership(), ports.onCall(), monitor::storedSilences, clock);
         people.load();
         start(monitor, PartSettings::monitor);
+        deploy(monitor.replays(ports.replays()));
         start(people, PartSettings::onCall);
     }
 

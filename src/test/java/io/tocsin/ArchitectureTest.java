@@ -258,6 +258,7 @@ class ArchitectureTest {
             cli.backup | store | StoreFiles StoreSettings StoreException | it moves the files of a database and never reads them
             monitor.scenario | store | Transaction ClusterSnapshot       | a scenario keeps nothing on disk
             cli.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk
+            monitor.replay | monitor.lane |                              | a replay cannot touch what is evaluated
             monitor.simulate | store | Transaction ClusterSnapshot       | a simulated cluster keeps nothing on disk
             cli    | api   | AccountChanges AccountsSettings HttpSettings | user, token and check read and change the files of accounts
             monitor.scenario | monitor.alert | Signal                    | a scenario acknowledges; what that does is the lifecycle's

@@ -1,6 +1,7 @@
 package io.tocsin.api;
 
 import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.monitor.replay.Replays;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.oncall.service.OnCallPorts;
 import io.tocsin.platform.call.Port;
@@ -14,10 +15,12 @@ import io.tocsin.platform.call.StatusReport;
  * @param notifiers receivers, and what people answer at their services
  * @param targets the scraped targets, as {@code {targets: [...], problems: [{job, problem}]}}
  * @param rules reloads; not served if the rules were given compiled
+ * @param replays what the recordings say of the past
  */
 public record ApiPorts(
         MonitorPorts monitor,
         OnCallPorts onCall,
         NotifyPorts notifiers,
         Port<StatusReport> targets,
-        Port<RuleReloads> rules) {}
+        Port<RuleReloads> rules,
+        Port<Replays> replays) {}

@@ -194,7 +194,8 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new AlertRoutes(ports.monitor().queries(), reads, sources.history()).routes());
         routes.add(new NoteRoutes(reads, sources.history(), notes, sources.clock()).routes());
         routes.add(new RunbookRoutes(reads, sources.history(), runbooks).routes());
-        routes.add(new WhyRoutes(ports.monitor().queries(), reads, sources.history(), sources.clock()).routes());
+        routes.add(new WhyRoutes(ports.monitor().queries(), ports.replays(), reads, sources.history(), sources.clock())
+                .routes());
         routes.add(new CommandRoutes(ports.monitor().commands().caller()).routes());
         routes.add(new BulkRoutes(
                         ports.monitor().commands(),

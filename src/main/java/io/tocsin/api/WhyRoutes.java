@@ -5,10 +5,13 @@ import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
+import io.tocsin.monitor.replay.Replays;
 import io.tocsin.platform.call.Port;
 import io.tocsin.serve.Access;
+import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
@@ -21,12 +24,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** Explains why an alert exists, why a rule has no finding, and who would hear of an alert. */
+/** Explains why an alert exists, which readings are behind it, why a rule has or had no finding, and who would hear of an alert. */
 final class WhyRoutes {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(1);
 
     /** Longer than a simulation may take. */
     private static final Duration SIMULATION_TIMEOUT = Duration.ofSeconds(14);
+
+    private static final Duration MAX_LEAD = Duration.ofHours(24);
 
     private static final List<String> SUMMARY_FIELDS = List.of(
             "id",
@@ -54,15 +59,17 @@ final class WhyRoutes {
     private final Queries queries;
     private final Queries sessions;
     private final Queries simulations;
+    private final Replays replays;
     private final BlockingReads reads;
     private final History history;
     private final Clock clock;
     private final PresentFiguresClient figures;
 
-    WhyRoutes(Port<Queries> queries, BlockingReads reads, History history, Clock clock) {
+    WhyRoutes(Port<Queries> queries, Port<Replays> replays, BlockingReads reads, History history, Clock clock) {
         this.queries = queries.caller();
         this.sessions = queries.caller(SESSION_TIMEOUT);
         this.simulations = queries.caller(SIMULATION_TIMEOUT);
+        this.replays = replays.caller(Replays.TIME_LIMIT.plusSeconds(5));
         this.reads = reads;
         this.history = history;
         this.clock = clock;
@@ -73,7 +80,10 @@ final class WhyRoutes {
         return List.of(
                 HttpRoute.get("/api/v1/alerts/:id/why", Access.VIEWER, this::why),
                 HttpRoute.get("/api/v1/rules/:rule/why-not", Access.VIEWER, this::whyNot)
-                        .parameters("node", "cluster"),
+                        .parameters("node", "cluster", "at"),
+                HttpRoute.get("/api/v1/alerts/:id/readings", Access.VIEWER, this::readings)
+                        .parameters("before"),
+                HttpRoute.get("/api/v1/recordings", Access.VIEWER, ctx -> Responses.send(ctx, replays.recordings())),
                 HttpRoute.get("/api/v1/routes/test", Access.VIEWER, this::testRoutes)
                         .parameters("label", "at"));
     }
@@ -81,7 +91,23 @@ final class WhyRoutes {
     private void whyNot(RoutingContext ctx) {
         RequestParameters parameters = RequestParameters.of(ctx);
         String rule = RequestParameters.path(ctx, "rule", "rule", 256);
-        Responses.send(ctx, queries.ask(Query.whyNot(rule, parameters.text("node"), parameters.text("cluster"))));
+        String node = parameters.text("node");
+        String cluster = parameters.text("cluster");
+        String at = parameters.text("at");
+        Responses.send(
+                ctx,
+                at == null ? queries.ask(Query.whyNot(rule, node, cluster)) : replays.whyNot(rule, node, cluster, at));
+    }
+
+    private void readings(RoutingContext ctx) {
+        Duration before = RequestParameters.of(ctx).duration("before", Replays.USUAL_LEAD);
+        if (before.compareTo(MAX_LEAD) > 0) {
+            throw HttpFault.invalid(
+                    "before: " + Text.duration(before) + " is too long; allowed: at most " + Text.duration(MAX_LEAD));
+        }
+        String id = ctx.pathParam("id");
+        Responses.send(
+                ctx, reads.read(() -> AlertRoutes.stored(history, id)).compose(known -> replays.behind(id, before)));
     }
 
     private void testRoutes(RoutingContext ctx) {

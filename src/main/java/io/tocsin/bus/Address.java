@@ -165,6 +165,9 @@ public final class Address {
     /** Member → owner or all, request. {@code {what, cluster?, …}}; reply: an array with the answer of each lane. */
     public static final String MEMBER_QUERY = "tocsin.member.query.";
 
+    /** Member → member, request. Append the other member's {@code host:port}. {@code {what, …}}; reply: what its recording says. */
+    public static final String MEMBER_REPLAY = "tocsin.member.replay.";
+
     /** Member → member, request. Append the other member's {@code host:port}; body: the id of a stored silence, or empty for all; reply once it is in force. */
     public static final String MEMBER_SILENCES = "tocsin.member.silences.";
 

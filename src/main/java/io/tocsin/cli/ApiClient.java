@@ -45,6 +45,7 @@ final class ApiClient {
     private static final Duration LONG_COMMAND_TIMEOUT = Duration.ofSeconds(65);
 
     private Duration commandTimeout = COMMAND_TIMEOUT;
+    private Duration readTimeout = READ_TIMEOUT;
     private final String url;
     private final Secret token;
     /** One factory for all requests, because Java reuses connections per factory; null for Java's default. */
@@ -73,6 +74,12 @@ final class ApiClient {
     /** Gets a JSON document; throws {@link Exit} on an error status. */
     JsonNode get(String path) {
         return document(path, request(path));
+    }
+
+    /** The same for a document that the member has to replay its recording for, which may take a minute. */
+    JsonNode getReplayed(String path) {
+        readTimeout = LONG_COMMAND_TIMEOUT.plusSeconds(5);
+        return get(path);
     }
 
     /**
@@ -153,7 +160,7 @@ final class ApiClient {
             return new OpenResponse(status, response == null ? InputStream.nullInputStream() : response);
         } catch (SocketTimeoutException e) {
             throw method.equals("GET")
-                    ? unreachable("no response within " + Text.duration(READ_TIMEOUT))
+                    ? unreachable("no response within " + Text.duration(readTimeout))
                     : Exit.failure(url + " did not respond within " + Text.duration(COMMAND_TIMEOUT)
                             + "; it may still carry out the command, so check before you repeat it");
         } catch (SSLException e) {
@@ -173,7 +180,7 @@ final class ApiClient {
         }
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
-        connection.setReadTimeout((int) (method.equals("GET") ? READ_TIMEOUT : commandTimeout).toMillis());
+        connection.setReadTimeout((int) (method.equals("GET") ? readTimeout : commandTimeout).toMillis());
         connection.setRequestProperty("Accept", accept);
         if (token != null) {
             connection.setRequestProperty("Authorization", "Bearer " + token.reveal());

@@ -41,6 +41,7 @@ final class StatusCommand extends RemoteCommand {
         status.set("rules", optional(api, "/api/v1/rules"));
         status.set("stats", optional(api, "/api/v1/stats"));
         status.set("targets", optional(api, "/api/v1/targets"));
+        status.set("recordings", optional(api, "/api/v1/recordings"));
         status.set("open_alerts", open(api));
         StatusText text = new StatusText(reply.ansi(), terminal.clock().instant());
         reply.print(status, List.of(), () -> text.lines(status).forEach(reply::styled));
@@ -240,6 +241,8 @@ final class StatusCommand extends RemoteCommand {
                     .properties()
                     .forEach(receiver ->
                             lines.add(row("receiver", receiver.getKey() + "  " + counts(receiver.getValue()))));
+            RecordingStatus.lines(status.path("recordings"), ansi, now)
+                    .forEach(line -> lines.add(row("recording", line)));
             addTargets(status.path("targets"));
             addTable(members.lines());
             addTable(clusters(status.path("clusters")));

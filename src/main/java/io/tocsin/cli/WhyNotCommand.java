@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Explain why a rule does not fire.",
             "Shows which constraints of the rule hold for a node, which fail, and by how much.",
-            "Exits with 1 if the rule does not exist or the node has never reported."
+            "With --at, it shows them as they were at that time, from the recording.",
+            "Exits with 1 if the rule does not exist, the node has never reported, or the time is not recorded."
         })
 final class WhyNotCommand extends RemoteCommand {
     @Parameters(paramLabel = "RULE", description = "Rule name, a unique part of it, file:line, or alert type.")
@@ -35,12 +36,24 @@ final class WhyNotCommand extends RemoteCommand {
             description = "Monitored cluster. Default: the cluster of the node.")
     private String cluster;
 
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "A time in the past, in rules.zone: 03:10, \"yesterday 03:10\", \"sat 03:10\", \"2h ago\" or"
+                    + " \"2026-03-01 03:10\". Default: now.")
+    private String at;
+
     @Override
     int run() {
+        if (at != null && at.isBlank()) {
+            throw Exit.failure("--at: is empty; allowed: a time such as 03:10 or \"yesterday 03:10\"");
+        }
         String query = (node == null ? "" : "&node=" + ApiClient.encode(node))
-                + (cluster == null ? "" : "&cluster=" + ApiClient.encode(cluster));
-        JsonNode answer = api().get("/api/v1/rules/" + ApiClient.encode(rule) + "/why-not"
-                + (query.isEmpty() ? "" : "?" + query.substring(1)));
+                + (cluster == null ? "" : "&cluster=" + ApiClient.encode(cluster))
+                + (at == null ? "" : "&at=" + ApiClient.encode(at));
+        String path = "/api/v1/rules/" + ApiClient.encode(rule) + "/why-not"
+                + (query.isEmpty() ? "" : "?" + query.substring(1));
+        JsonNode answer = at == null ? api().get(path) : api().getReplayed(path);
         if (output.quiet()) {
             answer.path("attempts").forEach(attempt -> {
                 String id = Json.text(attempt.path("alert"), "id");
@@ -49,7 +62,11 @@ final class WhyNotCommand extends RemoteCommand {
                 }
             });
         } else {
-            WhyNotText text = new WhyNotText(reply.ansi(), terminal.clock().instant());
+            // the ages of readings are those that they had then
+            Instant now = answer.has("recording")
+                    ? Instant.parse(Json.text(answer, "at"))
+                    : terminal.clock().instant();
+            WhyNotText text = new WhyNotText(reply.ansi(), now);
             reply.print(() -> answer, () -> text.lines(answer).forEach(reply::styled));
         }
         boolean unheard = !answer.path("node_known").asBoolean(true);
@@ -106,7 +123,18 @@ final class WhyNotCommand extends RemoteCommand {
             String of = !aboutNodes
                     ? " for cluster " + Json.text(answer, "cluster")
                     : node.isEmpty() ? " for any node" : " for " + node;
-            String verdict = holds ? ansi.amber("✔ holds") : ansi.cyan("✗ does not hold");
+            JsonNode recording = answer.path("recording");
+            boolean past = recording.isObject();
+            if (past) {
+                String member = Json.text(recording, "member");
+                lines.add(ansi.bold("at " + Json.text(recording, "time"))
+                        + ansi.faint("  from the recording" + (member.isEmpty() ? "" : " of " + member)));
+                answer.path("notes")
+                        .forEach(note -> lines.add("  " + ansi.amber("note") + "  " + Text.clean(note.asText())));
+            }
+            String verdict = holds
+                    ? ansi.amber(past ? "✔ held" : "✔ holds")
+                    : ansi.cyan(past ? "✗ did not hold" : "✗ does not hold");
             lines.add(ansi.bold(verdict) + "  rule \"" + Json.text(rule, "name") + "\"" + of + "  "
                     + ansi.faint(Json.text(rule, "file") + ":" + Json.text(rule, "line")));
             lines.add(ansi.bold(Json.text(answer, "says")));

@@ -56,6 +56,18 @@ final class AlertFacts {
         }
     }
 
+    List<Alert> all() {
+        return open.values().stream().map(Fact::alert).toList();
+    }
+
+    /** Replaces an open alert by another form of the same revision; does nothing if it has changed since. */
+    void show(Alert alert) {
+        Fact present = open.get(alert.id());
+        if (present != null && present.alert.revision() == alert.revision() && !present.alert.equals(alert)) {
+            put(alert);
+        }
+    }
+
     private static String nodeOf(Alert alert) {
         return alert.node() == null ? NO_NODE : alert.node();
     }

@@ -10,6 +10,7 @@ import io.tocsin.model.Rules;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Topology;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -204,6 +205,50 @@ public final class RuleSession implements AutoCloseable {
     /** Continues the trends, windows and totals that {@link #state} has saved. Call it before the first reading. */
     public void restoreState(Map<Integer, byte[]> blocks) {
         facts.restore(blocks, rules);
+    }
+
+    /**
+     * What {@link #resume} needs.
+     *
+     * @param withReadings false to leave them out, as there are too many
+     */
+    public ResumePoint resumePoint(Instant startedAt, boolean expiryEnabled, boolean withReadings) {
+        return new ResumePoint(
+                startedAt,
+                expiryEnabled,
+                withReadings ? readings() : List.of(),
+                withReadings ? facts.sources().times() : List.of(),
+                withReadings ? alerts.all() : List.of());
+    }
+
+    /** Goes on where another session stood. Call it after its state and its sources are restored, and before any reading. */
+    public void resume(ResumePoint point) {
+        long now = clock.getCurrentTime();
+        facts.state().continueSince(point.startedAt());
+        for (Reading reading : point.readings()) {
+            Duration ttl = Objects.requireNonNullElse(reading.head().ttl(), settings.defaultTtl());
+            boolean expires = point.expiryEnabled() && reading.receivedAt().toEpochMilli() + ttl.toMillis() <= now;
+            if (!reading.fresh() && !expires) {
+                restore(reading, now());
+            } else if (!lookup.contains(reading.key()) && settings.limit().acquire()) {
+                // a stale one goes the way that it went before, which leaves its trend and windows as stale facts
+                Series series = facts.resume(reading);
+                facts.windows().add(series);
+                if (rules.wantsTrend(reading.metric())) {
+                    facts.trends().add(series, series.reading);
+                }
+            }
+        }
+        if (point.expiryEnabled()) {
+            facts.expire(now);
+        }
+        updateLabels();
+        point.sources().forEach(source -> facts.sources().resume(source, now));
+    }
+
+    /** Ends {@link #resume} once the open alerts are put. */
+    public void resumeAlerts(ResumePoint point) {
+        point.alerts().forEach(alerts::show);
     }
 
     /** The trends, windows and totals, to be saved. */

@@ -173,6 +173,17 @@ final class SessionFacts {
         return added;
     }
 
+    /** Begins a series with a reading that an earlier session has had, as fresh until {@link #expire} says otherwise. */
+    Series resume(Reading reading) {
+        Series resumed =
+                insert(reading.fresh() ? reading : reading.with(reading.head().fresh(true)));
+        resumed.repeated = true;
+        resumed.fresh = true;
+        sources.fresh(resumed);
+        resumed.expiry = expiries.push(resumed.expiresAt, resumed);
+        return resumed;
+    }
+
     private Series insert(Reading reading) {
         Series added = new Series(reading.key());
         added.take(reading, settings.defaultTtl());

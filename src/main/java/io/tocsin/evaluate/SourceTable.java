@@ -662,6 +662,52 @@ public final class SourceTable {
         return names;
     }
 
+    /** Where each source stands, for {@link #resume}. */
+    List<ResumePoint.SourceTimes> times() {
+        List<ResumePoint.SourceTimes> all = new ArrayList<>(sources.size());
+        sources.forEach((name, source) -> {
+            Instant shown = ((Source) session.getObject(source.handle)).lastSeen();
+            all.add(new ResumePoint.SourceTimes(
+                    name,
+                    source.lastSeen,
+                    shown == null ? null : shown.toEpochMilli(),
+                    source.graceUntil,
+                    source.silent,
+                    source.silentSince,
+                    source.heard,
+                    source.labels));
+        });
+        return all;
+    }
+
+    /** Puts a restored source where it stood, without the grace period of a restart. */
+    void resume(ResumePoint.SourceTimes times, long now) {
+        SourceState source = sources.get(times.name());
+        if (source == null) {
+            return;
+        }
+        if (source.graceEnd != null) {
+            expiries.cancel(source.graceEnd);
+        }
+        source.graceUntil = times.graceUntil();
+        source.graceEnd = source.graceUntil > now || source.series == 0
+                ? expiries.push(Math.max(source.graceUntil, now), source)
+                : null;
+        if (source.check == null) {
+            silentNodes.remove(source);
+        }
+        source.silent = times.silent();
+        source.heard = times.heard();
+        source.labels = times.labels();
+        if (source.silent && source.check == null) {
+            silentNodes.add(source);
+            awaitDeparture(source, times.silentSince());
+        }
+        source.lastSeen = times.shownLastSeen() == null ? times.lastSeen() : times.shownLastSeen();
+        session.update(source.handle, source.fact());
+        source.lastSeen = times.lastSeen();
+    }
+
     /** The sources that have reported. */
     public List<SeenSource> all() {
         return sources.values().stream()

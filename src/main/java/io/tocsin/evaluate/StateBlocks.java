@@ -66,6 +66,32 @@ public final class StateBlocks {
         return shifted;
     }
 
+    /**
+     * Some of the same blocks' entries: those of some nodes, and those that belong to no node. They must come from {@link #copy}.
+     *
+     * @param metrics whose entries are kept for every node
+     */
+    public static Map<Integer, byte[]> ofNodes(Map<Integer, byte[]> blocks, Set<String> nodes, Set<String> metrics) {
+        StateBlock.Encoder encoder = new StateBlock.Encoder();
+        Map<Integer, byte[]> kept = new TreeMap<>();
+        blocks.forEach((number, bytes) -> {
+            List<RestoredState> entries = StateBlock.decode(bytes).stream()
+                    .filter(entry -> entry.header().node() == null
+                            || nodes.contains(entry.header().node())
+                            || metrics.contains(entry.header().metric()))
+                    .toList();
+            if (!entries.isEmpty()) {
+                kept.put(number, encoder.encode(entries, 0));
+            }
+        });
+        return kept;
+    }
+
+    /** Notes that the restored state lacks no reading since an earlier instant. */
+    void continueSince(Instant since) {
+        restoredAt = since.toEpochMilli();
+    }
+
     /** Follows the clock of the session. */
     void advance(Instant to) {
         now = to.toEpochMilli();

@@ -1,6 +1,7 @@
 package io.tocsin.monitor;
 
 import io.tocsin.evaluate.PutResult;
+import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
@@ -114,6 +115,21 @@ public final class ClusterMonitor implements AutoCloseable {
             ClusterSnapshot stored,
             Predicate<Life> rulesChanged,
             Instant now) {
+        this(rules, settings, stored, rulesChanged, null, now);
+    }
+
+    /**
+     * The same for a replay that begins in the middle of a monitor's life.
+     *
+     * @param resumed what that monitor knew beyond its snapshot; null to begin as after a restart
+     */
+    public ClusterMonitor(
+            RuleSet rules,
+            MonitorSettings settings,
+            ClusterSnapshot stored,
+            Predicate<Life> rulesChanged,
+            ResumePoint resumed,
+            Instant now) {
         ClusterSnapshot restored = MovedInstants.notInFuture(withDerivedAsText(stored), now);
         this.settings = settings;
         this.recipients = settings.recipients();
@@ -122,11 +138,12 @@ public final class ClusterMonitor implements AutoCloseable {
         this.timings = new TimingWindows(settings.timingWindow());
         this.epoch = restored.epoch();
         this.now = now;
-        this.startedAt = now;
+        this.startedAt = resumed == null || resumed.startedAt().isAfter(now) ? now : resumed.startedAt();
         this.sourcesStoredAt = now;
         this.session =
-                new RuleSession(rules, settings.session(), settings.stuck().keySet(), now);
+                new RuleSession(rules, settings.session(), settings.stuck().keySet(), startedAt);
         try {
+            session.advance(now);
             session.restoreState(stored.state());
             session.conclusions()
                     .useReceivers(
@@ -134,7 +151,7 @@ public final class ClusterMonitor implements AutoCloseable {
                             names -> recipients().leadOnlyToUnreachable(names, now()));
             this.late = new LateReadings(
                     session, settings.session().defaultTtl(), settings.session().staleAfter());
-            this.evidence = new AlertEvidence(rules, session, settings, now);
+            this.evidence = new AlertEvidence(rules, session, settings, startedAt);
             restored.sources().forEach(source -> session.sources().restore(source, now));
             restored.open().stream()
                     .flatMap(life -> AlertEvidence.facts(life).stream())
@@ -149,6 +166,10 @@ public final class ClusterMonitor implements AutoCloseable {
                     .map(Life::alert)
                     .filter(alert -> alert.node() == null)
                     .forEach(alert -> session.restoreSilentNodes(alert.subject()));
+            if (resumed != null) {
+                expiryEnabled = resumed.expiryEnabled();
+                session.resume(resumed);
+            }
             this.senders = new AlertSenders(session.lookup(), now);
             for (Reading reading : AlertEvidence.latestReadings(restored.open())) {
                 session.restore(reading, now);
@@ -170,6 +191,10 @@ public final class ClusterMonitor implements AutoCloseable {
             clockJumps = ClockFindings.jumps(restored.open());
             updateClockFindings();
             reassess(restored.open(), rulesChanged);
+            if (resumed != null) {
+                session.resumeAlerts(resumed);
+                settleLoop.settle(Cause.RESTORE, now);
+            }
         } catch (RuntimeException | StackOverflowError fault) {
             session.close();
             throw fault;
@@ -711,6 +736,11 @@ public final class ClusterMonitor implements AutoCloseable {
     /** The receivers behind the names that rules use. */
     public Recipients recipients() {
         return recipients;
+    }
+
+    /** The kinds of the receivers and the recovery actions that it runs with at present. */
+    public OutputSettings outputs() {
+        return outputs;
     }
 
     /** Changes who is notified from now on. The next {@link #advance} finds stand-ins for the people of open alerts. */

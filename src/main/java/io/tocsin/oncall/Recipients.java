@@ -39,6 +39,7 @@ public final class Recipients {
 
     private final Set<String> receivers;
     private final OnCallSettings settings;
+    private final List<Takeover> takeovers;
     private final Map<String, Schedule> schedules;
 
     /** The receivers that are notified of what is routed to a name, beside the one that has it. */
@@ -82,6 +83,7 @@ public final class Recipients {
         this.failing = Map.copyOf(failing);
         this.receivers = Set.copyOf(receivers);
         this.settings = settings;
+        this.takeovers = List.copyOf(takeovers);
         this.schedules = new LinkedHashMap<>();
         this.alike = new HashMap<>();
         this.personal = new HashMap<>();
@@ -125,6 +127,21 @@ public final class Recipients {
     /** The names of the configured receivers. */
     public Set<String> receivers() {
         return receivers;
+    }
+
+    /** The people and rotas, with the contact methods that work. */
+    public OnCallSettings settings() {
+        return settings;
+    }
+
+    /** The overrides that the schedules follow. */
+    public List<Takeover> takeovers() {
+        return takeovers;
+    }
+
+    /** By person, the contact methods that have reported a failure, each with the reason. */
+    public Map<String, Map<Contact, String>> failingContacts() {
+        return failing;
     }
 
     /** The schedules of the rotas by name, in the order of the configuration. */

@@ -2,8 +2,10 @@ package io.tocsin.record;
 
 import io.tocsin.bus.LabelsJson;
 import io.tocsin.bus.LifeJson;
+import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Life;
+import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.store.ClusterSnapshot;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The JSON of a {@link RecordingEntry.Opened} entry: the state of a monitor and the texts of its rules. */
 final class ClusterSnapshotJson {
@@ -102,6 +105,64 @@ final class ClusterSnapshotJson {
                 decodeLives(json.getJsonArray("recovered", new JsonArray())),
                 json.getLong("life_floor", 0L),
                 decodeLives(json.getJsonArray("unreported", new JsonArray())));
+    }
+
+    /** A detail without its settings and readings. */
+    String write(RecordingEntry.Detail detail) {
+        JsonObject json = new JsonObject()
+                .put("quarantined", new JsonObject(new TreeMap<>(detail.quarantined())))
+                .put("whole", detail.whole());
+        ResumePoint resume = detail.resume();
+        if (resume != null) {
+            JsonArray sources = new JsonArray();
+            resume.sources()
+                    .forEach(one -> sources.add(new JsonArray()
+                            .add(one.name())
+                            .add(one.lastSeen())
+                            .add(one.shownLastSeen())
+                            .add(one.graceUntil())
+                            .add(one.silent())
+                            .add(one.silentSince())
+                            .add(one.heard())
+                            .add(new JsonObject(new TreeMap<>(one.labels())))));
+            json.put("started_at", resume.startedAt().toString())
+                    .put("expiry", resume.expiryEnabled())
+                    .put("sources", sources)
+                    .put(
+                            "alerts",
+                            new JsonArray(resume.alerts().stream()
+                                    .map(one -> lifeJson.alert(one))
+                                    .toList()));
+        }
+        return json.encode();
+    }
+
+    RecordingEntry.Detail readDetail(JsonObject json, RecordedSettings settings, List<Reading> readings) {
+        ResumePoint resume = null;
+        if (json.containsKey("started_at")) {
+            List<ResumePoint.SourceTimes> sources = json.getJsonArray("sources").stream()
+                    .map(JsonArray.class::cast)
+                    .map(one -> new ResumePoint.SourceTimes(
+                            one.getString(0),
+                            one.getLong(1),
+                            one.getLong(2),
+                            one.getLong(3),
+                            one.getBoolean(4),
+                            one.getLong(5),
+                            one.getBoolean(6),
+                            SettingsCodec.texts(one.getJsonObject(7))))
+                    .toList();
+            resume = new ResumePoint(
+                    Instant.parse(json.getString("started_at")),
+                    json.getBoolean("expiry"),
+                    readings,
+                    sources,
+                    json.getJsonArray("alerts").stream()
+                            .map(one -> lifeJson.alert((String) one))
+                            .toList());
+        }
+        return new RecordingEntry.Detail(
+                settings, SettingsCodec.texts(json.getJsonObject("quarantined")), resume, json.getBoolean("whole"));
     }
 
     private JsonArray encodeLives(List<Life> lives) {

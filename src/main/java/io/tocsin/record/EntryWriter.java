@@ -17,10 +17,15 @@ final class EntryWriter {
     /** One block of the state of the next {@link #OPENED} entry. */
     static final int STATE = 7;
 
+    static final int RECONFIGURED = 8;
+    /** The {@link RecordingEntry.Detail} of the next {@link #OPENED} entry. */
+    static final int DETAIL = 9;
+
     private final BinaryWriter out = new BinaryWriter();
     private final StringTable strings = new StringTable();
     private final TelemetryWriter telemetry = new TelemetryWriter(out, strings, true);
     private final ClusterSnapshotJson json = new ClusterSnapshotJson();
+    private final SettingsCodec settings = new SettingsCodec();
 
     /** The encoded entries; the caller clears it once they are written. */
     BinaryWriter buffer() {
@@ -54,6 +59,10 @@ final class EntryWriter {
             out.writeText(command.body());
             strings.write(out, command.key() == null ? null : command.key().alertType());
             strings.write(out, command.key() == null ? null : command.key().subject());
+        } else if (entry instanceof RecordingEntry.Reconfigured reconfigured) {
+            begin(RECONFIGURED, reconfigured);
+            strings.write(out, reconfigured.cluster());
+            out.writeText(settings.write(reconfigured.settings()));
         } else if (entry instanceof RecordingEntry.Closed closed) {
             begin(CLOSED, closed);
             strings.write(out, closed.cluster());
@@ -70,6 +79,15 @@ final class EntryWriter {
         begin(STATE, opened);
         out.writeVarint(number);
         out.writeBytes(block, block.length);
+    }
+
+    /** Writes the detail of an entry, before that entry. */
+    void writeDetail(RecordingEntry.Opened opened) {
+        begin(DETAIL, opened);
+        out.writeText(settings.write(opened.detail().settings()));
+        out.writeText(json.write(opened.detail()));
+        out.writeVarint(opened.readings().size());
+        opened.readings().forEach(reading -> telemetry.write(reading, opened.at()));
     }
 
     private void begin(int kind, RecordingEntry entry) {

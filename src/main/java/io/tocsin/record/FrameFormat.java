@@ -7,8 +7,11 @@ package io.tocsin.record;
  */
 final class FrameFormat {
     static final byte[] MAGIC = {(byte) 0x89, 'T', 'O', 'C', '\r', '\n', 0x1a, '\n'};
-    /** Version 2 has added the entries with the state of trends, windows and totals. */
-    static final int VERSION = 2;
+    /**
+     * Version 2 has added the entries with the state of trends, windows and totals. Version 3 has added the settings of monitors, and
+     * the newest readings at the beginning of a file.
+     */
+    static final int VERSION = 3;
 
     static final int FILE_HEADER_BYTES = MAGIC.length + 2;
     static final int FRAME_HEADER_BYTES = 13;

@@ -9,24 +9,42 @@ import io.tocsin.model.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes the entries of all lanes to files, on a thread of its own. Lanes never wait for the disk: what exceeds the bounded
  * queue is dropped and replaced by a {@link RecordingEntry.Gap}. After a disk failure, a new file is tried every 10 s.
+ *
+ * <p>A file begins at each quarter of an hour, by the time of the entries, and when the last one is full. When the disk runs short,
+ * the oldest files are deleted; if that is not enough, nothing is recorded until there is room again.
  */
 public final class Recorder implements AutoCloseable {
     static final String QUEUE_FULL = "too many readings waited for the disk";
     static final String DISK_FAILED = "the disk failed";
+    static final String DISK_FULL = "the disk was nearly full";
 
     private static final Logger LOG = LoggerFactory.getLogger(Recorder.class);
 
     @Limit("readings that wait to be recorded")
     private static final int MAX_QUEUED = 200_000;
+
+    @Limit("minutes of one recording file")
+    private static final int FILE_MINUTES = 15;
+
+    /** So much room ends a pause, so that it does not begin again at once. */
+    private static final long ROOM_TO_RESUME = 8 << 20;
+
+    /** A lane ticks once a second, and its tick is flushed within another. */
+    private static final long MAX_WRITE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(2500);
 
     private static final long FLUSH_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -40,6 +58,7 @@ public final class Recorder implements AutoCloseable {
     private final AtomicInteger snapshotGeneration = new AtomicInteger();
 
     private final int maxQueued;
+    private final LongSupplier room;
     private final MeterRegistry registry;
     private final Counter readings;
     private final Counter bytes;
@@ -56,7 +75,28 @@ public final class Recorder implements AutoCloseable {
     private RecordingEntry.Gap lostToDisk;
     private volatile boolean closing;
 
-    private Recorder(RecordingSettings settings, RecordingHeader header, MeterRegistry registry, int maxQueued) {
+    /** The quarter of an hour of the current file, counted from 1970. */
+    private long quarter;
+
+    /** By lane, the time of its last entry. */
+    private final Map<Integer, Instant> written = new HashMap<>();
+
+    /** All entries before this instant can be read. */
+    private volatile Instant flushedUntil = Instant.MIN;
+
+    /** Why there is no file: {@link #DISK_FAILED} or {@link #DISK_FULL}. */
+    private String outage = DISK_FAILED;
+
+    private volatile String problem;
+
+    private Recorder(
+            RecordingSettings settings,
+            RecordingHeader header,
+            MeterRegistry registry,
+            int maxQueued,
+            LongSupplier room) {
+        this.room = room;
+        this.quarter = quarter(header.recording());
         this.settings = settings;
         this.header = header;
         this.registry = registry;
@@ -81,9 +121,24 @@ public final class Recorder implements AutoCloseable {
 
     static Recorder start(RecordingSettings settings, RecordingHeader header, MeterRegistry registry, int maxQueued)
             throws IOException {
-        Recorder recorder = new Recorder(settings, header, registry, maxQueued);
+        return start(settings, header, registry, maxQueued, () -> RecordingFolder.room(settings.folder()));
+    }
+
+    /** @param room as {@link RecordingFolder#room} */
+    static Recorder start(
+            RecordingSettings settings,
+            RecordingHeader header,
+            MeterRegistry registry,
+            int maxQueued,
+            LongSupplier room)
+            throws IOException {
+        Recorder recorder = new Recorder(settings, header, registry, maxQueued, room);
         Files.createDirectories(settings.folder());
-        recorder.openFile();
+        if (recorder.makeRoom(0)) {
+            recorder.openFile();
+        } else {
+            recorder.pause();
+        }
         recorder.thread.setDaemon(true);
         recorder.thread.start();
         return recorder;
@@ -97,6 +152,23 @@ public final class Recorder implements AutoCloseable {
     /** The current file; null while the disk fails. */
     public synchronized Path file() {
         return file == null ? null : file.path();
+    }
+
+    /** Why nothing is recorded at present, for people; null if all is well. */
+    public String problem() {
+        return problem;
+    }
+
+    /** Waits until the entries up to an instant of the past can be read, for less than three seconds. */
+    public void awaitWritten(Instant until) {
+        long end = System.nanoTime() + MAX_WRITE_WAIT_NANOS;
+        while (!flushedUntil.isAfter(until) && problem == null && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(FLUSH_NANOS / 20);
+        }
+    }
+
+    private static long quarter(Instant at) {
+        return Math.floorDiv(at.getEpochSecond(), 60L * FILE_MINUTES);
     }
 
     private boolean offer(RecordingEntry entry) {
@@ -132,20 +204,22 @@ public final class Recorder implements AutoCloseable {
                 reopen();
             }
             if (entry != null) {
+                beginQuarter(quarter(entry.at()));
                 write(entry);
             }
             if (file != null && System.nanoTime() - flushedAtNanos > FLUSH_NANOS) {
                 file.flush();
                 flushedAtNanos = System.nanoTime();
+                flushedUntil = written.values().stream().min(Instant::compareTo).orElse(Instant.MIN);
                 countBytes();
+                if (!makeRoom(0)) {
+                    pause();
+                }
             }
             if (file != null
                     && (file.sizeWithoutState() >= (long) settings.fileMb() << 20 || file.hasTooManySeries())) {
-                file.end();
-                countBytes();
-                file.close();
-                header = header.next();
-                openFile();
+                nextFile();
+                snapshotGeneration.incrementAndGet();
             }
         } catch (IOException | RuntimeException failure) {
             // also of an entry that cannot be encoded, so that the next file has the later ones
@@ -153,17 +227,63 @@ public final class Recorder implements AutoCloseable {
         }
     }
 
+    /** Each lane sees for itself that a quarter has begun, and records its state. Another lane may still be in the one before. */
+    private void beginQuarter(long next) throws IOException {
+        if (next > quarter || next < quarter - 1) {
+            quarter = next;
+            if (file != null) {
+                nextFile();
+            }
+        }
+    }
+
+    private void nextFile() throws IOException {
+        file.end();
+        countBytes();
+        file.close();
+        header = header.next();
+        openFile();
+    }
+
+    /** Deletes the oldest files while the disk has less room than wanted; whether it has enough now. */
+    private boolean makeRoom(long wanted) throws IOException {
+        long free = room.getAsLong();
+        if (free >= wanted) {
+            return true;
+        }
+        long used = RecordingFolder.bytes(RecordingFolder.files(settings.folder()));
+        if (used < wanted - free) {
+            // something else fills the disk, and the past would be lost without curing that
+            return false;
+        }
+        countDeleted(
+                DISK_FULL,
+                RecordingFolder.trim(settings.folder(), file == null ? null : file.path(), used - (wanted - free)));
+        return room.getAsLong() >= wanted;
+    }
+
+    private void pause() {
+        endFile();
+        outage = DISK_FULL;
+        failedAtNanos = System.nanoTime();
+        problem = "nothing is recorded, as the disk of "
+                + Text.clean(settings.folder().toString())
+                + " is nearly full; free some space, or set telemetry.record_dir to another disk";
+        LOG.warn(LogFamily.FAILURE, "❌ {}", problem);
+    }
+
     private void write(RecordingEntry entry) throws IOException {
         long size = readings(entry);
         if (file == null) {
-            countDropped(DISK_FAILED, size);
-            lostToDisk = RecordingEntry.Gap.add(lostToDisk, entry.lane(), entry, DISK_FAILED);
+            countDropped(outage, size);
+            lostToDisk = RecordingEntry.Gap.add(lostToDisk, entry.lane(), entry, outage);
             return;
         }
         if (entry instanceof RecordingEntry.Gap) {
             snapshotGeneration.incrementAndGet();
         }
         file.write(entry);
+        written.put(entry.lane(), entry.at());
         readings.increment(size);
     }
 
@@ -184,19 +304,28 @@ public final class Recorder implements AutoCloseable {
         file = new RecordingFileWriter(
                 RecordingFolder.file(settings.folder(), header.recording(), header.number()), header);
         countedBytes = 0;
-        snapshotGeneration.incrementAndGet();
-        int deleted = RecordingFolder.trim(settings.folder(), file.path(), (long) settings.totalMb() << 20);
-        if (deleted > 0) {
-            registry.counter("tocsin_recording_files_deleted_total", "reason", "more than telemetry.record_total_mb")
-                    .increment(deleted);
+        long allowed = ((long) settings.totalMb() << 20) - RecordingFolder.bytes(KeptExcerpts.files(settings));
+        countDeleted(
+                "more than telemetry.record_total_mb", RecordingFolder.trim(settings.folder(), file.path(), allowed));
+    }
+
+    private void countDeleted(String reason, int files) {
+        if (files > 0) {
+            registry.counter("tocsin_recording_files_deleted_total", "reason", reason)
+                    .increment(files);
         }
     }
 
     private void reopen() throws IOException {
         failedAtNanos = System.nanoTime();
-        header = header.next();
         Files.createDirectories(settings.folder());
+        if (!makeRoom(ROOM_TO_RESUME)) {
+            return;
+        }
+        header = header.next();
         openFile();
+        snapshotGeneration.incrementAndGet();
+        problem = null;
         LOG.info(
                 LogFamily.SUCCESS,
                 "★ recording continues in {}",
@@ -208,6 +337,9 @@ public final class Recorder implements AutoCloseable {
     }
 
     private void closeFailedFile(Exception failure) {
+        outage = DISK_FAILED;
+        problem = "nothing is recorded, as " + Text.clean(settings.folder().toString()) + " cannot be written: "
+                + Text.clean(String.valueOf(failure.getMessage()));
         if (file != null) {
             LOG.error(
                     LogFamily.FAILURE,
@@ -255,6 +387,11 @@ public final class Recorder implements AutoCloseable {
         /** What was dropped since the last entry; recorded before the next one. */
         private RecordingEntry.Gap gap;
 
+        /** The quarter of an hour of its last entry; null before the first. */
+        private Long lastQuarter;
+
+        private boolean inNewQuarter;
+
         private LaneRecording(int lane) {
             this.lane = lane;
         }
@@ -269,9 +406,15 @@ public final class Recorder implements AutoCloseable {
          */
         public boolean needsSnapshots() {
             int current = snapshotGeneration.get();
-            boolean needed = current != generation;
+            boolean needed = current != generation || inNewQuarter;
             generation = current;
+            inNewQuarter = false;
             return needed;
+        }
+
+        /** Whether the next call of {@link #needsSnapshots} will say yes. */
+        public boolean awaitsSnapshots() {
+            return inNewQuarter || snapshotGeneration.get() != generation;
         }
 
         /** Counts trends, windows and totals that a snapshot lacks, as there are too many. */
@@ -281,6 +424,11 @@ public final class Recorder implements AutoCloseable {
 
         /** Queues an entry, or drops and counts it if the queue is full. */
         public void add(RecordingEntry entry) {
+            long present = quarter(entry.at());
+            if (lastQuarter == null || lastQuarter != present) {
+                inNewQuarter = lastQuarter != null;
+                lastQuarter = present;
+            }
             if (gap != null && offer(gap)) {
                 gap = null;
             }

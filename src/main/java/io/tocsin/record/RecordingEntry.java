@@ -1,6 +1,8 @@
 package io.tocsin.record;
 
+import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
@@ -14,6 +16,11 @@ public sealed interface RecordingEntry {
     /** When the lane processed the input. */
     Instant at();
 
+    /** The monitored cluster; null for an entry about a whole lane. */
+    default String cluster() {
+        return null;
+    }
+
     /** How much it counts for the limit of the recorder's queue, in readings. */
     default int weight() {
         return 1;
@@ -26,6 +33,7 @@ public sealed interface RecordingEntry {
      * @param snapshot the stored state; for a monitor that was already open, its present state
      * @param continued whether the monitor was already open
      * @param ruleTexts the texts of the rules under open alerts, as of then, by {@link #ruleTextKey}
+     * @param detail null in recordings before version 3
      */
     record Opened(
             int lane,
@@ -34,10 +42,30 @@ public sealed interface RecordingEntry {
             String ruleHash,
             ClusterSnapshot snapshot,
             boolean continued,
-            Map<String, String> ruleTexts)
+            Map<String, String> ruleTexts,
+            Detail detail)
             implements RecordingEntry {
         public Opened {
             ruleTexts = Map.copyOf(ruleTexts);
+        }
+
+        /** Under the settings of the file's header, without silences and readings. */
+        public Opened(
+                int lane,
+                Instant at,
+                String cluster,
+                String ruleHash,
+                ClusterSnapshot snapshot,
+                boolean continued,
+                Map<String, String> ruleTexts) {
+            this(lane, at, cluster, ruleHash, snapshot, continued, ruleTexts, null);
+        }
+
+        /** The newest reading of each series at that time; empty unless the monitor was already open. */
+        public List<Reading> readings() {
+            return detail == null || detail.resume() == null
+                    ? List.of()
+                    : detail.resume().readings();
         }
 
         /** The key of a rule of a rule set in {@link #ruleTexts}. */
@@ -51,9 +79,27 @@ public sealed interface RecordingEntry {
                     + snapshot.open().size() * 8
                     + snapshot.sources().size()
                     + snapshot.lives().size()
-                    + snapshot.state().size() * 8;
+                    + snapshot.state().size() * 8
+                    // the monitor holds most of them anyway
+                    + readings().size() / 16;
         }
     }
+
+    /**
+     * What a monitor had beside its snapshot.
+     *
+     * @param quarantined the rules that it ran without, each with the reason
+     * @param resume null for a monitor that was just opened
+     * @param whole false if readings, or trends, windows and totals were left out, as there were too many
+     */
+    record Detail(RecordedSettings settings, Map<String, String> quarantined, ResumePoint resume, boolean whole) {
+        public Detail {
+            quarantined = Map.copyOf(quarantined);
+        }
+    }
+
+    /** A monitor went on under other rules, silences, receivers, rotas or overrides. */
+    record Reconfigured(int lane, Instant at, String cluster, RecordedSettings settings) implements RecordingEntry {}
 
     /** A batch of telemetry of one cluster, as the monitor evaluated it. */
     record Put(int lane, Instant at, String cluster, List<Telemetry> batch) implements RecordingEntry {
@@ -90,6 +136,11 @@ public sealed interface RecordingEntry {
      * @param reason why, for people
      */
     record Gap(int lane, Instant at, long entries, long readings, String reason) implements RecordingEntry {
+        /** Whether other lanes than its own have lost entries too. */
+        public boolean ofAllLanes() {
+            return !reason.equals(Recorder.QUEUE_FULL);
+        }
+
         /** A gap that also covers this entry; {@code gap} is null if it is the first. */
         static Gap add(Gap gap, int lane, RecordingEntry entry, String reason) {
             long lost = entry instanceof Put put ? put.batch().size() : 0;

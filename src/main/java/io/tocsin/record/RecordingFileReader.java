@@ -1,6 +1,7 @@
 package io.tocsin.record;
 
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.platform.binary.BinaryReader;
@@ -10,6 +11,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +49,14 @@ public final class RecordingFileReader implements AutoCloseable {
      * @throws RecordingException if the file is not a recording, or of a newer version
      */
     public RecordingFileReader(Path path) throws IOException {
+        this(path, Files.size(path), new BufferedInputStream(Files.newInputStream(path), 1 << 16));
+    }
+
+    /** Reads some bytes in place of a file; {@code path} names them in messages. */
+    RecordingFileReader(Path path, long length, InputStream bytes) throws IOException {
         this.path = path;
-        this.length = Files.size(path);
-        this.in = new DataInputStream(new BufferedInputStream(Files.newInputStream(path), 1 << 16));
+        this.length = length;
+        this.in = new DataInputStream(bytes);
         try {
             this.header = readHeader();
         } catch (IOException | RuntimeException fault) {
@@ -227,6 +234,10 @@ public final class RecordingFileReader implements AutoCloseable {
         /** The blocks of the next {@link RecordingEntry.Opened}. */
         private final Map<Integer, byte[]> state = new HashMap<>();
 
+        private final SettingsCodec settings = new SettingsCodec();
+        /** That of the next {@link RecordingEntry.Opened}; null if it has none. */
+        private RecordingEntry.Detail detail;
+
         /** The entries of the next frame. Frames must come in order, since they share strings and series. */
         List<RecordingEntry> read(byte[] bytes, int length) {
             in.setBytes(bytes, length);
@@ -237,6 +248,8 @@ public final class RecordingFileReader implements AutoCloseable {
                 Instant at = in.readDeltaInstant();
                 if (kind == EntryWriter.STATE) {
                     state.put((int) in.readVarint(), in.readBytes());
+                } else if (kind == EntryWriter.DETAIL) {
+                    detail = detail(at);
                 } else {
                     entries.add(entry(kind, lane, at));
                 }
@@ -250,6 +263,8 @@ public final class RecordingFileReader implements AutoCloseable {
                 case EntryWriter.TICK -> new RecordingEntry.Tick(lane, at);
                 case EntryWriter.OPENED -> opened(lane, at);
                 case EntryWriter.COMMAND -> command(lane, at);
+                case EntryWriter.RECONFIGURED ->
+                    new RecordingEntry.Reconfigured(lane, at, strings.read(in), settings.read(in.readText()));
                 case EntryWriter.CLOSED -> new RecordingEntry.Closed(lane, at, strings.read(in));
                 case EntryWriter.GAP ->
                     new RecordingEntry.Gap(lane, at, in.readVarint(), in.readVarint(), in.readText());
@@ -274,7 +289,20 @@ public final class RecordingFileReader implements AutoCloseable {
             JsonObject written = new JsonObject(in.readText());
             ClusterSnapshot snapshot = json.readSnapshot(cluster, written).withState(state);
             state.clear();
-            return new RecordingEntry.Opened(lane, at, cluster, hash, snapshot, continued, json.readRuleTexts(written));
+            RecordingEntry.Detail own = detail;
+            detail = null;
+            return new RecordingEntry.Opened(
+                    lane, at, cluster, hash, snapshot, continued, json.readRuleTexts(written), own);
+        }
+
+        private RecordingEntry.Detail detail(Instant at) {
+            RecordedSettings inForce = settings.read(in.readText());
+            JsonObject written = new JsonObject(in.readText());
+            List<Reading> readings = new ArrayList<>();
+            for (int left = in.readCount(); left > 0; left--) {
+                readings.add((Reading) telemetry.read(at));
+            }
+            return json.readDetail(written, inForce, readings);
         }
 
         private RecordingEntry command(int lane, Instant at) {

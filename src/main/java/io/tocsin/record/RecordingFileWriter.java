@@ -2,8 +2,11 @@ package io.tocsin.record;
 
 import io.tocsin.platform.binary.BinaryWriter;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +25,7 @@ final class RecordingFileWriter implements AutoCloseable {
     private static final int MAX_SERIES = 2_000_000;
 
     private final Path path;
-    private final FileChannel channel;
+    private final WritableByteChannel channel;
     private final EntryWriter entries = new EntryWriter();
     private final Deflater deflater = new Deflater(Deflater.BEST_SPEED);
     private final CRC32C crc = new CRC32C();
@@ -44,6 +47,13 @@ final class RecordingFileWriter implements AutoCloseable {
         }
     }
 
+    /** Writes to a stream in place of a file. */
+    RecordingFileWriter(OutputStream out, RecordingHeader header) throws IOException {
+        this.path = null;
+        this.channel = Channels.newChannel(out);
+        writeHeader(header);
+    }
+
     private void writeHeader(RecordingHeader header) throws IOException {
         ByteBuffer magic = ByteBuffer.allocate(FrameFormat.FILE_HEADER_BYTES)
                 .put(FrameFormat.MAGIC)
@@ -53,7 +63,7 @@ final class RecordingFileWriter implements AutoCloseable {
         writeFrame(FrameFormat.HEADER, text, text.length);
     }
 
-    private static FileAttribute<?>[] ownerOnly(Path path) {
+    static FileAttribute<?>[] ownerOnly(Path path) {
         boolean posix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
         return posix
                 ? new FileAttribute<?>[] {
@@ -78,7 +88,7 @@ final class RecordingFileWriter implements AutoCloseable {
 
     void write(RecordingEntry entry) throws IOException {
         if (entry instanceof RecordingEntry.Opened opened
-                && !opened.snapshot().state().isEmpty()) {
+                && (!opened.snapshot().state().isEmpty() || opened.detail() != null)) {
             writeState(opened);
         }
         entries.write(entry);
@@ -91,6 +101,9 @@ final class RecordingFileWriter implements AutoCloseable {
         for (Map.Entry<Integer, byte[]> block : opened.snapshot().state().entrySet()) {
             entries.writeState(opened, block.getKey(), block.getValue());
             flushIfFull();
+        }
+        if (opened.detail() != null) {
+            entries.writeDetail(opened);
         }
         flush();
         stateBytes += size - before;

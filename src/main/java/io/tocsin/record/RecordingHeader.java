@@ -119,6 +119,23 @@ public record RecordingHeader(
                 onCall);
     }
 
+    /** The same with other topologies. */
+    public RecordingHeader with(Map<String, Topology> others) {
+        return new RecordingHeader(
+                recording,
+                number,
+                ruleHash,
+                defaultTtl,
+                staleAfter,
+                maxSeries,
+                timingWindow,
+                receivers,
+                others,
+                zone,
+                transientNodes,
+                onCall);
+    }
+
     String write() {
         JsonArray clusters = new JsonArray();
         topologies

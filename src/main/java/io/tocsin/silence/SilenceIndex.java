@@ -71,17 +71,27 @@ public final class SilenceIndex {
     }
 
     /** The same with changed silences; see {@link SilenceLayers#with}. */
-    SilenceIndex with(Collection<Silence> added, Collection<String> removed) {
+    public SilenceIndex with(Collection<Silence> added, Collection<String> removed) {
         return new SilenceIndex(silences.with(added, removed), windows);
     }
 
     /** The same with other maintenance windows. */
-    SilenceIndex withWindows(Collection<MaintenanceSettings> others) {
+    public SilenceIndex withWindows(Collection<MaintenanceSettings> others) {
         return new SilenceIndex(
                 silences,
                 others.stream()
                         .map(window -> new Window(window, MatcherSet.of(window.matchers())))
                         .toList());
+    }
+
+    /** Its silences, in no particular order. */
+    public List<Silence> silences() {
+        return silences.stream().map(Compiled::silence).toList();
+    }
+
+    /** Its maintenance windows. */
+    public List<MaintenanceSettings> windows() {
+        return windows.stream().map(Window::settings).toList();
     }
 
     /** The ids of the silences that are over at an instant. */

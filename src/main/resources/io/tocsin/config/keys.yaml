@@ -256,12 +256,14 @@ configuration:
     skippable: true
     keys:
       default_ttl: {type: duration, default: 60s, min: 1s, about: how long a message without a ttl of its own counts as fresh}
-      record: {type: flag, default: false, field: enabled, about: "true: record telemetry for ./tocsin replay"}
+      record:
+        {type: flag, default: false, initial: true, field: enabled, about: "true: record telemetry for why-not --at, tune and
+         replay"}
       record_dir: {type: path, example: data/recordings, otherwise: recordings in --data DIR, field: folder, about: folder}
       record_file_mb: {type: number, default: 64, min: 1, max: 1024, field: fileMb, about: MiB of one file}
       record_total_mb:
         {type: number, default: 2048, min: 2, max: 10000000, field: totalMb, about: "MiB of all files, at least two; the oldest
-         are deleted beyond it"}
+         are deleted beyond it, and when the disk runs short"}
       max_clusters: {type: number, default: 2000, min: 1, max: 1000000, about: monitored clusters}
       max_series: {type: number, default: 1000000, min: 1, max: 100000000, about: series of all clusters}
       timing_window:

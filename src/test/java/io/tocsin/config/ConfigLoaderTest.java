@@ -47,6 +47,8 @@ class ConfigLoaderTest {
                         "critical",
                         "oncall.quiet_hours",
                         "22:00-07:00",
+                        "telemetry.record",
+                        "true",
                         "oncall.shift_notices",
                         "true"),
                 Map.of());

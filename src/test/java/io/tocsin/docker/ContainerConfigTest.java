@@ -126,13 +126,19 @@ class ContainerConfigTest {
                         .onCall());
 
         Map<String, Map<String, Object>> initial = new Yaml().load(ConfigReference.initialSettings(Kinds.KEYS));
-        initial.get("oncall").forEach((key, value) -> {
-            String variable = "TOCSIN__ONCALL__" + key.toUpperCase(Locale.ROOT);
+        assertThat(ConfigLoader.load(inImage, Map.of(), Map.of(), Overrides.NONE)
+                        .settings()
+                        .telemetry()
+                        .record()
+                        .enabled())
+                .isFalse();
+        initial.forEach((section, keys) -> keys.forEach((key, value) -> {
+            String variable = ("TOCSIN__" + section + "__" + key).toUpperCase(Locale.ROOT);
             assertThat(Compose.read().services("tocsin-").values())
                     .allSatisfy(member ->
                             assertThat(Compose.environment(member)).containsEntry(variable, value.toString()));
             assertThat(Path.of("docker/kubernetes.yaml")).content().containsPattern(variable + ", value: \"?" + value);
-        });
+        }));
     }
 
     private LoadedConfig load(Map<String, String> variables) throws ConfigProblems {

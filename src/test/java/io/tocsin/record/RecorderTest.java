@@ -418,7 +418,7 @@ class RecorderTest {
         Files.write(file, bytes);
         assertThatThrownBy(() -> read(file))
                 .isInstanceOf(RecordingException.class)
-                .hasMessageContaining("is a recording of version 9; this Tocsin reads versions up to 2");
+                .hasMessageContaining("is a recording of version 9; this Tocsin reads versions up to 3");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.tocsin.cli.replay;
 
+import io.tocsin.monitor.replay.EntryBatch;
 import java.io.IOException;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.tocsin.cli.replay;
 
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.replay.ReplayedAlert;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.TelemetrySettings;
+import io.tocsin.monitor.replay.EntryBatch;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingException;
 import io.tocsin.record.RecordingFileReader;

@@ -2,6 +2,8 @@ package io.tocsin.cli.replay;
 
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Wire;
+import io.tocsin.monitor.replay.ReplayOutcome;
+import io.tocsin.monitor.replay.ReplayedAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

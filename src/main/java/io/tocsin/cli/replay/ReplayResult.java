@@ -1,6 +1,7 @@
 package io.tocsin.cli.replay;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.monitor.replay.ReplayOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -3,6 +3,8 @@ package io.tocsin.cli.replay;
 import io.tocsin.evaluate.StuckWorkDetector;
 import io.tocsin.evaluate.WorkTracker;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.replay.EntryBatch;
+import io.tocsin.monitor.replay.ReplayEngine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,8 @@
 package io.tocsin.cli.replay;
 
 import io.tocsin.model.Severity;
+import io.tocsin.monitor.replay.ReplayOutcome;
+import io.tocsin.monitor.replay.ReplayedAlert;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

@@ -5,6 +5,8 @@ import io.tocsin.cli.Terminal;
 import io.tocsin.model.Head;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.replay.ReplayOutcome;
+import io.tocsin.monitor.replay.ReplayedAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

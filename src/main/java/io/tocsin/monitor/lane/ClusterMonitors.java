@@ -170,7 +170,9 @@ final class ClusterMonitors {
             first.accept(monitor);
             applyRules(monitor);
             if (silencesChanged(monitor)) {
-                monitor.silence(silences.get(), clock.now());
+                Instant now = clock.now();
+                monitor.silence(silences.get(), now);
+                recorder.reconfigured(monitor, now);
             }
             applyReceivers(monitor);
             work.accept(monitor);
@@ -224,12 +226,17 @@ final class ClusterMonitors {
         Recipients recipients = receivers.recipients();
         OutputSettings outputs = receivers.outputs();
         if (!monitor.differsFrom(recipients, outputs)) {
-            monitor.useRecipients(recipients);
+            if (monitor.recipients() != recipients) {
+                monitor.useRecipients(recipients);
+                recorder.reconfigured(monitor, clock.now());
+            }
             return;
         }
-        monitor.advance(clock.now());
+        Instant now = clock.now();
+        monitor.advance(now);
         finishStep(monitor);
         monitor.reconfigure(recipients, outputs);
+        recorder.reconfigured(monitor, now);
         finishStep(monitor);
     }
 
@@ -357,7 +364,7 @@ final class ClusterMonitors {
         monitor.openAlerts().forEach(alert -> directory.alertOpened(alert.id(), cluster));
         log.opened(monitor);
         saver.opened(monitor);
-        recorder.opened(cluster, monitor.session().rules().hash(), restored.stored(), restored.at());
+        recorder.opened(monitor, restored.stored(), restored.at());
         if (!restored.readings().isEmpty()) {
             recorder.put(cluster, restored.readings(), restored.at());
         }
@@ -476,7 +483,8 @@ final class ClusterMonitors {
         long startNanos = System.nanoTime();
         try {
             ReceiverHold.Receivers receivers = settings.receiversUnder(rules);
-            monitor.advance(clock.now());
+            Instant now = clock.now();
+            monitor.advance(now);
             if (monitor.differsFrom(receivers.recipients(), receivers.outputs())) {
                 finishStep(monitor);
                 monitor.reload(rules, receivers.recipients(), receivers.outputs());
@@ -484,6 +492,7 @@ final class ClusterMonitors {
                 monitor.useRecipients(receivers.recipients());
                 monitor.reload(rules, monitor.now());
             }
+            recorder.reconfigured(monitor, now);
             finishStep(monitor);
         } catch (RuntimeException | StackOverflowError failure) {
             rollout.failed();

@@ -1,13 +1,19 @@
 package io.tocsin.monitor.lane;
 
+import io.tocsin.evaluate.ResumePoint;
+import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.monitor.OutputSettings;
+import io.tocsin.monitor.OutputSettingsJson;
 import io.tocsin.monitor.PresentState;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.record.RecordedSettings;
 import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.store.ClusterSnapshot;
@@ -25,8 +31,16 @@ final class LaneRecorder {
     @Limit("trends, windowed series and totals of a lane at the beginning of a recording file")
     private static final int MAX_CONTINUED_STATE = 20_000;
 
+    @Limit("newest readings of a lane at the beginning of a recording file")
+    private static final int MAX_CONTINUED_READINGS = 200_000;
+
     private final Recorder.LaneRecording recording;
     private final Store store;
+
+    /** Those that were recorded last, and their JSON. */
+    private OutputSettings outputs;
+
+    private String outputsJson;
 
     /** With a null recorder, nothing is recorded. */
     LaneRecorder(int lane, Recorder recorder, Store store) {
@@ -34,11 +48,38 @@ final class LaneRecorder {
         this.store = store;
     }
 
-    void opened(String cluster, String ruleHash, ClusterSnapshot snapshot, Instant now) {
+    /** Records a monitor that was just restored from a snapshot, before anything else is done with it. */
+    void opened(ClusterMonitor monitor, ClusterSnapshot snapshot, Instant now) {
         if (recording != null) {
-            recording.add(new RecordingEntry.Opened(
-                    recording.lane(), now, cluster, ruleHash, snapshot, false, ruleTexts(snapshot)));
+            add(
+                    monitor,
+                    snapshot,
+                    new RecordingEntry.Detail(
+                            settings(monitor), monitor.settings().stuck(), null, true),
+                    now);
         }
+    }
+
+    /** Records that a monitor has changed to other rules, silences or receivers. */
+    void reconfigured(ClusterMonitor monitor, Instant now) {
+        if (recording != null) {
+            recording.add(new RecordingEntry.Reconfigured(recording.lane(), now, monitor.cluster(), settings(monitor)));
+        }
+    }
+
+    private RecordedSettings settings(ClusterMonitor monitor) {
+        if (!monitor.outputs().equals(outputs)) {
+            outputs = monitor.outputs();
+            outputsJson = OutputSettingsJson.write(outputs);
+        }
+        RuleSet rules = monitor.session().rules();
+        return new RecordedSettings(
+                rules.hash(), rules.texts(), monitor.registry().silences(), monitor.recipients(), outputsJson);
+    }
+
+    /** Whether a file has begun, so that the next {@link #tick} should come at once. */
+    boolean awaitsSnapshots() {
+        return recording != null && recording.awaitsSnapshots();
     }
 
     void put(String cluster, List<Telemetry> batch, Instant now) {
@@ -51,24 +92,46 @@ final class LaneRecorder {
      * Records the passing of time, runs the deadlines, and records the state of all monitors if the recording needs it. The state
      * comes last, as a replay that starts from it would date an overdue deadline at its start.
      */
-    void tick(Collection<ClusterMonitor> monitors, String ruleHash, Instant now, Runnable deadlines) {
+    void tick(Collection<ClusterMonitor> monitors, Instant now, Runnable deadlines) {
         if (recording != null) {
             recording.add(new RecordingEntry.Tick(recording.lane(), now));
         }
         deadlines.run();
         if (recording != null && recording.needsSnapshots()) {
-            int room = MAX_CONTINUED_STATE;
-            for (ClusterMonitor monitor : monitors) {
-                StateBlocks state = monitor.session().state();
-                ClusterSnapshot snapshot = PresentState.snapshot(monitor);
-                if (state.size() <= room) {
-                    room -= state.size();
-                    snapshot = snapshot.withState(state.copy());
-                } else {
-                    recording.stateLeftOut(state.size());
-                }
-                continued(monitor, snapshot, ruleHash, now);
+            recordSnapshots(monitors, now);
+        }
+    }
+
+    private void recordSnapshots(Collection<ClusterMonitor> monitors, Instant now) {
+        int stateRoom = MAX_CONTINUED_STATE;
+        int readingsRoom = MAX_CONTINUED_READINGS;
+        for (ClusterMonitor monitor : monitors) {
+            RuleSession session = monitor.session();
+            StateBlocks state = session.state();
+            ClusterSnapshot snapshot = PresentState.snapshot(monitor);
+            boolean withState = state.size() <= stateRoom;
+            if (withState) {
+                stateRoom -= state.size();
+                snapshot = snapshot.withState(state.copy());
+            } else {
+                recording.stateLeftOut(state.size());
             }
+            boolean withReadings = session.size() <= readingsRoom;
+            if (withReadings) {
+                readingsRoom -= session.size();
+            } else {
+                recording.stateLeftOut(session.size());
+            }
+            Map<String, String> quarantined = new HashMap<>();
+            session.quarantined()
+                    .forEach(rule ->
+                            quarantined.put(rule, monitor.counters().faults().getOrDefault(rule, "it failed")));
+            ResumePoint resume = session.resumePoint(monitor.startedAt(), monitor.expiryEnabled(), withReadings);
+            add(
+                    monitor,
+                    snapshot,
+                    new RecordingEntry.Detail(settings(monitor), quarantined, resume, withState && withReadings),
+                    now);
         }
     }
 
@@ -90,9 +153,16 @@ final class LaneRecorder {
         }
     }
 
-    private void continued(ClusterMonitor monitor, ClusterSnapshot snapshot, String ruleHash, Instant now) {
+    private void add(ClusterMonitor monitor, ClusterSnapshot snapshot, RecordingEntry.Detail detail, Instant now) {
         recording.add(new RecordingEntry.Opened(
-                recording.lane(), now, monitor.cluster(), ruleHash, snapshot, true, ruleTexts(snapshot)));
+                recording.lane(),
+                now,
+                monitor.cluster(),
+                detail.settings().ruleHash(),
+                snapshot,
+                detail.resume() != null,
+                ruleTexts(snapshot),
+                detail));
     }
 
     /** The texts of the rules under open alerts, as of each alert's last change; none while the store is unavailable. */

@@ -179,8 +179,7 @@ public final class LaneVerticle extends VerticleBase {
         BooleanSupplier sameSettings = monitors.settingsUnchanged();
         tick();
         sampleIfDue();
-        // a replay with other rules meets their deadlines only as precisely as ticks were recorded
-        if (!isAlone() || !monitors.isSettled() || services.recorder() != null) {
+        if (!isAlone() || !monitors.isSettled()) {
             return null;
         }
         long uses = monitors.uses();
@@ -260,6 +259,9 @@ public final class LaneVerticle extends VerticleBase {
                     return Future.succeededFuture();
                 })));
         meters.evaluated(telemetry.messages(), now(), Duration.ofNanos(System.nanoTime() - startNanos));
+        if (monitors.recorder().awaitsSnapshots()) {
+            recordTick(now);
+        }
         return Future.all(commits)
                 .transform(all -> all.succeeded() ? Future.succeededFuture(notOwned) : notDone(all.cause()));
     }
@@ -303,7 +305,11 @@ public final class LaneVerticle extends VerticleBase {
         Instant now = now();
         assignment.detectPause(now, refusesTelemetry());
         assignment.update(now);
-        monitors.recorder().tick(monitors.byCluster().values(), monitors.rules().hash(), now, () -> runDeadlines(now));
+        recordTick(now);
+    }
+
+    private void recordTick(Instant now) {
+        monitors.recorder().tick(monitors.byCluster().values(), now, () -> runDeadlines(now));
     }
 
     private void runDeadlines(Instant now) {

@@ -62,6 +62,9 @@ final class QueryRouter implements Queries {
                     .compose(answers -> directory.lanes().get(0).query(query.put("clusters", joined(answers))))
                     .map(asked.result()::cast);
         }
+        if (query.getString("what").equals("cluster-of")) {
+            return findCluster(query).map(asked.result()::cast);
+        }
         boolean needsCluster =
                 Set.of("why-not", "series").contains(query.getString("what")) && query.getString("cluster") == null;
         Future<JsonObject> complete = needsCluster
@@ -75,7 +78,7 @@ final class QueryRouter implements Queries {
     private Future<String> findCluster(JsonObject query) {
         String node = query.getString("node");
         List<String> all = List.copyOf(directory.known());
-        if (all.size() == 1 || node == null || !"why-not".equals(query.getString("what"))) {
+        if (all.size() == 1 || node == null || "series".equals(query.getString("what"))) {
             return Future.succeededFuture(all.size() == 1 ? all.get(0) : Head.DEFAULT_CLUSTER);
         }
         return request(new JsonObject().put("what", "clusters-of").put("node", node))

@@ -19,9 +19,13 @@ import io.tocsin.monitor.owner.ClusterRouter;
 import io.tocsin.monitor.owner.SilenceVerticle;
 import io.tocsin.monitor.port.MonitorPorts;
 import io.tocsin.monitor.port.RuleChange;
+import io.tocsin.monitor.replay.LocalRecording;
+import io.tocsin.monitor.replay.ReplayVerticle;
+import io.tocsin.monitor.replay.Replays;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
+import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.record.Recorder;
 import io.tocsin.silence.Silences;
@@ -53,6 +57,8 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
     private ClusterDirectory directory;
     private Silences silences;
     private LaneSupervisor lanes;
+    private MonitoringSettings started;
+    private volatile RuleSet rules;
 
     /**
      * What monitors decide by, beside readings and their settings.
@@ -86,6 +92,8 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
 
     @Override
     public void start(MonitoringSettings settings) throws StartFailure {
+        started = settings;
+        rules = inputs.rules();
         LaneSettings shared = new LaneSettings(
                 inputs.rules(),
                 settings.telemetry(),
@@ -146,8 +154,24 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
     }
 
     /** Has all lanes run other rules. */
-    public Future<RuleChange> changeRules(RuleSet rules) {
-        return directory.changeRules(rules);
+    public Future<RuleChange> changeRules(RuleSet next) {
+        rules = next;
+        return directory.changeRules(next);
+    }
+
+    /** The verticle that answers from the recording, to be deployed once this part has started. */
+    public ReplayVerticle replays(Port<Replays> port) {
+        var member = new ReplayVerticle.Member(
+                store,
+                members.ownership(),
+                ports,
+                () -> rules,
+                receiver -> inputs.onCall().get().isPersonal(receiver)
+                        || inputs.outputs().get().incidentReceivers().contains(receiver),
+                started.rules().zone(),
+                problem -> problems.report("recording", problem),
+                clock);
+        return new ReplayVerticle(new LocalRecording(started.telemetry().record(), recorder), member, port, registry);
     }
 
     /** Tells lanes which receivers go with their rules during a reload. */

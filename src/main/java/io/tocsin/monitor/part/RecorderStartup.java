@@ -12,6 +12,7 @@ import io.tocsin.record.Recorder;
 import io.tocsin.record.RecordingHeader;
 import io.tocsin.record.RecordingSettings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,11 +51,11 @@ final class RecorderStartup {
                 onCall);
         try {
             Recorder started = Recorder.start(recording, header, registry);
-            LOG.info(
-                    LogFamily.SUCCESS,
-                    "★ recording telemetry to {}",
-                    Text.clean(started.file().toString()));
-            problems.report("recording", null);
+            Path file = started.file();
+            if (file != null) {
+                LOG.info(LogFamily.SUCCESS, "★ recording telemetry to {}", Text.clean(file.toString()));
+            }
+            problems.report("recording", started.problem());
             return started;
         } catch (IOException fault) {
             String problem = "telemetry.record_dir: cannot record to "

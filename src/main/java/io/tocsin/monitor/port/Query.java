@@ -175,6 +175,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
         return series(cluster, null, null, last, 1, "").with("alert_id", alertId);
     }
 
+    /** The cluster that {@link #whyNot} is about if it names none. The member that is asked answers itself. */
+    public static Query<String> clusterOf(String node) {
+        return of(String.class, "cluster-of").with("node", node);
+    }
+
     /**
      * Why a rule has no finding.
      *

@@ -3,10 +3,13 @@ package io.tocsin.monitor.query;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.WhyNot;
+import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Total;
+import io.tocsin.model.Window;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.oncall.Recipients;
 import java.time.Duration;
@@ -65,6 +68,25 @@ record WhyNotRequest(
                 quarantined ? monitor.counters().faults().getOrDefault(name, "it failed") : null,
                 monitor.recipients(),
                 monitor.settings().session().defaultTtl());
+    }
+
+    /** The facts by their names. The engine has them in a random order, which would choose among those that are equally near. */
+    List<Object> sortedFacts() {
+        return facts.stream()
+                .map(fact -> Map.entry(name(fact), fact))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private static String name(Object fact) {
+        if (fact instanceof Window window) {
+            return String.join(" ", window.key(), window.metric(), window.over(), window.where());
+        }
+        String series = Because.series(fact);
+        return series != null
+                ? series
+                : fact instanceof Alert alert ? alert.key().toString() : fact.toString();
     }
 
     /** Whether the explanation covers all facts. */

@@ -11,6 +11,7 @@ import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.platform.call.Refusals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
@@ -36,15 +37,9 @@ public final class WhyNotService {
     public Future<Object> answer(JsonObject query, ClusterMonitor monitor, RuleSet rules) {
         RuleInfo rule;
         try {
-            rule = new RuleFinder(rules).find(query.getString("rule"));
-        } catch (IllegalArgumentException unknown) {
-            return Refusals.failed(Failure.NOT_FOUND, unknown.getMessage());
-        }
-        if (rules.isRouteRow(rule)) {
-            return Refusals.failed(
-                    Failure.INVALID,
-                    rule.ref().place() + " is a row of a table of routes and raises no alerts; ./tocsin route test"
-                            + " says which rows apply to an alert, and which do not");
+            rule = find(query.getString("rule"), rules);
+        } catch (ReplyException refused) {
+            return Future.failedFuture(refused);
         }
         if (waiting == MAX_WAITING) {
             registry.counter("tocsin_why_not_refused_total", "reason", "too many wait")
@@ -57,14 +52,43 @@ public final class WhyNotService {
         return executor.submit(rules, name, PARSE_LIMIT, () -> rules.whyNot(name))
                 .compose(whyNot -> {
                     WhyNotRequest request = WhyNotRequest.of(rule, whyNot, node, monitor, rules);
-                    return executor.submit(rules, name, EVALUATION_LIMIT, () -> answer(request, whyNot));
+                    return executor.<Object>submit(rules, name, EVALUATION_LIMIT, () -> answer(request, whyNot));
                 })
                 .onComplete(any -> waiting--)
                 .recover(WhyNotService::notAnswered);
     }
 
-    private static Object answer(WhyNotRequest request, WhyNot whyNot) {
-        return new WhyNotAnswer(request, whyNot.explain(request.facts(), request.node())).json();
+    /**
+     * The same for the monitor of a replay, on the caller's thread and without a time limit.
+     *
+     * @param node null for any
+     * @throws ReplyException if the monitor has no such rule
+     */
+    public static JsonObject explain(String ruleName, String node, ClusterMonitor monitor) {
+        RuleSet rules = monitor.session().rules();
+        RuleInfo rule = find(ruleName, rules);
+        WhyNot whyNot = rules.whyNot(rule.ref().name());
+        return answer(WhyNotRequest.of(rule, whyNot, node, monitor, rules), whyNot);
+    }
+
+    private static RuleInfo find(String name, RuleSet rules) {
+        RuleInfo rule;
+        try {
+            rule = new RuleFinder(rules).find(name);
+        } catch (IllegalArgumentException unknown) {
+            throw Refusals.of(Failure.NOT_FOUND, unknown.getMessage());
+        }
+        if (rules.isRouteRow(rule)) {
+            throw Refusals.of(
+                    Failure.INVALID,
+                    rule.ref().place() + " is a row of a table of routes and raises no alerts; ./tocsin route test"
+                            + " says which rows apply to an alert, and which do not");
+        }
+        return rule;
+    }
+
+    private static JsonObject answer(WhyNotRequest request, WhyNot whyNot) {
+        return new WhyNotAnswer(request, whyNot.explain(request.sortedFacts(), request.node())).json();
     }
 
     private static Future<Object> notAnswered(Throwable fault) {

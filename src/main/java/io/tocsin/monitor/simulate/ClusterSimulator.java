@@ -1,5 +1,6 @@
 package io.tocsin.monitor.simulate;
 
+import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.ClusterMonitor;
@@ -44,8 +45,19 @@ public final class ClusterSimulator implements AutoCloseable {
      * @param rulesChanged whether a rule that an alert is based on has changed or is gone
      */
     public void open(MonitorSettings settings, Predicate<Life> rulesChanged, Instant at) {
+        open(rules, settings, rulesChanged, null, at);
+    }
+
+    /**
+     * The same under some rules, which stay in force.
+     *
+     * @param resumed what a recorded monitor knew beyond what is stored; null to begin as after a restart
+     */
+    public void open(
+            RuleSet under, MonitorSettings settings, Predicate<Life> rulesChanged, ResumePoint resumed, Instant at) {
         close();
-        monitor = new ClusterMonitor(rules, settings, store.snapshot(), rulesChanged, at);
+        rules = under;
+        monitor = new ClusterMonitor(rules, settings, store.snapshot(), rulesChanged, resumed, at);
     }
 
     /** Goes on under other rules, also after the monitor is opened again. */

@@ -38,11 +38,12 @@ public final class MetricCatalogue {
             tocsin_queries_total | Runs of queries; refused: the server refuses the expression, or Tocsin the answer | outcome=ok,refused,unanswered
             tocsin_query_results_rejected_total | Results of queries that became no reading | reason=duplicate,invalid,not_finite
             tocsin_receiver_health_dropped_total | Reports of a receiver's health that did not become readings | reason=no_handlers,recipient_failure,timeout
+            tocsin_recording_alerts_not_kept_total | Alerts that paged and whose readings are not kept as long as they are | reason=no room beside newer ones,the disk failed
             tocsin_recording_bytes_total | Bytes of recordings written |
-            tocsin_recording_dropped_total | Readings missing from the recording | reason=the disk failed,too many readings waited for the disk
-            tocsin_recording_files_deleted_total | Recordings deleted to make room | reason=more than telemetry.record_total_mb
+            tocsin_recording_dropped_total | Readings missing from the recording | reason=the disk failed,the disk was nearly full,too many readings waited for the disk
+            tocsin_recording_files_deleted_total | Recordings deleted to make room | reason=more than telemetry.record_total_mb,the disk was nearly full
             tocsin_recording_readings_total | Readings recorded for replay |
-            tocsin_recording_state_left_out_total | Trends, windows and totals that are missing at the beginning of a recording file |
+            tocsin_recording_state_left_out_total | Readings, trends, windows and totals that are missing at the beginning of a recording file |
             tocsin_recovery_actions_total | Recovery actions that ended, by outcome | outcome=done,failed,unknown
             tocsin_relayed_total | Request bodies forwarded undecoded | outcome=left to this member,taken
             tocsin_rerouted_total | Readings forwarded again because the owner had changed |

@@ -403,7 +403,7 @@ class ReplayTest {
     @Test
     void truncatedRecordingIsReplayedUpToItsEnd() throws IOException {
         Path recordings = folder.resolve("recordings");
-        long readings = new SyntheticRecording(2, 40).record(recordings, Duration.ofMinutes(30));
+        long readings = new SyntheticRecording(2, 40).record(recordings, Duration.ofMinutes(14));
         Path file = Files.list(recordings).findFirst().orElseThrow();
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 100), StandardOpenOption.TRUNCATE_EXISTING);

@@ -106,11 +106,11 @@ class LaneRecorderTest {
         Store store = TestStores.sqlite(folder.resolve("data"));
         LaneRecorder laneRecorder = new LaneRecorder(0, recorder, store);
         ClusterSnapshot empty = store.claim("east");
-        laneRecorder.opened("east", rules.hash(), empty, BEGIN);
         try (ClusterMonitor monitor = new ClusterMonitor(rules, SETTINGS, empty, BEGIN)) {
+            laneRecorder.opened(monitor, empty, BEGIN);
             for (int tenth = 1; tenth < 2500; tenth++) {
                 Instant now = BEGIN.plusMillis(100L * tenth + random.nextInt(40));
-                tick(laneRecorder, monitor, rules, now);
+                tick(laneRecorder, monitor, now);
                 List<Telemetry> batch = batch(now, tenth < 2300);
                 laneRecorder.put("east", batch, now);
                 monitor.put(batch, now);
@@ -125,8 +125,8 @@ class LaneRecorderTest {
         store.close();
     }
 
-    private void tick(LaneRecorder laneRecorder, ClusterMonitor monitor, RuleSet rules, Instant now) {
-        laneRecorder.tick(List.of(monitor), rules.hash(), now, () -> {
+    private void tick(LaneRecorder laneRecorder, ClusterMonitor monitor, Instant now) {
+        laneRecorder.tick(List.of(monitor), now, () -> {
             Instant due = monitor.nextDue();
             if (due != null && !due.isAfter(now)) {
                 monitor.advance(now);
@@ -242,10 +242,10 @@ class LaneRecorderTest {
             try (ClusterMonitor next = new ClusterMonitor(rules, SETTINGS, stored, BEGIN)) {
                 ClusterMonitor monitor = atAClaim ? next : before;
                 if (atAClaim) {
-                    laneRecorder.opened("east", rules.hash(), stored, BEGIN);
+                    laneRecorder.opened(next, stored, BEGIN);
                 } else {
                     askForSnapshots(recorder);
-                    tick(laneRecorder, monitor, rules, BEGIN);
+                    tick(laneRecorder, monitor, BEGIN);
                 }
                 for (int second = 1; second < 100; second += 10) {
                     Instant now = BEGIN.plusSeconds(second);
@@ -288,7 +288,7 @@ class LaneRecorderTest {
             store.close();
             askForSnapshots(recorder);
 
-            tick(laneRecorder, monitor, rules, BEGIN.plusSeconds(1));
+            tick(laneRecorder, monitor, BEGIN.plusSeconds(1));
             end(recorder);
         }
         List<RecordingEntry> entries = new ArrayList<>();
@@ -319,8 +319,8 @@ class LaneRecorderTest {
             collect(monitor);
             askForSnapshots(recorder);
 
-            tick(laneRecorder, monitor, rules, BEGIN.plusMillis(18_090));
-            tick(laneRecorder, monitor, rules, BEGIN.plusMillis(29_090));
+            tick(laneRecorder, monitor, BEGIN.plusMillis(18_090));
+            tick(laneRecorder, monitor, BEGIN.plusMillis(29_090));
             end(recorder);
         }
         assertThat(summary(replay(ruleFolder, folder.resolve("recordings"))))

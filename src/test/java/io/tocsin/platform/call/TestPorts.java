@@ -7,6 +7,7 @@ import io.tocsin.monitor.port.MonitorPorts;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.monitor.port.SilenceRequests;
+import io.tocsin.monitor.replay.Replays;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.notify.ReceiverAnswers;
@@ -55,7 +56,8 @@ public final class TestPorts {
                 new OnCallPorts(clock),
                 new NotifyPorts(clock),
                 new Port<>(StatusReport.class, clock),
-                new Port<>(RuleReloads.class, clock));
+                new Port<>(RuleReloads.class, clock),
+                new Port<>(Replays.class, clock));
         commands = all.monitor().commands();
         queries = all.monitor().queries();
         silences = all.monitor().silences();

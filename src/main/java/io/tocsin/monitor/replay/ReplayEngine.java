@@ -1,5 +1,6 @@
-package io.tocsin.cli.replay;
+package io.tocsin.monitor.replay;
 
+import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
@@ -9,11 +10,15 @@ import io.tocsin.model.Alert;
 import io.tocsin.monitor.ChangedRules;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.MonitorSettings;
+import io.tocsin.monitor.OutputSettings;
+import io.tocsin.monitor.OutputSettingsJson;
 import io.tocsin.monitor.Step;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.record.Excerpt;
+import io.tocsin.record.RecordedSettings;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingHeader;
 import io.tocsin.silence.SilenceIndex;
@@ -26,21 +31,32 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Replays entries under one rule set as the lanes ran them: the same batches, ticks and commands. Where a recorded process
  * started, the rules that it had start from the recorded snapshot; other rules continue from what they decided themselves.
+ * Silences, receivers, rotas and overrides change as they did then. For one thread.
  */
-final class ReplayEngine implements AutoCloseable {
+public final class ReplayEngine implements AutoCloseable {
     private static final class Cluster {
         private final String name;
         private final Lane lane;
         private final ClusterSimulator simulator;
         private boolean opened;
 
+        /** Whether entries were lost since its state was recorded. */
+        private boolean interrupted;
+
+        /** Null for a recording that has none. */
+        private RecordedSettings settings;
+
+        private RuleSet rules;
+
         private Cluster(String name, Lane lane, RuleSet rules) {
             this.name = name;
             this.lane = lane;
+            this.rules = rules;
             this.simulator = new ClusterSimulator(rules);
             lane.clusters.add(this);
         }
@@ -72,6 +88,7 @@ final class ReplayEngine implements AutoCloseable {
     }
 
     private final RuleSet rules;
+    private final Function<RecordedSettings, RuleSet> rulesUnder;
     private final String folder;
     private final WorkTracker tracker = new WorkTracker(System::nanoTime);
     private final ReplayOutcome outcome = new ReplayOutcome();
@@ -85,25 +102,50 @@ final class ReplayEngine implements AutoCloseable {
      *
      * @param folder its name in reports
      */
-    ReplayEngine(RuleSet rules, String folder) {
+    public ReplayEngine(RuleSet rules, String folder) {
+        this(rules, folder, recorded -> rules);
+    }
+
+    /**
+     * For rules that change.
+     *
+     * @param rules for a recording that does not hold its rules
+     * @param rulesUnder the rules to run where some settings were in force; the same object for the same rules
+     */
+    ReplayEngine(RuleSet rules, String folder, Function<RecordedSettings, RuleSet> rulesUnder) {
         this.rules = rules;
+        this.rulesUnder = rulesUnder;
         this.folder = folder;
     }
 
-    String folder() {
+    /** Replays an excerpt under one rule set, on the caller's thread and without a limit of time. */
+    public static ReplayOutcome replay(Excerpt excerpt, RuleSet rules) {
+        try (ReplayEngine engine = new ReplayEngine(rules, "")) {
+            engine.replay(new EntryBatch(excerpt.header(), false, excerpt.entries()));
+            engine.finish();
+            return engine.outcome;
+        }
+    }
+
+    /** The monitor of a cluster after the entries so far; null while it is closed. */
+    ClusterMonitor monitor(String cluster) {
+        return clusters.containsKey(cluster) ? clusters.get(cluster).monitor() : null;
+    }
+
+    public String folder() {
         return folder;
     }
 
     /** What it works on, for the thread that looks for stuck rules. */
-    WorkTracker tracker() {
+    public WorkTracker tracker() {
         return tracker;
     }
 
-    ReplayOutcome outcome() {
+    public ReplayOutcome outcome() {
         return outcome;
     }
 
-    void replay(EntryBatch batch) {
+    public void replay(EntryBatch batch) {
         if (batch.breaks()) {
             finish();
             clusters.values().forEach(cluster -> cluster.simulator.close());
@@ -116,7 +158,7 @@ final class ReplayEngine implements AutoCloseable {
     }
 
     /** Ends what the next entry could have continued. */
-    void finish() {
+    public void finish() {
         lanes.values().forEach(this::finishOpening);
     }
 
@@ -153,8 +195,40 @@ final class ReplayEngine implements AutoCloseable {
             open(opened);
         } else if (entry instanceof RecordingEntry.Command command) {
             run(command.cluster(), command.at(), monitor -> command(monitor, command));
+        } else if (entry instanceof RecordingEntry.Reconfigured change) {
+            RuleSet next = rulesUnder.apply(change.settings());
+            run(change.cluster(), change.at(), monitor -> reconfigure(clusters.get(change.cluster()), change, next));
+        } else if (entry instanceof RecordingEntry.Gap gap) {
+            clusters.values().forEach(cluster -> cluster.interrupted |= gap.ofAllLanes() || cluster.lane == lane);
         } else if (entry instanceof RecordingEntry.Closed closed && clusters.containsKey(closed.cluster())) {
             clusters.get(closed.cluster()).simulator.close();
+        }
+    }
+
+    /** Changes rules, silences and receivers in the order in which a lane does. */
+    private void reconfigure(Cluster cluster, RecordingEntry.Reconfigured change, RuleSet next) {
+        ClusterMonitor monitor = cluster.monitor();
+        cluster.settings = change.settings();
+        Recipients recipients = change.settings().recipients();
+        OutputSettings outputs = OutputSettingsJson.read(change.settings().outputs());
+        boolean reroutes = monitor.differsFrom(recipients, outputs);
+        if (next != cluster.rules || reroutes) {
+            monitor.advance(change.at());
+            commit(cluster);
+        }
+        if (next != cluster.rules && reroutes) {
+            monitor.reload(next, recipients, outputs);
+        } else if (reroutes) {
+            monitor.reconfigure(recipients, outputs);
+        } else {
+            monitor.useRecipients(recipients);
+            if (next != cluster.rules) {
+                monitor.reload(next, monitor.now());
+            }
+        }
+        cluster.rules = next;
+        if (monitor.registry().silences() != change.settings().silences()) {
+            monitor.silence(change.settings().silences(), change.at());
         }
     }
 
@@ -186,14 +260,14 @@ final class ReplayEngine implements AutoCloseable {
     }
 
     private void run(Cluster cluster, Instant at, Consumer<ClusterMonitor> work) {
-        WorkTracker.Work now = tracker.begin(cluster.name, rules);
+        WorkTracker.Work now = tracker.begin(cluster.name, cluster.rules);
         try {
             tracker.setSession(cluster.monitor().session());
             work.accept(cluster.monitor());
             commit(cluster);
         } catch (RuntimeException fault) {
             outcome.failed(cluster.name, at, fault);
-            open(cluster, at, (hash, rule) -> null);
+            open(cluster, at, (hash, rule) -> null, Map.of(), null);
         } finally {
             tracker.end(now);
         }
@@ -221,21 +295,32 @@ final class ReplayEngine implements AutoCloseable {
         Cluster cluster = clusters.computeIfAbsent(
                 opened.cluster(),
                 name -> new Cluster(name, lanes.computeIfAbsent(opened.lane(), number -> new Lane()), rules));
-        if (cluster.monitor() != null && opened.continued()) {
+        if (cluster.monitor() != null && opened.continued() && !cluster.interrupted) {
             return;
         }
-        if (!cluster.opened || opened.ruleHash().equals(rules.hash())) {
+        RecordingEntry.Detail detail = opened.detail();
+        cluster.interrupted = false;
+        cluster.settings = detail == null ? null : detail.settings();
+        RuleSet under = detail == null ? rules : rulesUnder.apply(detail.settings());
+        boolean sameRules = opened.ruleHash().equals(under.hash());
+        if (cluster.monitor() != null && opened.continued() && !sameRules) {
+            return;
+        }
+        if (!cluster.opened || sameRules) {
             cluster.simulator.restore(opened.snapshot());
             opened.snapshot().open().forEach(life -> outcome.known(life.alert()));
         }
         cluster.opened = true;
+        cluster.rules = under;
         open(
                 cluster,
                 opened.at(),
-                (hash, rule) -> opened.ruleTexts().get(RecordingEntry.Opened.ruleTextKey(hash, rule)));
+                (hash, rule) -> opened.ruleTexts().get(RecordingEntry.Opened.ruleTextKey(hash, rule)),
+                detail != null && sameRules ? detail.quarantined() : Map.of(),
+                detail == null ? null : detail.resume());
     }
 
-    private void open(Cluster cluster, Instant at, ChangedRules.PreviousTexts texts) {
+    private MonitorSettings settings(Cluster cluster, Map<String, String> quarantined) {
         SessionSettings session = new SessionSettings(
                 cluster.name,
                 header.topologies().get(cluster.name),
@@ -246,19 +331,34 @@ final class ReplayEngine implements AutoCloseable {
                 header.transientNodes().stream()
                         .map(one -> new TransientNodeSettings(one.node(), one.labels(), one.after()))
                         .toList());
-        MonitorSettings settings = new MonitorSettings(
+        RecordedSettings recorded = cluster.settings;
+        OutputSettings outputs = recorded == null
+                ? new OutputSettings(Map.of(), Set.of("pagerduty"), Set.of("pagerduty"), Map.of())
+                : OutputSettingsJson.read(recorded.outputs());
+        return new MonitorSettings(
                 session,
-                new Recipients(header.receivers(), header.onCall(), List.of()),
+                recorded == null
+                        ? new Recipients(header.receivers(), header.onCall(), List.of())
+                        : recorded.recipients(),
                 header.timingWindow(),
-                Map.of(),
-                SilenceIndex.NONE,
-                Map.of(),
-                Set.of("pagerduty"),
-                Set.of("pagerduty"));
+                quarantined,
+                recorded == null ? SilenceIndex.NONE : recorded.silences(),
+                outputs.recovery(),
+                outputs.updatingReceivers(),
+                outputs.incidentReceivers());
+    }
+
+    private void open(
+            Cluster cluster,
+            Instant at,
+            ChangedRules.PreviousTexts texts,
+            Map<String, String> quarantined,
+            ResumePoint resume) {
+        MonitorSettings settings = settings(cluster, quarantined);
         finishOpening(cluster.lane);
-        WorkTracker.Work now = tracker.begin(cluster.name, rules);
+        WorkTracker.Work now = tracker.begin(cluster.name, cluster.rules);
         try {
-            cluster.simulator.open(settings, new ChangedRules(rules, texts), at);
+            cluster.simulator.open(cluster.rules, settings, new ChangedRules(cluster.rules, texts), resume, at);
             cluster.lane.opening = cluster;
             cluster.lane.openedAt = at;
         } catch (RuntimeException fault) {
@@ -278,7 +378,7 @@ final class ReplayEngine implements AutoCloseable {
     }
 
     /** Rules that failed, each with the reason. */
-    Map<String, String> faults() {
+    public Map<String, String> faults() {
         Map<String, String> faults = new TreeMap<>();
         clusters.values().forEach(cluster -> faults.putAll(cluster.simulator.faults()));
         return faults;

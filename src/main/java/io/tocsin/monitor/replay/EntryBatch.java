@@ -1,4 +1,4 @@
-package io.tocsin.cli.replay;
+package io.tocsin.monitor.replay;
 
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingHeader;
@@ -11,4 +11,4 @@ import java.util.List;
  * @param breaks whether earlier entries are missing, so that no cluster continues
  * @param entries in order of time for each lane
  */
-record EntryBatch(RecordingHeader header, boolean breaks, List<RecordingEntry> entries) {}
+public record EntryBatch(RecordingHeader header, boolean breaks, List<RecordingEntry> entries) {}

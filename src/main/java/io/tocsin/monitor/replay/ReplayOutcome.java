@@ -1,4 +1,4 @@
-package io.tocsin.cli.replay;
+package io.tocsin.monitor.replay;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The alerts of a replay under one rule set, and counts of what was replayed. */
-final class ReplayOutcome {
+public final class ReplayOutcome {
     private static final String GROUP = "group";
     private static final int MAX_FAILURES = 20;
     private static final int MAX_FAILURE_LENGTH = 200;
@@ -100,7 +100,7 @@ final class ReplayOutcome {
      * How many notifications were not sent, or not as a message of their own, by what held them back, such as
      * {@code consequence} or {@code group}.
      */
-    Map<String, Long> suppressed() {
+    public Map<String, Long> suppressed() {
         Map<String, Long> all = new TreeMap<>(suppressed);
         alerts.values()
                 .forEach(alert -> alert.suppressed()
@@ -120,45 +120,45 @@ final class ReplayOutcome {
         }
     }
 
-    List<String> failures() {
+    public List<String> failures() {
         return failures;
     }
 
     /** The alerts that fired, in the order in which they began. */
-    List<ReplayedAlert> alerts() {
+    public List<ReplayedAlert> alerts() {
         return alerts.values().stream().filter(ReplayedAlert::fired).toList();
     }
 
     /** The time of the first entry; null without entries. */
-    Instant begin() {
+    public Instant begin() {
         return begin;
     }
 
-    Instant end() {
+    public Instant end() {
         return end;
     }
 
-    long readings() {
+    public long readings() {
         return readings;
     }
 
     /** Readings of clusters that were not open. */
-    long unmonitoredReadings() {
+    public long unmonitoredReadings() {
         return unmonitoredReadings;
     }
 
     /** Acknowledgements and resolutions by people. */
-    long commands() {
+    public long commands() {
         return commands;
     }
 
     /** Those without a matching alert under these rules, or refused for it. */
-    long rejectedCommands() {
+    public long rejectedCommands() {
         return rejectedCommands;
     }
 
     /** Pending alerts that ended before they fired. */
-    long lapsed() {
+    public long lapsed() {
         return lapsed;
     }
 }

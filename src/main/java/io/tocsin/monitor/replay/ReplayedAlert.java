@@ -1,4 +1,4 @@
-package io.tocsin.cli.replay;
+package io.tocsin.monitor.replay;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One alert of a replay with its changes and notifications. */
-final class ReplayedAlert {
+public final class ReplayedAlert {
     /**
      * A change of the alert.
      *
      * @param severity the severity after it
      * @param level the escalation level after it
      */
-    record Change(Transition transition, Severity severity, int level) {}
+    public record Change(Transition transition, Severity severity, int level) {}
 
     private final List<Change> changes = new ArrayList<>();
     private final List<Notification> notifications = new ArrayList<>();
@@ -57,67 +57,67 @@ final class ReplayedAlert {
     }
 
     /** The notifications that were not sent, and were not made up for later. */
-    List<Notification> suppressed() {
+    public List<Notification> suppressed() {
         return suppressed;
     }
 
-    String id() {
+    public String id() {
         return last.id();
     }
 
-    AlertKey key() {
+    public AlertKey key() {
         return last.key();
     }
 
     /** The alert after its last change. */
-    Alert last() {
+    public Alert last() {
         return last;
     }
 
     /** The highest severity that it had. */
-    Severity worst() {
+    public Severity worst() {
         return worst;
     }
 
-    List<Change> changes() {
+    public List<Change> changes() {
         return changes;
     }
 
-    List<Notification> notifications() {
+    public List<Notification> notifications() {
         return notifications;
     }
 
-    boolean fired() {
+    public boolean fired() {
         return last.firedAt() != null;
     }
 
     /** When its condition began, which is before it fired if it was held. */
-    Instant since() {
+    public Instant since() {
         return last.since();
     }
 
-    Instant firedAt() {
+    public Instant firedAt() {
         return last.firedAt();
     }
 
-    boolean resolved() {
+    public boolean resolved() {
         return last.state() == AlertState.RESOLVED;
     }
 
     /** When it resolved; the given instant for an open alert. */
-    Instant end(Instant ifOpen) {
+    public Instant end(Instant ifOpen) {
         return resolved() ? last.resolution().at() : ifOpen;
     }
 
     /** How long it fired between two instants. */
-    Duration firing(Instant begin, Instant end) {
+    public Duration firing(Instant begin, Instant end) {
         Instant from = firedAt().isBefore(begin) ? begin : firedAt();
         Duration firing = Duration.between(from, end(end));
         return firing.isNegative() ? Duration.ZERO : firing;
     }
 
     /** How often it escalated within the replay. */
-    long escalations() {
+    public long escalations() {
         return changes.stream()
                 .filter(change -> change.transition().kind() == ChangeKind.ESCALATED)
                 .count();
