@@ -20,6 +20,9 @@
 http:
   host: 127.0.0.1               # address to bind                                           TOCSIN__HTTP__HOST
   port: 8626                    # 0 for any free port; 0 to 65535                           TOCSIN__HTTP__PORT
+  # link: "https://tocsin.example.org" # where people open Tocsin, the base URL of the      TOCSIN__HTTP__LINK
+                                # links in all notifications; none: no links; default: the
+                                # address of host and port; needs no restart.
   allow_anonymous: false        # true: bind an address that other hosts reach although     TOCSIN__HTTP__ALLOW_ANONYMOUS
                                 # there are no accounts
   # intake_limit: 200           # telemetry requests per second that one client may send,   TOCSIN__HTTP__INTAKE_LIMIT
@@ -365,8 +368,8 @@ receivers:
                                 # docs/notifications.md#a-channel-for-each-team
   #   default: "#alerts"        # with allowed: the target of alerts with another value or  TOCSIN__RECEIVERS__NAME__DEFAULT
                                 # none
-  #   link: "https://tocsin.example.org" # base URL of links; none: no links; default: the  TOCSIN__RECEIVERS__NAME__LINK
-                                # address of the section http
+  #   link: "https://tocsin.example.org" # base URL of links; none: no links; default:      TOCSIN__RECEIVERS__NAME__LINK
+                                # http.link
   #   title: "[prod] {{title}}" # a template, see                                           TOCSIN__RECEIVERS__NAME__TITLE
                                 # docs/notifications.md#change-the-wording; also as
                                 # title_file
@@ -482,7 +485,7 @@ phone:
   # messaging_service_sid: MG00000000000000000000000000000000 # sends the SMS, and chooses  TOCSIN__PHONE__MESSAGING_SERVICE_SID
                                 # their sender unless sms_from is set
   # link: "https://tocsin.example.org" # where phones reach Tocsin; none: an SMS has no     TOCSIN__PHONE__LINK
-                                # link; default: the address of http
+                                # link; default: http.link
   # callback_url: "https://hooks.example.org" # where the provider reaches Tocsin; none:    TOCSIN__PHONE__CALLBACK_URL
                                 # keys and replies do not work; default: link
   # calls_per_hour: 10          # to one person; beyond it, only critical alerts call; 1    TOCSIN__PHONE__CALLS_PER_HOUR

@@ -2,6 +2,7 @@ package io.tocsin.api;
 
 import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.model.Loopback;
+import io.tocsin.platform.settings.Addresses;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.store.StoreSettings;
 import java.nio.file.Files;
@@ -41,6 +42,28 @@ public final class HttpReader {
             section.warning("host", reachable + ": anyone there can read, send and acknowledge without an account");
         }
         return http;
+    }
+
+    /**
+     * Reads {@code http.link}, the default of each receiver's {@code link}: a base URL, or {@code none}.
+     *
+     * @param bound the URL of the bound address, which is returned if the key is not set or wrong; may be null
+     */
+    public static String link(ConfigSection root, String bound) {
+        ConfigSection section = root.section("http").byDefault("link", bound);
+        String link = section.text("link");
+        if (link == null || link.equals(bound) || link.equals("none")) {
+            return link;
+        }
+        if (Addresses.web(link)
+                .filter(url ->
+                        url.getRawUserInfo() == null && url.getRawQuery() == null && url.getRawFragment() == null)
+                .isEmpty()) {
+            section.problem(
+                    "link", "is not a web address without a user name and a query; write https://host:port, or none");
+            return bound;
+        }
+        return link;
     }
 
     /**

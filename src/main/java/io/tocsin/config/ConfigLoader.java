@@ -263,9 +263,10 @@ public final class ConfigLoader {
                 StoreReader.read(root.section("store"), data, http.accounts().session());
         HazelcastSettings hazelcast = HazelcastReader.read(root.section("hazelcast"));
         ConfigSection collect = root.section("collect");
+        String link = HttpReader.link(root, apiUrl(http));
         ReceiversReader receiversReader =
-                new ReceiversReader(root, Kinds.RECEIVERS, LogKind.DEFAULT, apiUrl(http), http.answerLinks());
-        List<WayServiceSettings> wayServices = Kinds.RECEIVERS.readWayServices(root, apiUrl(http));
+                new ReceiversReader(root, Kinds.RECEIVERS, LogKind.DEFAULT, link, http.answerLinks());
+        List<WayServiceSettings> wayServices = Kinds.RECEIVERS.readWayServices(root, link);
         OnCallReader onCallReader = new OnCallReader(
                 receiversReader.routedLike(), receiversReader.names(), WayServiceSettings.ways(wayServices));
         ZoneId readerZone = root.byDefault("time_zone", rules.zone()).value("time_zone");

@@ -63,7 +63,7 @@ shared:
        docs/notifications.md#a-channel-for-each-team"}
     default: {list: or_one, example: "#alerts", about: "with allowed: the target of alerts with another value or none"}
     link:
-      {example: "https://tocsin.example.org", otherwise: the address of the section http, about: "base URL of links; none: no links"}
+      {example: "https://tocsin.example.org", otherwise: http.link, about: "base URL of links; none: no links"}
     title:
       {type: template, example: "[prod] {{title}}", about: "a template, see docs/notifications.md#change-the-wording"}
     text: {type: template, example: "{{message}} in {{cluster}}", about: a template}
@@ -102,6 +102,9 @@ configuration:
     keys:
       host: {default: 127.0.0.1, about: address to bind}
       port: {type: number, default: 8626, min: 0, max: 65535, about: 0 for any free port}
+      link:
+        {example: "https://tocsin.example.org", otherwise: the address of host and port, skippable: true, reload: true,
+         about: "where people open Tocsin, the base URL of the links in all notifications; none: no links"}
       allow_anonymous:
         {type: flag, default: false, about: "true: bind an address that other hosts reach although there are no accounts"}
       intake_limit:

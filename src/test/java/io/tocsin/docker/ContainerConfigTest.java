@@ -85,26 +85,30 @@ class ContainerConfigTest {
     }
 
     @Test
-    @SuppressWarnings("unchecked")
-    void membersInKubernetesReadTheirVariablesToo() throws IOException, ConfigProblems {
-        Map<String, String> variables = new LinkedHashMap<>();
-        for (Map<String, Object> variable :
-                (List<Map<String, Object>>) kubernetes().get("env")) {
-            Object value = variable.getOrDefault("value", "10.0.0.7");
-            variables.put((String) variable.get("name"), String.valueOf(value));
+    void podRequiresAccountsSharesItsSessionKeyAndLinksToThePublicAddress() throws IOException, ConfigProblems {
+        LoadedConfig loaded = loadAsPod();
+        assertThat(loaded.settings().hazelcast().host()).isEqualTo("10.0.0.7");
+        assertThat(loaded.settings().hazelcast().members()).hasSize((int)
+                Compose.map(manifest("StatefulSet", "tocsin"), "spec").get("replicas"));
+        assertThat(loaded.settings().http().accounts().required()).isTrue();
+        assertThat(loaded.settings().http().accounts().sessionKey()).isNotNull();
+        assertThat(loaded.values())
+                .filteredOn(value -> value.key().matches("receivers\\.(slack|pagerduty)\\.link"))
+                .extracting(LoadedConfig.Value::shown)
+                .containsExactly("https://tocsin.example.org", "https://tocsin.example.org");
+    }
+
+    @Test
+    void outageOfTheDatabaseNeitherRestartsAPodNorTakesItOutOfTheService() throws IOException {
+        for (String probe : List.of("readinessProbe", "livenessProbe")) {
+            assertThat(Compose.map(Compose.map(kubernetes(), probe), "httpGet")).containsEntry("path", "/-/healthy");
         }
-        assertThat(variables).containsEntry("TOCSIN__HAZELCAST__HOST", "10.0.0.7");
-        LoadedConfig loaded = load(variables);
-        assertThat(loaded.settings().hazelcast().members()).hasSize(3);
-        assertThat(loaded.settings().receivers())
-                .extracting(ReceiverSettings::name)
-                .contains("slack", "pagerduty");
     }
 
     @Test
     void memberInKubernetesMayStartForAsLongAsTheService() throws IOException {
         Map<String, Object> probe = Compose.map(kubernetes(), "startupProbe");
-        assertThat(Compose.map(probe, "httpGet")).containsEntry("path", "/-/healthy");
+        assertThat(Compose.map(probe, "httpGet")).containsEntry("path", "/-/ready");
         int seconds = (int) probe.get("periodSeconds") * (int) probe.get("failureThreshold");
         assertThat(Files.readString(Path.of("src/package/tocsin.service")))
                 .contains("TimeoutStartSec=" + seconds / 60 + "min");
@@ -137,11 +141,32 @@ class ContainerConfigTest {
             assertThat(Compose.read().services("tocsin-").values())
                     .allSatisfy(member ->
                             assertThat(Compose.environment(member)).containsEntry(variable, value.toString()));
-            assertThat(Path.of("docker/kubernetes.yaml")).content().containsPattern(variable + ", value: \"?" + value);
         }));
+        assertThat(new Yaml().<Map<String, Object>>load(podConfiguration())).containsAllEntriesOf(initial);
     }
 
     private LoadedConfig load(Map<String, String> variables) throws ConfigProblems {
+        return load(Path.of("config/tocsin.yaml"), variables);
+    }
+
+    @SuppressWarnings("unchecked")
+    private LoadedConfig loadAsPod() throws IOException, ConfigProblems {
+        Map<String, String> variables = new LinkedHashMap<>();
+        for (Map<String, Object> variable :
+                (List<Map<String, Object>>) kubernetes().get("env")) {
+            variables.put((String) variable.get("name"), (String) variable.getOrDefault("value", "10.0.0.7"));
+        }
+        Files.writeString(secrets.resolve("session_key"), "k".repeat(64));
+        String yaml = podConfiguration().replace("/run/secrets/tocsin", secrets.toString());
+        return load(Files.writeString(secrets.resolve("tocsin.yaml"), yaml), variables);
+    }
+
+    private static String podConfiguration() throws IOException {
+        return (String)
+                Compose.map(manifest("ConfigMap", "tocsin-config"), "data").get("tocsin.yaml");
+    }
+
+    private LoadedConfig load(Path file, Map<String, String> variables) throws ConfigProblems {
         Map<String, String> outside = new LinkedHashMap<>();
         variables.forEach((key, value) -> outside.put(
                 key,
@@ -149,21 +174,25 @@ class ContainerConfigTest {
                         ? secrets.resolve(value.substring(value.lastIndexOf('/') + 1))
                                 .toString()
                         : value));
-        return ConfigLoader.load(
-                Path.of("config/tocsin.yaml"), Map.of(), outside, new Overrides(null, Path.of("/var/lib/tocsin")));
+        return ConfigLoader.load(file, Map.of(), outside, new Overrides(null, Path.of("/var/lib/tocsin")));
     }
 
     @SuppressWarnings("unchecked")
     private static Map<String, Object> kubernetes() throws IOException {
+        Map<String, Object> pod =
+                Compose.map(Compose.map(Compose.map(manifest("StatefulSet", "tocsin"), "spec"), "template"), "spec");
+        return ((List<Map<String, Object>>) pod.get("containers")).get(0);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, Object> manifest(String kind, String name) throws IOException {
         try (Reader reader = Files.newBufferedReader(Path.of("docker/kubernetes.yaml"))) {
-            Map<String, Object> set = StreamSupport.stream(
-                            new Yaml().loadAll(reader).spliterator(), false)
+            return StreamSupport.stream(new Yaml().loadAll(reader).spliterator(), false)
                     .map(one -> (Map<String, Object>) one)
-                    .filter(one -> one.get("kind").equals("StatefulSet"))
+                    .filter(one -> one.get("kind").equals(kind)
+                            && Compose.map(one, "metadata").get("name").equals(name))
                     .findFirst()
                     .orElseThrow();
-            Map<String, Object> pod = Compose.map(Compose.map(Compose.map(set, "spec"), "template"), "spec");
-            return ((List<Map<String, Object>>) pod.get("containers")).get(0);
         }
     }
 }

@@ -28,7 +28,7 @@ keys:
         {pattern: 'MG[0-9a-fA-F]{32}', example: MG00000000000000000000000000000000, about: "sends the SMS, and chooses their sender
          unless sms_from is set", invalid: "is no SID of a messaging service; write MG and 32 hexadecimal digits"}
       link:
-        {example: "https://tocsin.example.org", otherwise: the address of http, about: "where phones reach Tocsin; none: an SMS has
+        {example: "https://tocsin.example.org", otherwise: http.link, about: "where phones reach Tocsin; none: an SMS has
          no link"}
       callback_url:
         {example: "https://hooks.example.org", otherwise: link, about: "where the provider reaches Tocsin; none: keys and replies do
