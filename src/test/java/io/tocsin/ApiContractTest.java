@@ -304,7 +304,9 @@ class ApiContractTest {
                             : example.toString();
                     String query = "?" + parameter.getString("name") + "=" + encoded(text);
                     // other tests have sent readings of a node with this name in another cluster
-                    query += parameter.getString("name").equals("node") ? "&cluster=main" : "";
+                    query += parameter.getString("name").equals("node") && !path.contains("{cluster}")
+                            ? "&cluster=main"
+                            : "";
                     assertDescribed(operation, 200, call("GET", concretePath(path) + query, null));
                     seen.merge(path, 1, Integer::sum);
                 }
