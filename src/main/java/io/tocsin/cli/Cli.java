@@ -83,6 +83,7 @@ public final class Cli {
         all.put("check", () -> new CheckCommand());
         all.put("test", () -> new TestCommand());
         all.put("replay", () -> new ReplayCommand());
+        all.put("tune", () -> new TuneCommand());
         all.put("alerts", () -> new AlertsCommand());
         all.put("ack", () -> new AckCommand());
         all.put("escalate", () -> new EscalateCommand());

@@ -2,9 +2,9 @@ package io.tocsin.cli;
 
 import picocli.CommandLine.Command;
 
-/** The command {@code new}, the parent of {@code new rule}. */
+/** The command {@code new}, the parent of {@code new rule} and {@code new scenario}. */
 @Command(
         name = "new",
-        description = "Create a rule and its scenario from a template.",
-        subcommands = {NewRuleCommand.class})
+        description = "Create a rule from a template, or a scenario from an alert.",
+        subcommands = {NewRuleCommand.class, NewScenarioCommand.class})
 final class NewCommand extends CommandGroup {}

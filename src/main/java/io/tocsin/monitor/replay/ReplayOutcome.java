@@ -7,6 +7,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.Step;
+import io.tocsin.store.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,6 +65,12 @@ public final class ReplayOutcome {
             } else {
                 alerts.computeIfAbsent(id, any -> new ReplayedAlert(change.alert()))
                         .add(change.alert(), change.transition());
+            }
+        }
+        for (Transaction.Change change : step.transaction().changes()) {
+            ReplayedAlert alert = alerts.get(change.life().alert().id());
+            if (alert != null && alert.fired()) {
+                change.life().because().forEach(alert::add);
             }
         }
         for (Notification notification : step.transaction().notifications()) {

@@ -3,6 +3,7 @@ package io.tocsin.monitor.replay;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Because;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
@@ -11,7 +12,9 @@ import io.tocsin.model.Transition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** One alert of a replay with its changes and notifications. */
 public final class ReplayedAlert {
@@ -26,6 +29,7 @@ public final class ReplayedAlert {
     private final List<Change> changes = new ArrayList<>();
     private final List<Notification> notifications = new ArrayList<>();
     private final List<Notification> suppressed = new ArrayList<>();
+    private final Map<String, Because> reasons = new LinkedHashMap<>();
     private Alert last;
     private Severity worst;
 
@@ -38,6 +42,15 @@ public final class ReplayedAlert {
         last = alert;
         worst = alert.severity().compareTo(worst) > 0 ? alert.severity() : worst;
         changes.add(new Change(transition, alert.severity(), alert.level()));
+    }
+
+    void add(Because reason) {
+        reasons.putIfAbsent(reason.rule().name(), reason);
+    }
+
+    /** The first reason that each of its rules gave. */
+    public List<Because> reasons() {
+        return List.copyOf(reasons.values());
     }
 
     void add(Notification notification) {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** Reads the key {@code readings} of one case: messages that are sent again and again, each time with other numbers. */
 final class ReadingsReader {
-    private static final Set<String> KEYS = ScenarioReader.ordered("send", "from", "step", "values");
+    private static final Set<String> KEYS = ScenarioReader.ordered("send", "from", "until", "step", "values");
     private static final String EXAMPLE =
             "{send: {type: metric, node: n1, name: load}, from: 0s, step: 15s, values: {value: 1 2 9x20}}";
 
@@ -57,18 +57,20 @@ final class ReadingsReader {
         problems.unknownKeys(keys, KEYS);
         Map<String, List<Sample>> values = values(keys.get("values"));
         int count = values.values().stream().mapToInt(List::size).findFirst().orElse(1);
+        Duration until = TimelineReader.duration(problems, keys, "until", false);
         Duration from = TimelineReader.duration(problems, keys, "from", true);
-        Duration step = TimelineReader.duration(problems, keys, "step", count > 1);
+        Duration step = TimelineReader.duration(problems, keys, "step", count > 1 || until != null);
         if (step != null && step.isZero()) {
             problems.expected(keys.get("step"), "step", "more than 0s");
             return;
         }
-        if (from == null || step == null && count > 1) {
+        if (from == null || step == null && (count > 1 || until != null)) {
             return;
         }
         if (from.compareTo(end) > 0) {
             problems.expected(keys.get("from"), "from", "a time up to the end of the case, " + Text.duration(end));
         }
+        count = until == null ? count : repetitions(keys, until.minus(from), step);
         Duration at = from;
         for (int i = 0; i < count && at.compareTo(end) <= 0; i++, at = step == null ? at : at.plus(step)) {
             JsonObject json = filled(message, values, i);
@@ -82,6 +84,20 @@ final class ReadingsReader {
                 return;
             }
         }
+    }
+
+    /** How often a message without values is sent; 0, after reporting why, if that is invalid. */
+    private int repetitions(YamlNode.Mapping keys, Duration time, Duration step) {
+        long count = time.dividedBy(step) + 1;
+        if (keys.get("values") != null) {
+            problems.add(keys.place("until"), "until: cannot be combined with values", "they end with their last one");
+        } else if (time.isNegative() || count > samplesLeft) {
+            problems.expected(keys.get("until"), "until", "a time that is 0 to " + samplesLeft + " steps after from");
+        } else {
+            samplesLeft -= (int) count;
+            return (int) count;
+        }
+        return 0;
     }
 
     /** The message with its numbers of one step; null if that step is a gap. */

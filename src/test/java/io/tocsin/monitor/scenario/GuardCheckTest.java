@@ -176,6 +176,7 @@ class GuardCheckTest {
             2026-03-03T02:00:00+01:00               | yesterday             | begins: expected a time
             step: 30s                               | step: 0s              | step: expected more than 0s
             from: 0s                                | from: 1h              | up to the end of the case, 5m
+            values: {value: 1 1 9x5 1 _ 1}          | until: 300d           | until: expected a time that is 0 to
             9x5                                     | 9x999999              | too many samples
             1 _ 1}                                  | 1, other: 1}          | has 1 value, and the field before it has 9
             {value: 1                               | {valeu: 1             | value
