@@ -698,7 +698,7 @@
         <version>3.5.1</version>
         <executions>
           <execution>
-            <!-- the nouns and their JSON, for other applications -->
+            <!-- the nouns, their JSON and the way onto the bus, for other applications -->
             <id>client</id>
             <goals>
               <goal>jar</goal>
@@ -708,6 +708,7 @@
               <includes>
                 <include>io/tocsin/model/**</include>
                 <include>io/tocsin/bus/**</include>
+                <include>io/tocsin/client/**</include>
               </includes>
               <archive>
                 <addMavenDescriptor>false</addMavenDescriptor>
@@ -725,6 +726,7 @@
               <includes>
                 <include>io/tocsin/model/**</include>
                 <include>io/tocsin/bus/**</include>
+                <include>io/tocsin/client/**</include>
               </includes>
               <archive>
                 <addMavenDescriptor>false</addMavenDescriptor>
@@ -1043,6 +1045,7 @@
               <sourceFileIncludes>
                 <sourceFileInclude>io/tocsin/model/*.java</sourceFileInclude>
                 <sourceFileInclude>io/tocsin/bus/*.java</sourceFileInclude>
+                <sourceFileInclude>io/tocsin/client/*.java</sourceFileInclude>
               </sourceFileIncludes>
               <doclint>none</doclint>
               <quiet>true</quiet>
@@ -1214,7 +1217,7 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
       </properties>
     </profile>
     <profile>
-      <!-- archives, a Debian package and their checksums in the folder target; mvn -B package -Prelease -DskipTests -->
+      <!-- archives, a Debian package, the client library and their checksums in the folder target; mvn -B package -Prelease -DskipTests -->
       <id>release</id>
       <properties>
         <!-- without tests, they are not compiled either, and the format is not checked -->
@@ -1405,7 +1408,7 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
                     <exec executable="sh" dir="${project.build.directory}" failonerror="true">
                       <env key="LC_ALL" value="C"/>
                       <arg value="-c"/>
-                      <arg value="sha256sum tocsin-*.tar.gz tocsin_*.deb tocsin-${project.version}.cdx.json >SHA256SUMS"/>
+                      <arg value="sha256sum tocsin-*.tar.gz tocsin_*.deb tocsin-${project.version}.cdx.json tocsin-client-${project.version}* >SHA256SUMS"/>
                     </exec>
                     <!-- under a name without the version, for docker/Dockerfile -->
                     <copy file="${project.build.directory}/tocsin-${project.version}.tar.gz" tofile="${project.build.directory}/package/tocsin.tar.gz"/>

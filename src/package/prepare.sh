@@ -9,6 +9,8 @@ rm -rf "$out"
 rm -f "$target"/tocsin-*.tar.gz "$target"/tocsin_*.deb "$target/SHA256SUMS"
 mkdir -p "$out/lib" "$out/system"
 
+bash src/package/client-files.sh "$target" "$version" "$target"
+
 "$java/bin/java" src/package/PortableJar.java "$target/tocsin.jar" "$out/lib/tocsin.jar"
 "$java/bin/java" src/package/PortableJar.java "$target/tocsin-bench.jar" "$out/lib/tocsin-bench.jar"
 

@@ -1,6 +1,7 @@
 import io.tocsin.bus.Address;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.TelemetryJson;
+import io.tocsin.client.TocsinClient;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
 import io.tocsin.model.ResourceType;
@@ -22,6 +23,15 @@ public final class Client {
 
         Alert alert = AlertJson.decode(new JsonObject(args[0]));
         System.out.println(alert.severity() + " " + alert.key() + " " + alert.state() + ": " + alert.message());
+    }
+
+    /** Prints every alert; needs Hazelcast. */
+    static final class Joined {
+        public static void main(String[] args) {
+            TocsinClient tocsin = TocsinClient.builder("127.0.0.1:5701")
+                    .onAlert(alert -> System.out.println(alert.getString("state") + " " + alert.getString("message")))
+                    .join();
+        }
     }
 
     static void listen(Vertx vertx) {

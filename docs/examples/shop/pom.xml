@@ -10,20 +10,27 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <tocsin.version>0.2.0-SNAPSHOT</tocsin.version>
+    <vertx.version>5.2.3</vertx.version>
   </properties>
 
   <dependencies>
     <dependency>
+      <groupId>io.tocsin</groupId>
+      <artifactId>tocsin-client</artifactId>
+      <version>${tocsin.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
-      <version>5.2.3</version>
+      <version>${vertx.version}</version>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-hazelcast</artifactId>
-      <version>5.2.3</version>
+      <version>${vertx.version}</version>
     </dependency>
-    <!-- vertx-hazelcast would bring 5.6.0, and members of another minor version than the appliance's are refused -->
+    <!-- vertx-hazelcast would bring an earlier one, and Tocsin refuses another minor version than its own -->
     <dependency>
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>

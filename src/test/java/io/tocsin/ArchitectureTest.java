@@ -75,6 +75,7 @@ class ArchitectureTest {
             "connect",
             "serve",
             "platform",
+            "client",
             "bus",
             "model");
 
@@ -136,6 +137,7 @@ class ArchitectureTest {
     @CsvSource(delimiter = '|', textBlock = """
             model            |                                        | javax.crypto.. com.google.re2j..        | the model is a library for other applications: no I/O, no clock, no logging
             bus              | model                                  | io.vertx.core.. com.fasterxml.jackson.. | addresses and JSON are a library for other applications: no Drools, no SQL, no HTTP
+            client           | model bus                              | io.vertx.core io.vertx.core.eventbus io.vertx.core.json io.vertx.core.spi.cluster io.vertx.spi.cluster.hazelcast com.hazelcast.. | it runs in other applications, also with Vert.x 4.5
             platform.clock   |                                        | io.vertx.core..                         | clock and timers are one argument, whatever they are for
             platform.binary  |                                        |                                         | bytes are encoded alike wherever they are kept
             platform.files   |                                        |                                         | whole files are written alike everywhere, whatever they are for
@@ -284,7 +286,6 @@ class ArchitectureTest {
     @ParameterizedTest(name = "only {0} uses {1}")
     @CsvSource(delimiter = '|', textBlock = """
             evaluate   | org.kie.. org.drools..
-            membership | com.hazelcast.. io.vertx.spi.cluster..
             store      | java.sql.. javax.sql.. org.jdbi.. org.flywaydb.. com.zaxxer.. org.sqlite.. org.postgresql..
             collect    | oshi.. com.google.protobuf..
             cli        | picocli..
@@ -300,6 +301,17 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(library.strip().split("\\s+"))
                 .because("a library that only " + area + " knows can be replaced there"));
+    }
+
+    @Test
+    void onlyMembershipAndTheClientUseHazelcast() {
+        holds(noClasses()
+                .that()
+                .resideOutsideOfPackages("io.tocsin.membership..", "io.tocsin.client", "io.tocsin", "io.tocsin.bench..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("com.hazelcast..", "io.vertx.spi.cluster..")
+                .because("members join in the one, applications in the other"));
     }
 
     @Test

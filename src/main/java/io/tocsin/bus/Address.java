@@ -50,7 +50,7 @@ public final class Address {
     /** Members → anyone, publish. Array of {@code system_state} messages. */
     public static final String SYSTEM_STATE = "tocsin.diagnostics.system_state";
 
-    /** Owner → anyone, publish. One {@code alert} document for each transition. */
+    /** Owner → anyone, publish. One {@code alert} document for each transition, also of pending and silenced alerts. */
     public static final String ALERTS = "tocsin.alerts";
 
     /** Owner → anyone, publish. The same for one type: append the {@code alert_type}. */
@@ -79,6 +79,12 @@ public final class Address {
 
     /** Anyone → any member, request. {@code {silence_id, expired_by}}: ends a silence; reply: the silence, or a failure. */
     public static final String COMMAND_EXPIRE_SILENCE = "tocsin.command.expire_silence";
+
+    /**
+     * Anyone → any member, request. {@code {limit?, cursor?}}: a page of the open alerts, reply {@code {alerts, next_cursor}}. Or
+     * {@code {ids}}: what became of these alerts, reply {@code {alerts, unknown, undecided}}.
+     */
+    public static final String QUERY_ALERTS = "tocsin.query.alerts";
 
     /**
      * Owner → anyone, publish. {@code {alert_id, alert_type, severity, cluster, node, timestamp}} of an alert that

@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.client.CommonHazelcastConfig;
 import io.tocsin.membership.MemberTable.Process;
 import io.tocsin.membership.MemberTable.View;
 import io.tocsin.model.Text;
@@ -33,10 +34,10 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
      * The attribute with the id of a member. The id is new for each run of a process and survives a merge of two
      * clusters.
      */
-    static final String ID = "__vertx.nodeId";
+    static final String ID = CommonHazelcastConfig.NODE_ID_ATTRIBUTE;
 
     /** The attribute that tells a member from another application, before its announcement arrives. */
-    static final String VERSION = "tocsin.version";
+    static final String VERSION = CommonHazelcastConfig.TOCSIN_ATTRIBUTE;
 
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
     private static final long UPDATE_MS = 1000;

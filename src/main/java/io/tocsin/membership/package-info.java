@@ -1,7 +1,7 @@
 /**
  * Joins this process with others. It starts Vert.x, alone or clustered by Hazelcast, tracks the members, decides which
- * of them owns what, and reports them as nodes of the cluster {@code tocsin}. Only this package uses Hazelcast. It may
- * not import {@code store} or any feature.
+ * of them owns what, and reports them as nodes of the cluster {@code tocsin}. Beside {@code client}, only this package
+ * uses Hazelcast. It may not import {@code store} or any feature.
  *
  * <h2>Where things are</h2>
  *

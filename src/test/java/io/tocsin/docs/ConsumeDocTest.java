@@ -2,7 +2,9 @@ package io.tocsin.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.config.Config;
 import com.hazelcast.instance.BuildInfoProvider;
+import io.tocsin.client.CommonHazelcastConfig;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;
@@ -22,11 +24,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/api.md} shows the code of the example, and the example fits the appliance. {@code ConsumeIT} checks what it
+ * The pages on the event bus show the code of the example, and the example fits the appliance. {@code ConsumeIT} checks what it
  * prints.
  */
 class ConsumeDocTest {
-    private static final Path DOC = Path.of("docs/api.md");
+    private static final Path DOC = Path.of("docs/guides/join-the-bus.md");
+    private static final Path REFERENCE = Path.of("docs/reference/event-bus.md");
     private static final Path EXAMPLE = Path.of("docs/examples/shop");
     private static final Path MAIN = EXAMPLE.resolve("src/main/java/example/Main.java");
 
@@ -38,19 +41,27 @@ class ConsumeDocTest {
                     .map(CodeBlocks::read)
                     .collect(Collectors.joining());
         }
-        List<CodeBlocks.Block> shown = CodeBlocks.of(DOC).stream()
+        List<CodeBlocks.Block> shown = blocks().stream()
                 .filter(block -> Set.of("java", "xml").contains(block.language()))
                 .toList();
-        assertThat(shown).hasSizeGreaterThan(5);
-        String dependency = "<artifactId>tocsin-client</artifactId>";
         assertThat(shown)
-                .filteredOn(block -> !block.text().contains(dependency))
-                .allSatisfy(block -> assertThat(sources).contains(block.text()));
+                .hasSizeGreaterThan(3)
+                .allSatisfy(block -> assertThat(unindented(sources)).contains(unindented(block.text())));
+    }
+
+    private static String unindented(String text) {
+        return text.replaceAll("(?m)^ +", "");
+    }
+
+    private static List<CodeBlocks.Block> blocks() {
+        return Stream.of(DOC, REFERENCE)
+                .flatMap(page -> CodeBlocks.of(page).stream())
+                .toList();
     }
 
     @Test
     void everyOtherBlockIsOfAKindThatIsTested() {
-        assertThat(CodeBlocks.of(DOC))
+        assertThat(blocks())
                 .extracting(CodeBlocks.Block::language)
                 .isSubsetOf("", "java", "xml", "json", "output", "log", "text");
     }
@@ -66,11 +77,10 @@ class ConsumeDocTest {
                 .hazelcast();
         assertThat(ours.enabled()).isTrue();
         assertThat(ours.host() + ":" + ours.port()).isEqualTo("127.0.0.1:5701");
-        assertThat(commands).contains("./tocsin run\n", "cd " + EXAMPLE, "target/shop.jar 127.0.0.1:5701 5710");
+        assertThat(commands).contains("cd " + EXAMPLE, "target/shop.jar 127.0.0.1:5701 5710");
         assertThat(CodeBlocks.read(EXAMPLE.resolve("pom.xml"))).contains("<finalName>shop</finalName>");
         assertThat(CodeBlocks.read(MAIN)).contains("\"127.0.0.1:5701\"", ": 5710");
         assertThat(ours.clusterName()).isEqualTo("tocsin");
-        assertThat(CodeBlocks.read(MAIN)).contains("setClusterName(\"tocsin\")");
     }
 
     @Test
@@ -79,43 +89,35 @@ class ConsumeDocTest {
         String theirs = CodeBlocks.read(EXAMPLE.resolve("pom.xml"));
         assertThat(dependencies(theirs))
                 .containsExactly(
-                        Map.entry("vertx-core", property(ours, "vertx.version")),
-                        Map.entry("vertx-hazelcast", property(ours, "vertx.version")),
+                        Map.entry("tocsin-client", "${tocsin.version}"),
+                        Map.entry("vertx-core", "${vertx.version}"),
+                        Map.entry("vertx-hazelcast", "${vertx.version}"),
                         Map.entry("hazelcast", property(ours, "hazelcast.version")));
+        assertThat(property(theirs, "vertx.version")).isEqualTo(property(ours, "vertx.version"));
+        assertThat(property(theirs, "tocsin.version")).isEqualTo(property(ours, "version"));
     }
 
     @Test
-    void theClientJarIsAskedForByItsRealName() {
-        String ours = CodeBlocks.read(Path.of("pom.xml"));
-        String version = Pattern.compile("<artifactId>tocsin</artifactId>\\s*<version>(.*?)</version>")
-                .matcher(ours)
-                .results()
-                .map(found -> found.group(1))
-                .findFirst()
-                .orElseThrow();
-        String dependency = CodeBlocks.of(DOC).stream()
-                .map(CodeBlocks.Block::text)
-                .filter(text -> text.contains("<artifactId>tocsin-client<"))
-                .findFirst()
-                .orElseThrow();
-        assertThat(dependency)
-                .contains("<groupId>io.tocsin<", "<artifactId>tocsin-client<", "<version>" + version + "<");
-        assertThat(CodeBlocks.read(Path.of("src/package/client-pom.xml"))).contains("<artifactId>tocsin-client<");
+    void theClientJarIsAskedForByItsRealNameAndHazelcastIsOptional() {
+        String pom = CodeBlocks.read(Path.of("src/package/client-pom.xml"));
+        assertThat(pom).contains("<groupId>io.tocsin<", "<artifactId>tocsin-client<");
+        assertThat(Stream.of(pom.split("<dependency>")).skip(1).filter(one -> one.contains("hazelcast")))
+                .hasSize(2)
+                .allMatch(one -> one.contains("<optional>true</optional>"));
     }
 
     @Test
-    void theExamplesHeartbeatsAreTheAppliances() {
-        String ours = CodeBlocks.read(Path.of("src/main/java/io/tocsin/membership/HazelcastConfig.java"));
-        String theirs = CodeBlocks.read(MAIN);
-        assertThat(ours).contains("HEARTBEAT_INTERVAL_SECONDS.getName(), \"1\"");
-        assertThat(theirs).contains("\"hazelcast.heartbeat.interval.seconds\", \"1\"");
-        assertThat(ours).contains("MAX_NO_HEARTBEAT_SECONDS.getName(), \"10\"");
-        assertThat(theirs).contains("\"hazelcast.max.no.heartbeat.seconds\", \"10\"");
+    void theDocumentedHeartbeatsAreTheAppliances() {
+        Config ours = new Config();
+        CommonHazelcastConfig.applyTo(ours);
+        for (String name : List.of("hazelcast.heartbeat.interval.seconds", "hazelcast.max.no.heartbeat.seconds")) {
+            assertThat(CodeBlocks.read(REFERENCE)).contains("`" + name + "=" + ours.getProperty(name) + "`");
+        }
     }
 
     @Test
     void whatHazelcastSaysToOtherVersionsIsQuotedAsItIs() throws IOException {
-        String text = CodeBlocks.read(DOC);
+        String text = CodeBlocks.read(REFERENCE);
         assertThat(text).contains("not compatible with cluster version 5.7 (");
         assertThat(BuildInfoProvider.getBuildInfo().getVersion()).startsWith("5.7.");
         assertThat(constants("com/hazelcast/instance/impl/DefaultNodeExtension.class"))

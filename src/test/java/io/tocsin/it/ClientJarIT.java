@@ -13,7 +13,7 @@ import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar for other applications has the model and its JSON, and nothing else of Tocsin. */
+/** The jar for other applications has the model, its JSON and the client, and nothing else of Tocsin. */
 class ClientJarIT {
     private static final Path CLIENT = PackagedJar.PROJECT.resolve("target/tocsin-client.jar");
     private static final String ALERT = """
@@ -64,10 +64,18 @@ class ClientJarIT {
                                 + "\"resource_type\":\"memory\",\"usage_percent\":97.0,"
                                 + "\"timestamp\":\"2026-01-05T03:00:00Z\",\"ttl\":\"30s\"}",
                         "CRITICAL main/memory_usage/web-1 FIRING: memory at 97 %");
+
+        PackagedJar.Result withoutHazelcast = PackagedJar.finish(
+                folder,
+                Map.of(),
+                List.of(PackagedJar.JAVA, "-cp", libraries.and(folder).path(), "Client$Joined"));
+        assertThat(withoutHazelcast.code()).isEqualTo(1);
+        assertThat(withoutHazelcast.err())
+                .contains("joining Tocsin needs Hazelcast; add io.vertx:vertx-hazelcast", "hazelcast:5.7.0");
     }
 
     @Test
-    void clientJarHoldsTwoPackages() throws IOException {
+    void clientJarHoldsThreePackages() throws IOException {
         Set<String> folders = new TreeSet<>();
         try (JarFile jar = new JarFile(CLIENT.toFile())) {
             jar.stream()
@@ -76,6 +84,6 @@ class ClientJarIT {
                     .map(name -> name.substring(0, name.lastIndexOf('/')))
                     .forEach(folders::add);
         }
-        assertThat(folders).containsExactly("io/tocsin/bus", "io/tocsin/model");
+        assertThat(folders).containsExactly("io/tocsin/bus", "io/tocsin/client", "io/tocsin/model");
     }
 }

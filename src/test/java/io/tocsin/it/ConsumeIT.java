@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The application of {@code docs/api.md}, in its own process. */
+/** The application of {@code docs/guides/join-the-bus.md}, in its own process. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(5)
 class ConsumeIT {
-    private static final Path DOC = Path.of("docs/api.md");
+    private static final Path DOC = Path.of("docs/guides/join-the-bus.md");
 
     @TempDir
     static Path folder;
@@ -54,7 +54,13 @@ class ConsumeIT {
     }
 
     @Test
-    void liteMemberReportsReceivesAndAcknowledges() {
+    void exampleReportsReceivesAndAcknowledges() {
+        applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember("example");
+    }
+
+    @Test
+    @Tag("fault")
+    void liteMemberWithoutClassesOfTocsinDoesTheSame() {
         applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember("lite");
     }
 
@@ -66,7 +72,9 @@ class ConsumeIT {
     }
 
     private void applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember(String kind) {
-        try (ShopProcess shop = new ShopProcess(folder, tocsin.busPort(), kind)) {
+        try (ShopProcess shop = kind.equals("example")
+                ? ShopProcess.example(folder, tocsin.busPort())
+                : ShopProcess.plain(folder, tocsin.busPort(), kind)) {
             awaitOutput(shop, "joined by way of 127.0.0.1:" + tocsin.busPort());
             awaitSubscription(shop);
             shop.type("unhealthy\n");
@@ -82,7 +90,7 @@ class ConsumeIT {
 
             shop.type("healthy\n");
             awaitOutput(shop, "resolved critical checkout is unhealthy");
-            assertOutputMatchesDocumentation(shop, kind);
+            assertOutputMatchesDocumentation(shop);
             await().until(() ->
                     tocsin.output().lines().anyMatch(line -> line.contains("RESOLVED") && line.contains(shop.node())));
 
@@ -106,13 +114,13 @@ class ConsumeIT {
     @Test
     @Tag("fault")
     void liteMemberExitsWithoutADataMemberAndAnOldApplicationJoinsTheRestartedOne() {
-        try (ShopProcess shop = new ShopProcess(folder, tocsin.busPort(), "lite")) {
+        try (ShopProcess shop = ShopProcess.plain(folder, tocsin.busPort(), "lite")) {
             awaitOutput(shop, "joined by way of");
             tocsin.kill();
             assertThat(shop.awaitExit()).isEqualTo(1);
             assertThat(shop.output()).contains("the last member that keeps data is gone");
         }
-        try (ShopProcess shop = new ShopProcess(folder, tocsin.busPort(), "lite")) {
+        try (ShopProcess shop = ShopProcess.plain(folder, tocsin.busPort(), "lite")) {
             assertThat(shop.awaitExit()).isEqualTo(1);
             assertThat(shop.output()).contains("cannot join by way of 127.0.0.1:" + tocsin.busPort(), "lite members");
         }
@@ -141,17 +149,15 @@ class ConsumeIT {
     }
 
     /**
-     * The output of the application is what {@code docs/api.md} shows, except for ports and times. The answer to its
+     * The output of the application is what {@code docs/guides/join-the-bus.md} shows, except for ports and times. The answer to its
      * acknowledgement may come before the published change.
      */
-    private void assertOutputMatchesDocumentation(ShopProcess shop, String kind) {
-        String lite = kind.equals("lite") ? "" : " as a lite member";
+    private void assertOutputMatchesDocumentation(ShopProcess shop) {
         List<String> documented = CodeBlocks.lines(DOC, "output").stream()
                 .filter(line -> !line.endsWith("healthy") || line.contains(" "))
                 .map(line -> withoutTime(line).replace("5701", "" + tocsin.busPort()))
-                .map(line -> line.replace(lite, ""))
                 .toList();
-        assertThat(shop.output().lines().map(ConsumeIT::withoutTime))
+        assertThat(shop.output().lines().map(line -> withoutTime(line).replace(" as a lite member", "")))
                 .containsAll(documented)
                 .containsSubsequence(documented.stream()
                         .filter(line -> !line.startsWith("acknowledged until"))

@@ -223,9 +223,13 @@ class ForeignApplicationTest {
         });
     }
 
-    /** The answer that {@code docs/api.md} shows. */
+    /** The answer that {@code docs/reference/event-bus.md} shows. */
     private static JsonObject queue(JsonObject request) {
-        JsonObject answer = new JsonObject(String.join("", CodeBlocks.lines(Path.of("docs/api.md"), "json")));
+        JsonObject answer = new JsonObject(CodeBlocks.of(Path.of("docs/reference/event-bus.md")).stream()
+                .map(CodeBlocks.Block::text)
+                .filter(text -> text.contains("system_state"))
+                .findFirst()
+                .orElseThrow());
         answer.getJsonObject("labels").put("alert_id", request.getString("alert_id"));
         return answer.put("cluster", request.getString("cluster"));
     }

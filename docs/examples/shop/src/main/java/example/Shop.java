@@ -1,36 +1,51 @@
 package example;
 
-import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
-import io.vertx.core.eventbus.Message;
-import io.vertx.core.json.JsonArray;
+import io.tocsin.client.TocsinClient;
+import io.vertx.core.AbstractVerticle;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Reports the health of its checkout every second, prints every alert, and acknowledges its own. Typing {@code healthy},
- * {@code degraded} or {@code unhealthy} sets the health.
+ * {@code degraded} or {@code unhealthy} sets the health, and {@code open} lists the open alerts.
  */
-public final class Shop extends VerticleBase {
+public final class Shop extends AbstractVerticle {
+    private final String members;
+    private final int port;
     private final String node;
+    private final Set<String> open = new TreeSet<>();
+    private TocsinClient tocsin;
     private String status = "healthy";
+    private boolean reported;
 
-    /** Takes the name under which it reports. */
-    public Shop(String node) {
-        this.node = node;
+    /** Takes the addresses of Tocsin's members, separated by commas, and the port to listen on. */
+    public Shop(String members, int port) {
+        this.members = members;
+        this.port = port;
+        this.node = "shop-" + port;
     }
 
     @Override
-    public Future<?> start() {
+    public void start() {
+        tocsin = TocsinClient.builder(members.split(","))
+                .port(port)
+                .onAlert(this::heard)
+                .onJoin(() -> say("joined by way of " + members))
+                .join();
         vertx.setPeriodic(1000, timer -> report());
         Thread keyboard = new Thread(this::read, "keyboard");
         keyboard.setDaemon(true);
         keyboard.start();
-        return vertx.eventBus()
-                .<JsonObject>consumer("tocsin.alerts", message -> heard(message.body()))
-                .completion();
+    }
+
+    @Override
+    public void stop(Promise<Void> stopped) {
+        tocsin.close().onComplete(left -> stopped.complete());
     }
 
     private void report() {
@@ -39,16 +54,24 @@ public final class Shop extends VerticleBase {
                 .put("node", node)
                 .put("component", "checkout")
                 .put("status", status);
-        vertx.eventBus()
-                .<JsonObject>request("tocsin.telemetry", new JsonArray().add(health))
-                .map(Message::body)
+        tocsin.<JsonObject>request("tocsin.telemetry", health)
                 .onSuccess(reply -> reply.getJsonArray("rejected").forEach(no -> say("rejected: " + no)))
-                .onFailure(fault -> say("not taken, the next one may be: " + fault.getMessage()));
+                .onComplete(reply -> {
+                    if (reply.failed() && reported) {
+                        say("health not reported, the next one may be: " + reply.cause().getMessage());
+                    }
+                    reported = reply.succeeded();
+                });
     }
 
     private void heard(JsonObject alert) {
         String state = alert.getString("state");
         say(state + " " + alert.getString("severity") + " " + alert.getString("message"));
+        if (state.equals("resolved")) {
+            open.remove(alert.getString("id"));
+        } else {
+            open.add(alert.getString("id"));
+        }
         if (node.equals(alert.getString("node")) && state.equals("firing")) {
             acknowledge(alert.getString("id"));
         }
@@ -60,9 +83,7 @@ public final class Shop extends VerticleBase {
                 .put("acknowledged_by", node)
                 .put("message", "restarting the checkout")
                 .put("for", "10m");
-        vertx.eventBus()
-                .<JsonObject>request("tocsin.command.ack", answer)
-                .map(Message::body)
+        tocsin.<JsonObject>request("tocsin.command.ack", answer)
                 .onSuccess(alert -> say("acknowledged until " + alert.getString("ack_expires_at")))
                 .onFailure(fault -> say("not acknowledged: " + fault.getMessage()));
     }
@@ -70,11 +91,19 @@ public final class Shop extends VerticleBase {
     private void read() {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(System.in))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                String typed = line.strip();
-                context.runOnContext(now -> status = typed);
+                String word = line.strip();
+                context.runOnContext(now -> typed(word));
             }
         } catch (IOException closed) {
             say("nobody types any more: " + closed.getMessage());
+        }
+    }
+
+    private void typed(String word) {
+        if (word.equals("open")) {
+            say((tocsin.isUpToDate() ? "open alerts: " : "last known alerts: ") + open);
+        } else {
+            status = word;
         }
     }
 

@@ -73,6 +73,8 @@ public final class ClusterRouter extends VerticleBase {
         }
         reachable.add(serve(Address.COMMAND_ACK, request -> commands.fromBus(request, true)));
         reachable.add(serve(Address.COMMAND_RESOLVE, request -> commands.fromBus(request, false)));
+        reachable.add(
+                serve(Address.QUERY_ALERTS, new AlertCatchUp(vertx, store.history(), queries::openAmong)::answer));
         vertx.eventBus()
                 .<TelemetryBatch>localConsumer(
                         Address.INTAKE, message -> Refusals.reply(message, telemetry.route(message.body())));

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Routes a query to every lane that may have the answer, in this member and others, and merges their answers. */
@@ -141,6 +142,23 @@ final class QueryRouter implements Queries {
                             Failure.BUSY,
                             "alert " + Text.clean(Text.cut(id, 80))
                                     + " was not found, but not all members answered; try again in a second");
+        });
+    }
+
+    /** Asks all members which of these alerts they have open. Never fails. */
+    Future<AlertCatchUp.OpenAtOwners> openAmong(List<String> ids) {
+        JsonObject query = new JsonObject().put("what", "open").put("alert_ids", new JsonArray(ids));
+        List<Future<List<JsonObject>>> answers = new ArrayList<>(List.of(requestLanes(query)));
+        answers.addAll(requestOthers(query));
+        return Future.join(answers).transform(joined -> {
+            List<JsonObject> given =
+                    all(answers.stream().filter(Future::succeeded).toList());
+            // an earlier release ignores the ids, and answers null
+            boolean complete = joined.succeeded()
+                    && !ownership.minority()
+                    && given.stream().allMatch(answer -> answer.getValue("result") instanceof JsonArray);
+            Set<String> open = joined(given).stream().map(String.class::cast).collect(Collectors.toSet());
+            return Future.succeededFuture(new AlertCatchUp.OpenAtOwners(open, complete));
         });
     }
 

@@ -8,6 +8,7 @@
  * <ul>
  *   <li>{@link TelemetryRouter} routes readings, and {@link TelemetryForwarder} sends them to another member.
  *   <li>{@link CommandRouter} routes commands. {@link QueryRouter} routes queries and merges their results.
+ *   <li>{@link AlertCatchUp} tells applications on the bus which alerts are open, and which have ended.
  *   <li>{@link SilenceRequest} checks what a new silence must have, and {@link SilenceVerticle} stores and ends it.
  * </ul>
  */

@@ -46,7 +46,10 @@ public final class LaneQueries {
         ClusterMonitor monitor = cluster == null ? null : monitors.get(cluster);
         return switch (query.getString("what")) {
             case "clusters-of" -> clustersOf(monitors.values(), query.getString("node"));
-            case "open" -> clusterOfAlert(monitors.values(), query.getString("alert_id"));
+            case "open" ->
+                query.containsKey("alert_ids")
+                        ? openAmong(monitors.values(), query.getJsonArray("alert_ids"))
+                        : clusterOfAlert(monitors.values(), query.getString("alert_id"));
             case "incident" -> ofIncident(monitors.values(), query.getString("incident_id"));
             case "tally" -> countOpenAlerts(monitors.values());
             case "silenced" -> SilencedAlerts.of(monitors.values(), query);
@@ -75,6 +78,13 @@ public final class LaneQueries {
                 .map(ClusterMonitor::cluster)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Those of the ids whose alerts are open here. */
+    private static JsonArray openAmong(Collection<ClusterMonitor> monitors, JsonArray ids) {
+        return new JsonArray(ids.stream()
+                .filter(id -> clusterOfAlert(monitors, (String) id) != null)
+                .toList());
     }
 
     /** The open alerts of an incident at receivers that keep incidents, each with when it fired or got worse, and who knows it. */
