@@ -211,7 +211,9 @@ public final class Appliance implements AutoCloseable {
 
     private RuleSet loaded(CompletableFuture<RuleSet> loading) throws StartException {
         try {
-            return loading.join();
+            return reload.guarded(store, loading.join());
+        } catch (RuleProblems brokenGuards) {
+            return fallBack(brokenGuards);
         } catch (CompletionException fault) {
             if (fault.getCause() instanceof RuleProblems found) {
                 return fallBack(found);

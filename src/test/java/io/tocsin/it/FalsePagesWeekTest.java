@@ -160,6 +160,25 @@ class FalsePagesWeekTest {
         Files.delete(tuesday);
         assertThat(nights.run("reload").out()).contains("rules not reloaded", night);
 
+        String inForce = ruleHash();
+        nights.skipTo(nights.clock.instant().plusSeconds(60));
+        assertThat(ruleHash()).as("after a restart").isEqualTo(inForce);
+        assertThat(nights.tocsin
+                        .http()
+                        .get("/api/v1/rules")
+                        .json()
+                        .getJsonObject("last_reload")
+                        .getJsonArray("problems")
+                        .encode())
+                .contains("Tue 3 Mar 2026");
+        assertThat(nights.run("reload").out()).contains("rules not reloaded", night);
+
         assertThat(nights.run("reload", "--force").out()).contains("rules reloaded");
+        nights.skipTo(nights.clock.instant().plusSeconds(60));
+        assertThat(ruleHash()).as("after a restart with the forced edit").isNotEqualTo(inForce);
+    }
+
+    private String ruleHash() {
+        return nights.tocsin.http().get("/api/v1/rules").json().getString("rule_hash");
     }
 }

@@ -1,13 +1,18 @@
 package io.tocsin.config.reload;
 
+import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFolderListing;
 import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.FileText;
 import io.tocsin.monitor.scenario.CaseThreads;
 import io.tocsin.monitor.scenario.GuardCheck;
 import io.tocsin.monitor.scenario.ScenarioFile;
 import io.tocsin.monitor.scenario.ScenarioReader;
+import io.tocsin.store.DocumentKind;
+import io.tocsin.store.Store;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,34 +20,101 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Remembers the guards that came with the rules in force, and has edits {@linkplain GuardCheck checked} against them. Blocks. */
+/**
+ * Remembers the guards that came with the rules in force, and has edits {@linkplain GuardCheck checked} against them. They are
+ * stored for each member, so that a restart does not put a refused edit in force. Blocks.
+ */
 final class Guards {
+    private static final Logger LOG = LoggerFactory.getLogger(Guards.class);
+    private static final DocumentKind DOCUMENTS = DocumentKind.of("guards", "list of guards");
     private static final Duration MAX_ACTION_TIME = Duration.ofSeconds(10);
 
+    /** The name of the document of a process without other members, whose host name may change with each container. */
+    private static final String ALONE = "(alone)";
+
     private final Path folder;
+    private final Store store;
+    private final String member;
     private final GuardCheck check = new GuardCheck(new CaseThreads(MAX_ACTION_TIME));
+
+    /** What the store has of this member; null if nothing. */
+    private JsonObject stored;
+
     private Map<String, String> inForce = Map.of();
     private Map<String, String> edited;
+    private String editedHash;
 
-    /** Takes the guards of a rules folder as those in force. */
-    Guards(Path folder) {
+    /** Takes the guards that this member had last as those in force, or else those of its rules folder. */
+    Guards(Path folder, Settings settings, Store store) {
         this.folder = folder;
-        inForce = read();
-        edited = inForce;
+        this.store = store;
+        this.member = settings.hazelcast().enabled() ? settings.host().node() : ALONE;
+        String document = store.documents(DOCUMENTS).read(member);
+        stored = document == null ? null : new JsonObject(document);
+        inForce = stored == null ? read() : texts(stored.getJsonObject("guards"));
+    }
+
+    private static Map<String, String> texts(JsonObject json) {
+        Map<String, String> texts = new TreeMap<>();
+        json.forEach(guard -> texts.put(guard.getKey(), (String) guard.getValue()));
+        return texts;
     }
 
     /** Reads the guards of an edit, and returns its problems; none if it is forced. */
     List<RuleProblem> judge(RuleSet before, RuleSet after, boolean force) {
         edited = read();
+        editedHash = after.hash();
         return force
                 ? List.of()
                 : check.judge(new GuardCheck.Version(before, inForce), new GuardCheck.Version(after, edited));
     }
 
-    /** Puts the guards of the edit in force that was judged last. */
-    void accept() {
+    /**
+     * Judges the files of a start as an edit of the rules that were last in force, and accepts them if they pass. A member
+     * whose rule files are as it had them, or that is new among others, has edited nothing.
+     *
+     * @return the errors
+     */
+    List<RuleProblem> judgeStart(RuleSet files) {
+        edited = read();
+        editedHash = files.hash();
+        boolean isEdit = stored == null ? member.equals(ALONE) : !files.hash().equals(stored.getString("rule_hash"));
+        Map<String, String> last = isEdit && !(inForce.isEmpty() && edited.isEmpty()) ? store.lastRules() : Map.of();
+        List<RuleProblem> errors = List.of();
+        if (!last.isEmpty() && !last.equals(files.texts())) {
+            try (RuleSet before = RuleSet.of(last.containsKey(RuleReload.SHIPPED) ? RuleReload.shippedFiles() : last)) {
+                errors = judge(before, files, false).stream()
+                        .filter(one -> !one.warning())
+                        .toList();
+            } catch (RuleProblems outdated) {
+                LOG.warn("⚠️ the guards are not checked, as this version cannot run the rules that were last in force");
+            }
+        }
+        if (errors.isEmpty()) {
+            accept().toCompletableFuture().join();
+        }
+        return errors;
+    }
+
+    /** Puts the guards of the edit in force that was judged last. The stage completes when they are stored or that has failed. */
+    CompletionStage<?> accept() {
         inForce = edited;
+        if (stored == null && inForce.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        stored = JsonObject.of("rule_hash", editedHash, "guards", new JsonObject(new TreeMap<String, Object>(inForce)));
+        String document = stored.encode();
+        return store.documents(DOCUMENTS).update(member, former -> document).exceptionally(fault -> {
+            LOG.warn(
+                    "⚠️ the guards in force cannot be stored, so the next start checks against the former ones: {}",
+                    fault.getMessage());
+            return null;
+        });
     }
 
     private Map<String, String> read() {

@@ -96,7 +96,8 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
             ConfigTarget target,
             Services services) {
         this.watch = settings.watch();
-        this.rules = new RuleReloader(settings, activeRules, services);
+        this.rules = new RuleReloader(
+                settings, activeRules, services, new Guards(settings.folder(), atStart, services.store()));
         this.config = new ConfigReloader(atStart, target, services.clock(), services.registry());
         this.reloaders = Map.of(Part.RULES, rules, Part.CONFIGURATION, config);
         this.store = services.store();

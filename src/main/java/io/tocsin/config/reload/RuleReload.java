@@ -67,6 +67,21 @@ public final class RuleReload implements AutoCloseable {
     }
 
     /**
+     * Returns the loaded rules, unless they were edited since the last run and break a guard. Blocks.
+     *
+     * @throws RuleProblems with the broken guards, for {@link #fallBack}
+     */
+    public RuleSet guarded(Store store, RuleSet loaded) throws RuleProblems {
+        List<RuleProblem> broken = new Guards(settings.rules().path(), settings, store).judgeStart(loaded);
+        if (broken.isEmpty()) {
+            return loaded;
+        }
+        activeRules.close();
+        activeRules = null;
+        throw new RuleProblems(broken);
+    }
+
+    /**
      * Takes the rules that were last in force, as the folder has errors; or the shipped ones, if there never was a folder.
      * The folder's are put in force once they are right. Blocks.
      *

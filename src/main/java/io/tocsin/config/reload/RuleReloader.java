@@ -46,16 +46,12 @@ final class RuleReloader extends Reloader {
     private List<RuleSetCheck.Case> cases;
     private List<RuleProblem> refusedAtStart = List.of();
 
-    RuleReloader(ReloadSettings settings, ActiveRuleSet activeRules, ReloadVerticle.Services services) {
+    RuleReloader(ReloadSettings settings, ActiveRuleSet activeRules, ReloadVerticle.Services services, Guards guards) {
         this.settings = settings;
         this.activeRules = activeRules;
         this.watcher = services.watcher();
         this.preparation = new RuleSetPreparation(
-                settings.folder(),
-                settings.optional(),
-                services.check(),
-                services.store(),
-                new Guards(settings.folder()));
+                settings.folder(), settings.optional(), services.check(), services.store(), guards);
         this.clock = services.clock()::instant;
         this.registry = services.registry();
         this.commands = services.commands();

@@ -132,7 +132,7 @@ public final class GuardCheck {
             }
             if (rulesDiffer && before.run(file, one).passed()) {
                 String hint = dropped == null
-                        ? "undo the edit, or delete the guard in an edit of its own"
+                        ? "undo the edit, or override the guard with ./tocsin reload --force"
                         : "the edit also " + dropped + " this guard, which takes an edit of its own";
                 problems.add(new RuleProblem(file, one.line(), 1, broken(result), hint, false));
             } else if (dropped == null) {
