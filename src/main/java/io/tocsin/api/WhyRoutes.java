@@ -79,6 +79,7 @@ final class WhyRoutes {
     List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.get("/api/v1/alerts/:id/why", Access.VIEWER, this::why),
+                HttpRoute.get("/api/v1/recipients", Access.VIEWER, this::recipients),
                 HttpRoute.get("/api/v1/rules/:rule/why-not", Access.VIEWER, this::whyNot)
                         .parameters("node", "cluster", "at"),
                 HttpRoute.get("/api/v1/alerts/:id/readings", Access.VIEWER, this::readings)
@@ -86,6 +87,13 @@ final class WhyRoutes {
                 HttpRoute.get("/api/v1/recordings", Access.VIEWER, ctx -> Responses.send(ctx, replays.recordings())),
                 HttpRoute.get("/api/v1/routes/test", Access.VIEWER, this::testRoutes)
                         .parameters("label", "at"));
+    }
+
+    private void recipients(RoutingContext ctx) {
+        Responses.send(
+                ctx,
+                queries.ask(Query.recipients())
+                        .compose(all -> reads.read(() -> JsonObject.of("alerts", all).toBuffer())));
     }
 
     private void whyNot(RoutingContext ctx) {

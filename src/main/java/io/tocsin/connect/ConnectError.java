@@ -4,6 +4,7 @@ import io.tocsin.model.Connection;
 import io.tocsin.model.Text;
 import io.vertx.core.http.HttpClosedException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -55,6 +56,9 @@ public final class ConnectError {
         }
         if (cause instanceof ConnectException && message.contains("refused")) {
             return "the connection was refused";
+        }
+        if (cause instanceof NoRouteToHostException) {
+            return "there is no route to the host";
         }
         return TlsError.words(cause).orElseGet(() -> cause.getClass().getSimpleName() + ": " + Text.cut(message, 200));
     }

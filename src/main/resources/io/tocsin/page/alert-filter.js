@@ -1,5 +1,5 @@
 /**
- * Filters, sorts, groups and counts alerts: pure functions.
+ * Filters, sorts and counts alerts: pure functions.
  * @module
  */
 
@@ -20,7 +20,8 @@ const FIELDS = {
   by: (alert) => alert.acknowledged_by,
 };
 
-const GROUPINGS = { __proto__: null, cluster: FIELDS.cluster, node: FIELDS.node, type: FIELDS.type };
+/** A word of a search: a name with ":", ":=" or "=" and a value, which may be quoted; or any other word. */
+const TERMS = /([^\s:="]+)(:=|:|=)(?:"((?:[^"]|"")*)"|(\S+))|(\S+)/g;
 
 /** The alerts that each state filter selects; "" is the default. */
 const STATES = {
@@ -61,53 +62,82 @@ function searchText(alert) {
   return text;
 }
 
-/** Turns a search into a predicate: every word has to match, "node:n3" in its field only, "node:=n3" as all of its value. */
+/** The values that an alert has for a label: several if its nodes disagree. */
+export function labelValues(alert, name) {
+  const values = [alert.labels, ...(alert.node_labels ?? [])].filter((labels) => Object.hasOwn(labels ?? {}, name)).map((labels) => labels[name]);
+  return values.length > 1 ? [...new Set(values)] : values;
+}
+
+/** The names of the labels of an alert, also of those on which its nodes disagree. */
+export function labelNames(alert) {
+  return [...new Set([alert.labels, ...(alert.node_labels ?? [])].flatMap((labels) => Object.keys(labels ?? {})))];
+}
+
+function terms(search) {
+  return [...search.matchAll(TERMS)].map(([text, name, operator, quoted, bare]) => ({ text, name, operator, value: quoted?.replaceAll('""', '"') ?? bare }));
+}
+
+/**
+ * Turns a search into a predicate. Every word has to match: "team:db" a part of that field or label, "team=db" and "team:=db"
+ * all of it. Any other word is looked for in all texts, as is one that names a label which the alert does not have.
+ */
 function searchMatcher(search) {
-  const tests = [];
-  for (const [, field, exact, quoted, bare, word] of search.matchAll(/(\w+):(=?)(?:"((?:[^"]|"")*)"|(\S+))|(\S+)/g)) {
-    const read = FIELDS[field];
-    const value = quoted?.replaceAll('""', '"') ?? bare ?? word;
+  const tests = terms(search).map(({ text, name, operator, value }) => {
+    const word = text.toLowerCase();
+    if (!name) return (alert) => searchText(alert).includes(word);
     const wanted = value.toLowerCase();
-    if (read && exact) tests.push((alert) => [read(alert)].flat().includes(value));
-    else if (read) tests.push((alert) => String(read(alert) ?? '').toLowerCase().includes(wanted));
-    else {
-      const text = word === undefined ? `${field}:${exact}${wanted}` : wanted;
-      tests.push((alert) => searchText(alert).includes(text));
-    }
-  }
+    const fits = (found) => (operator === ':' ? found.toLowerCase().includes(wanted) : found === value || (operator === '=' && found.toLowerCase() === wanted));
+    return (alert) => {
+      const values = [FIELDS[name]?.(alert) ?? [], labelValues(alert, name)].flat();
+      if (values.length || FIELDS[name]) return values.some(fits);
+      // "team=db" must not find the label "subteam=db"
+      return (operator === '=' ? `${alert.message}\n${alert.subject}`.toLowerCase() : searchText(alert)).split(word).slice(0, -1)
+        .some((before) => operator !== '=' || !/\w$/.test(before));
+    };
+  });
   return (alert) => tests.every((test) => test(alert));
+}
+
+function quote(value) {
+  return /^$|[\s"]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
 }
 
 /** The search for the alerts whose field has exactly this value. */
 export function exactSearch(field, value) {
-  return `${field}:=${/[\s"]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value}`;
+  return `${field}:=${quote(value)}`;
 }
 
-/** The filter in the URL: `{search, severities, state, group}`. */
+/** Whether a search asks for this value of a label. */
+export function hasLabelTerm(search, name, value) {
+  return terms(search).some((term) => term.name === name && term.value === value);
+}
+
+/** The search with "name=value" added, or without it if it has it. */
+export function toggleLabelTerm(search, name, value) {
+  const others = terms(search).filter((term) => term.name !== name || term.value !== value).map(({ text }) => text);
+  return (hasLabelTerm(search, name, value) ? others : [...others, `${name}=${quote(value)}`]).join(' ');
+}
+
+/** The filter in the URL: `{search, severities, state, group, mine}`. */
 export function filterFromQuery(query) {
   return {
     search: query.get('q') ?? '',
     severities: (query.get('severity') ?? '').split(',').filter(Boolean),
     state: query.get('state') ?? '',
     group: query.get('group') ?? '',
+    mine: query.has('mine'),
   };
 }
 
-/** The alerts that match a filter, the most urgent first. */
-export function filterAlerts(alerts, filter) {
+/** Turns the search, the severities and the state of a filter into a predicate for alerts. */
+export function alertMatcher(filter) {
   const matches = searchMatcher(filter.search);
   const inState = STATES[filter.state] ?? STATES[''];
-  const found = [];
-  for (const alert of alerts) {
-    if (inState(alert)
-      && (!filter.severities.length || filter.severities.includes(alert.severity))
-      && matches(alert)) found.push(alert);
-  }
-  return found.sort(byUrgency);
+  return (alert) => inState(alert) && (!filter.severities.length || filter.severities.includes(alert.severity)) && matches(alert);
 }
 
 /** Unhandled first, then by severity, escalation level and age, the newest first. */
-function byUrgency(a, b) {
+export function byUrgency(a, b) {
   return isUnhandled(b) - isUnhandled(a)
     || SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity)
     || b.escalation_level - a.escalation_level
@@ -118,46 +148,6 @@ function byUrgency(a, b) {
 /** When an alert fired; for a pending one, when its condition was first met. */
 export function startedAt(alert) {
   return alert.fired_at ?? alert.since;
-}
-
-/**
- * Groups sorted alerts; the group of the most urgent alert comes first.
- * @returns {{name: string|null, alerts: object[]}[]} a single group without a name if there is no grouping
- */
-export function groupAlerts(alerts, grouping) {
-  const read = GROUPINGS[grouping];
-  if (!read) return [{ name: null, alerts }];
-  const groups = new Map();
-  for (const alert of alerts) {
-    const name = read(alert) ?? '';
-    if (!groups.has(name)) groups.set(name, { name, alerts: [] });
-    groups.get(name).alerts.push(alert);
-  }
-  return [...groups.values()];
-}
-
-/**
- * Puts consequences below their cause, also those of a consequence. One whose cause is not among the alerts stands alone.
- * @param {object[]} alerts sorted; the order is kept among causes and among the consequences of one
- * @returns {{alert: object, consequences: object[]}[]}
- */
-export function nestConsequences(alerts) {
-  const byId = new Map(alerts.map((alert) => [alert.id, alert]));
-  const causeOf = (alert) => hasCause(alert) && byId.get(alert.suppression.id);
-  const firstCause = (alert) => {
-    const chain = new Set();
-    let at = alert;
-    for (; causeOf(at); at = causeOf(at)) {
-      // between two events of the stream, two alerts may each be the cause of the other
-      if (chain.has(at)) return alert;
-      chain.add(at);
-    }
-    return at;
-  };
-  const causes = alerts.map(firstCause);
-  const nested = new Map(alerts.filter((alert, i) => causes[i] === alert).map((alert) => [alert, { alert, consequences: [] }]));
-  alerts.forEach((alert, i) => causes[i] !== alert && nested.get(causes[i]).consequences.push(alert));
-  return [...nested.values()];
 }
 
 /** Counts alerts by state, open ones by severity, and unhandled ones in all and by severity ("critical unhandled"). */

@@ -3,6 +3,7 @@
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
+import { sourceUrl } from './alert-text.js';
 import { capitalize, humanize } from './format.js';
 import { cachedGet } from './query-cache.js';
 import { linkTo, route } from './router.js';
@@ -17,11 +18,11 @@ const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"' };
 /** The runbook that was shown last: the text from the server, and its elements. */
 let shown = { markup: null, element: null };
 
-/** The panel. The alert's `runbook_url` takes the place of the file that its rule names. */
+/** The panel. The alert's `runbook_url` takes the place of the file that its rule names. A source that is a link stands above. */
 export function whatToDo(alert) {
   const url = [alert.context?.runbook_url, alert.runbook].find(isWebAddress);
   const links = Object.entries({ runbook_url: null, ...alert.context, ...(url ? { runbook_url: url } : {}) })
-    .filter(([name, value]) => name.endsWith('_url') && value);
+    .filter(([name, value]) => name.endsWith('_url') && value && !(name === 'generator_url' && sourceUrl(alert)));
   return html`<section class="panel pad" aria-labelledby="todo-title"><h2 id="todo-title">What to do</h2>
     ${links.length ? html`<dl class="links">${links.map(([name, value]) => html`
       <dt>${name === 'generator_url' ? 'Source' : capitalize(humanize(name.slice(0, -4)))}</dt><dd>${address(String(value))}</dd>`)}</dl>` : nothing}

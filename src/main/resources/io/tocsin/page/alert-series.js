@@ -2,15 +2,16 @@
  * Finds the series of readings that an alert is about, and its limits, for charts.
  * @module
  */
+import { isExternal } from './alert-text.js';
 import { cachedGet } from './query-cache.js';
 
 const REFRESH_MS = 15_000;
 
-/** The response with all series of the alert's node or cluster in the last hour. */
+/** The response with all series of the alert's node or cluster in the last hour; none for an alert of another system. */
 export function seriesAround(alert) {
   const query = new URLSearchParams({ cluster: alert.cluster, since: '1h' });
   if (alert.node) query.set('node', alert.node);
-  return cachedGet(`/api/v1/series?${query}`, REFRESH_MS);
+  return cachedGet(isExternal(alert) ? null : `/api/v1/series?${query}`, REFRESH_MS);
 }
 
 /** The charts of the windows and totals that an alert rests on, the one with its limit first. */
@@ -27,31 +28,15 @@ export function seriesOfWindow(windows, allSeries) {
 }
 
 /**
- * The series that matches the alert best: by the rules that set its limits, by its name, or by the alert's value. Null if
- * no match is certain.
+ * The series that the alert is about; null if there is none. The server names the alerts of each series. One of an earlier
+ * version does not: then it is the only series on which a rule of the alert has set a limit.
  */
 export function matchingSeries(alert, allSeries) {
-  let best = null;
-  let bestScore = 1;
-  for (const series of allSeries) {
-    const score = matchScore(alert, series);
-    if (score > bestScore) {
-      best = series;
-      bestScore = score;
-    }
-  }
-  return best;
-}
-
-function matchScore(alert, series) {
   const rules = ruleNames(alert);
-  const words = [...Object.values(series.key), ...Object.values(series.labels)].filter(Boolean);
-  const sameRule = series.limits.some((limit) => rules.has(limit.rule));
-  const sameWords = words.filter((word) => alert.subject.includes(word) || alert.alert_type.includes(word)).length;
-  // a value alone proves nothing: many series are at 0 or 100 once
-  if (!sameRule && !sameWords) return 0;
-  const sameValue = typeof alert.value === 'number' && series.points.some(([, value]) => value === alert.value);
-  return (sameRule ? 4 : 0) + (sameValue ? 2 : 0) + sameWords * 0.5;
+  const limited = ({ limits }) => limits.some(({ rule }) => rules.has(rule));
+  const own = allSeries.filter((series) => (series.alert_keys ? series.alert_keys.includes(alert.key) : limited(series)));
+  const narrowed = own.length > 1 ? own.filter(limited) : own;
+  return narrowed.length === 1 ? narrowed[0] : null;
 }
 
 /** The limits to draw: the alert's own, or else those that its rules set for the series. */

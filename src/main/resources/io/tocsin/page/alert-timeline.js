@@ -73,17 +73,25 @@ export function whoKnows(alert, notifications) {
 
 function step(alert, change, sincePrevious, notifications) {
   const word = ICONS[change.kind] === null ? alert.severity : ICONS[change.kind] ?? change.kind;
-  const reminder = change.kind === 'routed' && change.to?.length > 0;
-  const details = reminder ? null : withoutName(change);
+  const { title, who, details } = changeWords(change);
   return html`<li class="step ${toneClass(word)}">
     <span class="step-icon">${icon(word)}</span>
-    <div class="step-head"><span><b>${isRecovery(change) ? 'Recovery' : reminder ? 'Reminder' : TITLES[change.kind] ?? change.kind}</b>${
-    change.by ? ` by ${change.by}` : ''}${change.to?.length ? ` to ${change.to.join(', ')}` : ''}</span>
+    <div class="step-head"><span><b>${title}</b>${who}</span>
       <time datetime=${change.at} title=${CAUSES[change.cause] ?? ''}>${formatTime(change.at, serverNow())}</time>
       ${sincePrevious >= 1000 ? html`<span class="small">+${formatDuration(sincePrevious)}</span>` : nothing}</div>
     ${details ? html`<p>${inLocalTime(details)}</p>` : nothing}
     ${notifications.length ? html`<ul class="deliveries">${notifications.map(delivery)}</ul>` : nothing}
   </li>`;
+}
+
+/** A change in words: its title, by and to whom, and its details if it has any. */
+export function changeWords(change) {
+  const reminder = change.kind === 'routed' && change.to?.length > 0;
+  return {
+    title: isRecovery(change) ? 'Recovery' : reminder ? 'Reminder' : TITLES[change.kind] ?? change.kind,
+    who: `${change.by ? ` by ${change.by}` : ''}${change.to?.length ? ` to ${change.to.join(', ')}` : ''}`,
+    details: reminder ? null : withoutName(change),
+  };
 }
 
 /** Whether a change tells of a recovery action: such a change of receivers is caused by the action or a person. */

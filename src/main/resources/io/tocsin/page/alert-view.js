@@ -7,16 +7,21 @@ import { html, nothing } from './lib/lit-html.js';
 import { acknowledge, canAcknowledge, handsOff, notes, resolve } from './alert-actions.js';
 import { escalateButton } from './alert-escalation.js';
 import { hasCause, isSilenced, startedAt } from './alert-filter.js';
+import { chipsOf, labelLink } from './alert-labels.js';
+import { copyButton } from './alert-markdown.js';
+import { notesOf, notesPanel, previousNote } from './alert-notes.js';
 import { reasons, routing, suppressions } from './alert-reasons.js';
 import { actionButtons, actionError, alertClasses, alertFlags, escalationText, headline, limitText, messageWhenFired, severityLabel } from './alert-row.js';
 import { whatToDo } from './alert-runbook.js';
 import { limitsFor, matchingSeries, seriesAround, seriesOfWindow, windowsOf } from './alert-series.js';
+import { isExternal, rowText, sourceUrl } from './alert-text.js';
 import { isRecovery, timeline, whoKnows } from './alert-timeline.js';
 import { seriesTitle } from './cluster-charts.js';
 import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime } from './format.js';
 import { iconLabel } from './icons.js';
 import { jsonTree } from './json-tree.js';
 import { live } from './live-state.js';
+import { foldProblems } from './problems.js';
 import { cachedGet } from './query-cache.js';
 import { requestRender } from './render.js';
 import { linkTo, listLink, navigate, route } from './router.js';
@@ -44,15 +49,17 @@ export function view() {
   const loading = why.data ? nothing : html`<p class="muted">${loadingText(why)}</p>`;
   return html`<article class="alert-view ${alertClasses(alert)}">
     ${header(alert)}
+    ${previousNote(alert)}
     ${output(alert)}
-    ${charts(alert)}
+    ${isExternal(alert) ? source(alert) : charts(alert)}
     <div class="columns">
       <div class="stack"><section class="panel pad" aria-labelledby="knows-title"><h2 id="knows-title">Who knows</h2>
-        ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${consequences(alert)}</div>
+        ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${consequences(alert)}${notesPanel(alert)}</div>
       ${whatToDo(alert)}
     </div>
     <div class="columns">
-      <section class="panel pad" aria-labelledby="timeline-title"><h2 id="timeline-title">Timeline</h2>
+      <section class="panel pad" aria-labelledby="timeline-title"><div class="title-line"><h2 id="timeline-title">Timeline</h2>
+        ${why.data ? copyButton(alert, why.data, notesOf(alert), consequencesOf(alert)) : nothing}</div>
         ${why.data ? html`${timeline(alert, why.data)}${recoveryStop(alert, why.data.transitions)}` : loading}</section>
       <section class="panel pad" aria-labelledby="reasons-title"><h2 id="reasons-title">${alert.fired_at ? 'Why it fired' : 'Reasons'}</h2>
         ${why.data ? html`${suppressions(why.data.suppressed_by)}${reasons(alert, why.data)}${routing(alert, why.data.routed_by)}` : loading}</section>
@@ -85,9 +92,22 @@ function header(alert) {
       ${messageWhenFired(alert) ? property('When it fired', messageWhenFired(alert)) : nothing}
       ${status(alert)}
     </dl>
+    ${labels(alert)}
     ${actions(alert)}${actionError(alert)}
     ${silencing(alert)}
   </header>`;
+}
+
+function labels(alert) {
+  const chips = chipsOf(alert);
+  return chips.length ? html`<div class="chips">${chips.map(labelLink)}</div>` : nothing;
+}
+
+/** In place of a chart: the data behind an alert of another system is in that system. */
+function source(alert) {
+  const url = sourceUrl(alert);
+  return url ? html`<p class="panel pad source-note">Another system raised this alert and has its data.
+    <a href=${url} target="_blank" rel="noopener noreferrer">Open the graph at ${new URL(url).host} ↗</a></p>` : nothing;
 }
 
 function duration(alert) {
@@ -109,13 +129,18 @@ function output({ context }) {
     <pre class="output">${context.output}</pre></section>` : nothing;
 }
 
-/** The open alerts of which this one is the cause. */
-function consequences({ id }) {
-  const all = [...live.alerts.values()].filter((each) => hasCause(each) && each.suppression.id === id);
+/** The open alerts of which this one is the cause, also through another. */
+function consequencesOf({ id }) {
+  return foldProblems([...live.alerts.values()].filter((each) => hasCause(each) || each.id === id), id)
+    .find(({ cause }) => cause.id === id)?.consequences ?? [];
+}
+
+function consequences(alert) {
+  const all = consequencesOf(alert);
   if (!all.length) return nothing;
   return html`<section class="panel pad" aria-labelledby="consequences-title"><h2 id="consequences-title">Consequences <span class="small">${all.length}</span></h2>
     <ul class="consequences">${all.slice(0, SHOWN_CONSEQUENCES).map((each) => html`
-      <li><a href=${linkTo('alert', each.id)}>${headline(each)}</a> <bdi class="small">${each.node}</bdi></li>`)}
+      <li><a href=${linkTo('alert', each.id)}>${rowText(each).text}</a> <bdi class="small">${rowText(each).nodeEnd ? '' : each.node}</bdi></li>`)}
       ${all.length > SHOWN_CONSEQUENCES ? html`<li class="small">and ${all.length - SHOWN_CONSEQUENCES} more</li>` : nothing}</ul></section>`;
 }
 
@@ -136,7 +161,7 @@ function actions(alert) {
   };
   return html`<form class="ack-form" @input=${write} @submit=${submit}>
     <label class="field grow"><span class="visually-hidden">Note</span>
-      <input name="message" .value=${message} maxlength="4096" autocomplete="off" placeholder="Add a note (optional)"></label>
+      <input name="message" .value=${message} maxlength="4096" autocomplete="off" placeholder="Message with the acknowledgement (optional)"></label>
     <label class="select-field"><span class="visually-hidden">Duration of the acknowledgement</span>
       <select name="duration">${ACK_DURATIONS.map(([value, text]) => html`
         <option value=${value} .selected=${value === duration}>${text}</option>`)}</select></label>

@@ -10,6 +10,7 @@ import { showDialog } from './ui.js';
 const HELP = [
   ['j  k', 'Next or previous alert'],
   ['Enter', 'Open alert'],
+  ['c', 'Show or hide the consequences'],
   ['x', 'Select alert; a, s and r then act on the selection'],
   ['a', 'Acknowledge (one alert: sent after 5 s)'],
   ['u', 'Undo acknowledgement'],
@@ -31,7 +32,8 @@ export function showShortcuts() {
     <h2>Search</h2>
     <p>Words match the message, type, node, cluster and labels. To search a single field, use <code>node:n3</code>,
       <code>cluster:main</code>, <code>type:memory</code>, <code>rule:"node is silent"</code> or <code>by:ann</code>.
-      After <code>:=</code> comes the whole value: <code>cluster:=main</code> does not find <i>main-2</i>.</p>
+      After <code>:=</code> comes the whole value: <code>cluster:=main</code> does not find <i>main-2</i>.
+      For a label, <code>team=db</code> finds the whole value and <code>team:db</code> a part of it.</p>
     <div class="buttons"><button class="button primary" autofocus>Close</button></div>`);
 }
 

@@ -4,14 +4,17 @@
  */
 import { html, nothing, svg } from './lib/lit-html.js';
 import { limitsFor, matchingSeries, seriesAround } from './alert-series.js';
+import { sourceUrl } from './alert-text.js';
 import { formatNumber, formatValue } from './format.js';
 
 const WIDTH = 110;
 const HEIGHT = 34;
 const PADDING = 3;
 
-/** The sparkline of an alert; an empty box of the same size without a matching series. */
+/** The sparkline of an alert; without a series of its own, a box of the same size with the link to its source, if it has one. */
 export function sparkline(alert) {
+  const url = sourceUrl(alert);
+  if (url) return html`<div class="sparkline"><a class="source" href=${url} title=${url} target="_blank" rel="noopener noreferrer">Source ↗</a></div>`;
   const { data } = seriesAround(alert);
   const series = data ? matchingSeries(alert, data.series) : null;
   const points = series?.points.filter(([, value]) => typeof value === 'number') ?? [];

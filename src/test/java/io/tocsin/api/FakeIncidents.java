@@ -48,8 +48,27 @@ public final class FakeIncidents {
         to.answers("/api/v1/diagnostics", ctx -> ctx.request().getParam("alert_id") == null ? diagnostics : ofAlert);
         for (JsonObject alert : alerts()) {
             to.answers("/api/v1/alerts/" + alert.getString("id") + "/why", ctx -> FakeExplanations.of(alert));
+            to.answers("/api/v1/alerts/" + alert.getString("id") + "/notes", ctx -> notes(alert));
             to.answers("/api/v1/alerts/" + alert.getString("id") + "/runbook", FakeIncidents::runbook);
         }
+    }
+
+    /** No notes of its own; the alert about memory has one from the day before. */
+    private JsonObject notes(JsonObject alert) {
+        boolean again = alert.getString("id").equals("a1f09c3b77d2-3");
+        JsonObject previous = new JsonObject()
+                .put("id", "5d41402abc4b")
+                .put("alert_id", "a1f09c3b77d2-2")
+                .put("created_at", in(-89_000))
+                .put("created_by", "bo")
+                .put("verdict", "real")
+                .put("message", "The export job leaks. Restarting it freed 30 %.");
+        return new JsonObject()
+                .put("alert_id", alert.getString("id"))
+                .putNull("verdict")
+                .put("notes", new JsonArray())
+                .put("previous", again ? previous : null)
+                .put("previous_verdict", again ? "real" : null);
     }
 
     /** One runbook for all alerts, which links to a second one. */

@@ -14,4 +14,12 @@ class FleetPageIT extends FleetCases {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Outages extends FleetOutageCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Problems extends FleetProblemCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Notes extends FleetNoteCases {}
 }

@@ -84,15 +84,16 @@ class PageListCases {
     void consequencesStandBelowTheirCauseAndNothingOfAnAcknowledgedOneIsRed() {
         tocsin.send("cluster", new JsonObject().put("cluster", "shop").put("status", "unhealthy"));
         JsonObject cause = FakeIncidents.outage(tocsin, "db-1", List.of("a", "b", "c", "d", "e"));
-        assertThat(page.locator(".fold")).hasText("Show 2 more consequences");
+        assertThat(button("down-1", "unfold")).hasText("5 consequences");
+        assertThat(page.locator(".nested")).hasCount(0);
+        assertThat(row("down-1")).not().containsText("UTC");
+        button("down-1", "unfold").press("Enter");
+        assertThat(page.locator(".nested")).hasCount(5);
         assertThat(row("down-1")).hasAttribute("aria-posinset", "2");
         assertThat(row("after-1")).hasAttribute("aria-posinset", "3");
-        assertThat(row("down-1")).not().containsText("UTC");
-        page.locator(".fold button").press("Enter");
-        assertThat(page.locator(".nested")).hasCount(5);
 
         page.locator("#search").fill("cluster:shop");
-        assertThat(page.locator(".count")).hasText("6");
+        assertThat(page.locator(".count")).hasText("1");
         assertThat((int) page.evaluate(RED)).isPositive();
         tocsin.put(cause.copy().put("state", "acknowledged").put("revision", 3));
         HttpCaller http = new HttpCaller(tocsin.url());
@@ -114,13 +115,17 @@ class PageListCases {
                     .put("stale", true)
                     .put("suppression", new JsonObject().put("kind", "flapping").put("comment", "5 changes")));
         }
+        tocsin.put(fresh("plain", "critical", "the queue is long")
+                .put("node", nodes.get(1))
+                .put("cluster", "wide")
+                .put("labels", JsonObject.of("team", "db", "env", "prod", "queue", "orders-".repeat(9))));
         page.locator("#search").fill("cluster:wide");
         assertThat(page.locator(".alert-row .flag")).hasCount(4);
         for (int width : List.of(390, 901, 1280)) {
             page.setViewportSize(width, Browser.Look.WIDE.height());
             page.evaluate(PageViewCases.TWO_FRAMES);
             assertThat(page.evaluate("""
-                            () => [...document.querySelectorAll('.alert-row :is(.node, .flag, .message, .actions)')].filter(one => {
+                            () => [...document.querySelectorAll('.alert-row :is(.node, .flag, .message, .actions, .chip)')].filter(one => {
                               const [own, row] = [one, one.closest('.alert-row')].map(each => each.getBoundingClientRect());
                               return !own.width || one.scrollWidth > one.clientWidth + 1
                                 || own.right > row.right || own.top < row.top || own.bottom > row.bottom;

@@ -1,7 +1,7 @@
 // The cases of PageFunctionCases. The browser's time zone is Europe/Berlin. Returns [{name, actual, expected}] as JSON.
 async (assets) => {
-  const [filter, format, router, state, row, series, runbook] = await Promise.all(
-    ['alert-filter', 'format', 'router', 'live-state', 'alert-row', 'alert-series', 'alert-runbook'].map((name) => import(`${assets}${name}.js`)));
+  const [filter, format, router, state, row, series, runbook, problems, words] = await Promise.all(
+    ['alert-filter', 'format', 'router', 'live-state', 'alert-row', 'alert-series', 'alert-runbook', 'problems', 'alert-text'].map((name) => import(`${assets}${name}.js`)));
   const cases = [];
   const check = (name, actual, expected) => cases.push({ name, actual: JSON.stringify(actual), expected: JSON.stringify(expected) });
   const alert = (id, fields = {}) => ({
@@ -23,7 +23,8 @@ async (assets) => {
     alert('pending', { state: 'pending', fired_at: null, since: '2026-03-01T12:00:00Z' }),
   ];
   const open = 'critical escalated new old acknowledged silenced consequence';
-  const found = (query) => filter.filterAlerts(alerts, filter.filterFromQuery(new URLSearchParams(query)));
+  const filterOf = (query) => filter.filterFromQuery(new URLSearchParams(query));
+  const found = (query) => alerts.filter(filter.alertMatcher(filterOf(query))).sort(filter.byUrgency);
   for (const [query, expected] of [
     [{}, open],
     [{ state: 'unhandled' }, 'critical escalated new old'],
@@ -33,6 +34,11 @@ async (assets) => {
     [{ q: 'valueOf:x' }, ''],
     [{ q: 'DISK full' }, 'critical'],
     [{ q: 'team=store' }, 'old'],
+    [{ q: 'team:sto' }, 'old'],
+    [{ q: 'team=sto' }, ''],
+    [{ q: 'eam=store' }, ''],
+    [{ q: 'constructor:x' }, ''],
+    [{ q: 'node=N10' }, 'silenced'],
     [{ q: 'http://wiki' }, 'new'],
     [{ q: 'node:n1 type:memory' }, 'escalated old acknowledged silenced'],
     [{ q: 'node:=n1 type:memory' }, 'escalated old acknowledged'],
@@ -40,15 +46,40 @@ async (assets) => {
     [{ q: 'by:ann' }, 'acknowledged'],
     [{ q: filter.exactSearch('node', 'db "1"') }, 'consequence'],
   ]) check(`filter ${JSON.stringify(query)}`, ids(found(query)), expected);
-  const groups = (by) => filter.groupAlerts(found({}), by).map(({ name }) => name);
+  const groups = (by) => problems.groupProblems(found({}).map((cause) => ({ cause, consequences: [] })), by).map(({ name }) => name);
   check('the group of the most urgent alert is the first', groups('node'), ['n1', '', 'n10', 'db "1"']);
   check('the name of a method is no grouping', groups('valueOf'), [null]);
   const counts = filter.countAlerts(alerts);
   check('counts', ['critical', 'critical unhandled', 'warning', 'warning unhandled', 'pending'].map((name) => counts[name]), [2, 1, 5, 3, 1]);
-  const nested = (...all) => filter.nestConsequences(all).map((each) => `${each.alert.id}(${ids(each.consequences)})`).join(' ');
-  check('consequences are below their first cause', nested(alert('c', causedBy('b')), alert('x'), alert('a'), alert('b', causedBy('a'))), 'x() a(c b)');
+  const shown = (all) => all.map((each) => `${each.cause.id}(${ids(each.consequences)})`).join(' ');
+  const nested = (...all) => shown(problems.foldProblems(all));
+  check('consequences are below their first cause', nested(alert('c', causedBy('b')), alert('x'), alert('a'), alert('b', causedBy('a'))), 'a(b c) x()');
   check('a consequence without its cause stands alone', nested(alert('c', causedBy('gone'))), 'c()');
   check('a circle of causes loses no alert', nested(alert('a', causedBy('b')), alert('b', causedBy('a')), alert('c', causedBy('a'))), 'a() b() c()');
+  check('an alert that waits for a pending cause is a problem of its own',
+    nested(alert('a', { state: 'pending' }), alert('b', { suppression: { kind: 'possible_consequence', id: 'a' } })), 'b() a()');
+  const outage = problems.foldProblems([alert('switch'), alert('web', { labels: { team: 'web' }, ...causedBy('switch') }),
+    alert('zdb', { labels: { team: 'db' }, ...causedBy('switch') }), alert('both', { node_labels: [{ team: 'db' }, { team: 'a "b"' }] })]);
+  const search = (q) => shown(problems.filterProblems(outage, filterOf({ q })));
+  check('a consequence finds its problem, and comes first', search('team=db'), 'both() switch(zdb web)');
+  check('a chip finds any value', search(filter.toggleLabelTerm('', 'team', 'a "b"')), 'both()');
+  check('a chip takes only its own word out', filter.toggleLabelTerm('rule:"is high" team:db x', 'team', 'db'), 'rule:"is high" x');
+  check('a cause without the label is grouped by its consequences', problems.groupProblems(outage, 'label.team').map(({ title }) => title), ['team: a "b", db', 'team: db, web']);
+
+  // rows
+  const host = 'db-1.example.org';
+  const external = { alert_type: 'InstanceDown', sent: {} };
+  for (const [message, expected, fields] of [
+    [`${host} is down: nothing heard, ${host}:9100 cannot be reached`, `${host} is down: nothing heard, port 9100 cannot be reached`],
+    [`node fails: http://${host}:9100/metrics: AnnotatedNoRouteToHostException: No route to host: ${host}/10.0.0.7:9100`, 'node fails: /metrics: No route to host'],
+    [`site fails: https://${host}/: status 503`, 'site fails: status 503'],
+    [`${host} cannot reach ${host}.backup or my-${host}`, `${host} cannot reach ${host}.backup or my-${host}`],
+    [`Instance ${host}:9100 down: ${host}:9100 of job node has been down`, `InstanceDown: Instance ${host}:9100 down`, external],
+    [`Host is down (instance ${host}:9100): VALUE = 0 LABELS = map[job:node]`, 'InstanceDown: Host is down', external],
+    ['up{job="node", team="db"} is 0', 'InstanceDown: up is 0', external],
+  ]) check(`row of ${message}`, words.rowText(alert('a', { node: host, message, ...fields })).text, expected);
+  check('only a web address is a source', ['https://p/graph?g0.expr=up', 'HTTP://p', 'javascript:x()', ' javascript:x()//http://p', 'data:text/html,x', '/graph', 7]
+    .map((url) => words.sourceUrl({ context: { generator_url: url } })), ['https://p/graph?g0.expr=up', 'http://p/', null, null, null, null, null]);
 
   // format
   const now = Date.parse('2026-03-29T12:00:00Z');
@@ -85,9 +116,9 @@ async (assets) => {
   check('a new filter is no new view', opened, ['now', 'alert', 'cluster', 'rules', 'now']);
 
   // series and runbooks
-  const one = (name, rule) => ({ key: { name }, labels: {}, points: [[1, 100]], limits: [{ rule }] });
-  check('a series matches by rule or name, not by value alone', [one('cpu', 'cpu'), one('memory', 'cpu'), one('cpu', 'memory is high')]
-    .map((each) => series.matchingSeries(alert('a', { value: 100 }), [each]) !== null), [false, true, true]);
+  const one = (rule, keys) => ({ key: { name: 'memory' }, labels: {}, points: [[1, 100]], limits: [{ rule }], alert_keys: keys });
+  check('a series matches if it names the alert; of an earlier version, by its rule', [one('cpu', ['a']), one('memory is high', ['b']), one('memory is high'), one('cpu')]
+    .map((each) => series.matchingSeries(alert('a', { key: 'a', value: 100 }), [each]) !== null), [true, false, true, false]);
   const built = (markup) => runbook.runbookElement(markup).innerHTML;
   const markdown = '<ol start="2"><li><code>a &lt;b&gt; &amp;amp;</code><br><a href="#/alerts/a?runbook=b.md&amp;c">b</a></li></ol><p>end</p>';
   check('a runbook keeps its structure', built(markdown.replace('<br>', '<br />')), markdown);

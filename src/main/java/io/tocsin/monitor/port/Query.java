@@ -52,6 +52,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
         return of(JsonArray.class, "receivers");
     }
 
+    /** {@code [{id, to}]} of all open alerts: the receivers, people and rotas that each has reached or reaches next. */
+    public static Query<JsonArray> recipients() {
+        return of(JsonArray.class, "recipients");
+    }
+
     /** {@code [{id, acknowledged, since, receivers}]} of the open alerts of an incident. */
     public static Query<JsonArray> incident(String id) {
         return of(JsonArray.class, "incident").with("incident_id", id);

@@ -55,6 +55,7 @@ public final class LaneQueries {
             case "silenced" -> SilencedAlerts.of(monitors.values(), query);
             case "figures" -> PresentFigures.of(monitors, query);
             case "receivers" -> PresentFigures.receivers(monitors.values());
+            case "recipients" -> RoutingReasons.recipients(monitors.values());
             case "facts" -> monitor == null ? null : PresentFigures.facts(monitor, query.getString("alert_id"));
             case "health" -> monitor == null ? null : health(monitor);
             case "suppressed" -> monitor == null ? null : SuppressionReasons.of(monitor, query.getString("alert_id"));

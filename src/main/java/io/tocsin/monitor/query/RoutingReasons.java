@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +50,24 @@ final class RoutingReasons {
                 reason("route", to, rule, monitor).put("delayed_until", Objects.toString(delayed.get(rule), null))));
         escalations.forEach((rule, to) -> reasons.add(reason("escalation", to, rule, monitor)));
         return new JsonArray(reasons);
+    }
+
+    /** {@code [{id, to}]}: for each open alert, the names that it has reached, is routed to, or escalates to next. */
+    static JsonArray recipients(Collection<ClusterMonitor> monitors) {
+        JsonArray all = new JsonArray();
+        for (ClusterMonitor monitor : monitors) {
+            for (Life life : monitor.registry().openLives()) {
+                String id = life.alert().id();
+                Set<String> to = new TreeSet<>(life.tracking().heard());
+                to.addAll(life.tracking().escalatedTo());
+                monitor.session().concluded().eachRoute(id, (route, rule) -> to.add(route.receiver()));
+                if (life.alert().nextEscalationAt() != null) {
+                    monitor.registry().nextEscalations(id, monitor.now()).keySet().forEach(next -> to.addAll(next.to()));
+                }
+                all.add(new JsonObject().put("id", id).put("to", new JsonArray(List.copyOf(to))));
+            }
+        }
+        return all;
     }
 
     private static void add(Map<String, Set<String>> byRule, String rule, List<String> names) {

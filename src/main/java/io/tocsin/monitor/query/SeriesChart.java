@@ -1,5 +1,6 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.model.AlertKey;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Metric;
@@ -15,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The figures of one series over the last hour, one slot for each sample, and the limits of the rules that found it at
@@ -22,8 +24,13 @@ import java.util.TreeMap;
  */
 final class SeriesChart {
     private static final int MAX_LIMITS = 8;
+    private static final int MAX_ALERTS = 8;
 
     private final Map<String, JsonObject> limits = new TreeMap<>();
+
+    /** The keys of the alerts that are or were about this series, the latest last. */
+    private List<AlertKey> alerts = List.of();
+
     private final ChartFigures figures;
     private final String keyHash;
     private Reading latest;
@@ -38,11 +45,11 @@ final class SeriesChart {
     }
 
     /**
-     * The position of the chart in the order of pages: series with limits come first, since those are at fault. Uses a
+     * The position of the chart in the order of pages: series with limits or alerts come first, since those are at fault. Uses a
      * hash of the key, which may be too long for a URL.
      */
     String cursor() {
-        return (limits.isEmpty() ? "1" : "0") + keyHash;
+        return (limits.isEmpty() && alerts.isEmpty() ? "1" : "0") + keyHash;
     }
 
     private static String hash(String key) {
@@ -102,6 +109,13 @@ final class SeriesChart {
         }
     }
 
+    void addAlert(AlertKey key) {
+        if (!alerts.contains(key)) {
+            alerts = Stream.concat(alerts.stream().skip(alerts.size() < MAX_ALERTS ? 0 : 1), Stream.of(key))
+                    .toList();
+        }
+    }
+
     /** The limit of a finding as JSON. */
     static JsonObject limit(Standing standing) {
         return new JsonObject()
@@ -138,11 +152,11 @@ final class SeriesChart {
     }
 
     Snapshot snapshot() {
-        return new Snapshot(latest, figures.copy(), limits.values().toArray(JsonObject[]::new));
+        return new Snapshot(latest, figures.copy(), limits.values().toArray(JsonObject[]::new), alerts);
     }
 
     /** An immutable copy of a chart. */
-    record Snapshot(Reading latest, double[] figures, JsonObject[] limits) {
+    record Snapshot(Reading latest, double[] figures, JsonObject[] limits, List<AlertKey> alerts) {
         /** The chart as JSON, with the arguments of {@link #points}. */
         JsonObject json(long[] times, long oldest, long sample) {
             return new JsonObject()
@@ -152,7 +166,8 @@ final class SeriesChart {
                     .put("labels", new TreeMap<String, Object>(latest.labels()))
                     .put("unit", unit(latest))
                     .put("points", points(figures, times, oldest, sample))
-                    .put("limits", new JsonArray(List.of(limits)));
+                    .put("limits", new JsonArray(List.of(limits)))
+.put("alert_keys", new JsonArray(alerts.stream().map(AlertKey::toString).toList()));
         }
     }
 

@@ -2,7 +2,9 @@ package io.tocsin.monitor.query;
 
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.model.Alert;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Reading;
+import io.tocsin.model.Trend;
 import io.tocsin.model.Standing;
 import io.tocsin.monitor.ClusterMonitor;
 import io.vertx.core.json.JsonArray;
@@ -12,7 +14,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -132,8 +136,39 @@ final class SeriesCharts {
                 if (standing.finding().limit() != null && standing.finding().value() != null) {
                     standing.facts().forEach(fact -> addLimit(standing, fact));
                 }
+                for (String key : seriesOf(standing)) {
+                    if (charts.containsKey(key)) {
+                        charts.get(key).addAlert(alert.key());
+                    }
+                }
             }
         }
+    }
+
+    /**
+     * The keys of the series that a finding is about: those whose figure is its value, else the only one that its rule matched.
+     * The figure of a health check is its duration, which says nothing about why it fails.
+     */
+    private static List<String> seriesOf(Standing standing) {
+        Double value = standing.finding().value();
+        Set<String> withValue = new HashSet<>();
+        Set<String> matched = new HashSet<>();
+        for (Object fact : standing.facts()) {
+            if (fact instanceof Trend trend) {
+                matched.add(trend.key());
+                if (value != null && trend.value() == value) {
+                    withValue.add(trend.key());
+                }
+            } else if (fact instanceof Reading reading && SeriesChart.hasFigure(reading)) {
+                if (!(reading instanceof HealthCheck)) {
+                    matched.add(reading.key());
+                }
+                if (value != null && reading.figure() == value) {
+                    withValue.add(reading.key());
+                }
+            }
+        }
+        return List.copyOf(withValue.isEmpty() && matched.size() == 1 ? matched : withValue);
     }
 
     /** A rule may match several series; its limit belongs to the one whose figure is the finding's value. */

@@ -48,6 +48,17 @@ class SeriesChartsTest extends SharedRulesFixture {
     }
 
     @Test
+    void onlyTheSeriesThatAnAlertIsAboutNamesIt() {
+        fixture.put(0, memory("n1", 0, 97));
+        fixture.put(0, memory("n2", 0, 20));
+        charts.sample(fixture.monitor(), MonitorFixture.at(1));
+
+        assertThat(page("").getJsonArray("series").stream().map(JsonObject.class::cast))
+                .extracting(one -> one.getString("node") + " " + one.getJsonArray("alert_keys"))
+                .containsExactly("n1 [\"default/memory_usage/n1\"]", "n2 []");
+    }
+
+    @Test
     void readingsThatArriveLateAreDrawnAtTheirTime() {
         fixture.put(0, memory("n1", 0, 10));
         charts.sample(fixture.monitor(), MonitorFixture.at(0));

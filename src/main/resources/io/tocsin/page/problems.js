@@ -1,0 +1,72 @@
+/**
+ * Folds alerts into problems, and filters and groups those: pure functions. A problem is an alert with its consequences.
+ * @module
+ */
+import { alertMatcher, byUrgency, hasCause, labelValues } from './alert-filter.js';
+
+/** The beginning of a grouping by a label: "label.team". */
+export const LABEL_GROUPING = 'label.';
+
+const GROUPINGS = { __proto__: null, cluster: 'cluster', node: 'node', type: 'alert_type' };
+
+/**
+ * Puts consequences with their cause, also those of a consequence. One whose cause is pending or not among the alerts is a
+ * problem of its own, as nothing else in the list would stand for it.
+ * @param {object[]} alerts
+ * @param {?string} root the id of an alert that counts as a cause even if it is a consequence
+ * @returns {{cause: object, consequences: object[]}[]} both in the order of urgency
+ */
+export function foldProblems(alerts, root = null) {
+  const causes = new Map(alerts.filter(({ state }) => state !== 'pending').map((alert) => [alert.id, alert]));
+  const causeOf = (alert) => alert.id !== root && hasCause(alert) && causes.get(alert.suppression.id);
+  const firstCause = (alert) => {
+    const chain = new Set();
+    let at = alert;
+    for (; causeOf(at); at = causeOf(at)) {
+      // between two events of the stream, two alerts may each be the cause of the other
+      if (chain.has(at)) return alert;
+      chain.add(at);
+    }
+    return at;
+  };
+  const sorted = [...alerts].sort(byUrgency);
+  const firsts = sorted.map(firstCause);
+  const problems = new Map(sorted.filter((alert, i) => firsts[i] === alert).map((cause) => [cause, { cause, consequences: [] }]));
+  sorted.forEach((alert, i) => firsts[i] !== alert && problems.get(firsts[i]).consequences.push(alert));
+  return [...problems.values()];
+}
+
+/**
+ * The problems whose cause or any consequence matches a filter. If only consequences do, `matching` is their number, and
+ * they come first.
+ * @param {(alert: object) => boolean} also a further condition
+ */
+export function filterProblems(problems, filter, also = () => true) {
+  const matcher = alertMatcher(filter);
+  const matches = (alert) => matcher(alert) && also(alert);
+  return problems.flatMap((problem) => {
+    if (matches(problem.cause)) return [problem];
+    const found = new Set(problem.consequences.filter(matches));
+    return found.size ? [{ cause: problem.cause, consequences: [...new Set([...found, ...problem.consequences])], matching: found.size }] : [];
+  });
+}
+
+/**
+ * Groups sorted problems by a field or label of their cause; the group of the most urgent one comes first. If the cause
+ * lacks the label, the values of its consequences count.
+ * @returns {{name: string|null, title: string, problems: object[]}[]} a single group without a name if there is no grouping
+ */
+export function groupProblems(problems, grouping) {
+  const label = grouping.startsWith(LABEL_GROUPING) ? grouping.slice(LABEL_GROUPING.length) : null;
+  const field = GROUPINGS[grouping];
+  if (!label && !field) return [{ name: null, title: '', problems }];
+  const values = (alerts) => [...new Set(alerts.flatMap((alert) => labelValues(alert, label)))].sort().join(', ');
+  const groups = new Map();
+  for (const problem of problems) {
+    const name = label ? values([problem.cause]) || values(problem.consequences) : problem.cause[field] ?? '';
+    const title = label ? (name ? `${label}: ${name}` : `No ${label}`) : name || 'Cluster-wide';
+    if (!groups.has(name)) groups.set(name, { name, title, problems: [] });
+    groups.get(name).problems.push(problem);
+  }
+  return [...groups.values()];
+}
