@@ -255,7 +255,7 @@ class ArchitectureTest {
     @CsvSource(delimiter = '|', textBlock = """
             notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore DocumentKind DocumentStore SharedDocuments DeliveryPlan OutageMessage History Store StoreException | it delivers what was decided and records how it went
             notify | monitor.plan |                                      | it plans no notification
-            api    | store | History Diagnostics AlertStatistics StoreException AuditLog RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
+            api    | store | History Diagnostics AlertStatistics StoreException AuditLog Note NoteStore RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
             api    | silence | MatcherSet                                   | it filters alerts as silences do
             cli.backup | store | StoreFiles StoreSettings StoreException | it moves the files of a database and never reads them
             monitor.scenario | store | Transaction ClusterSnapshot       | a scenario keeps nothing on disk

@@ -93,7 +93,8 @@ final class WhyRoutes {
         Responses.send(
                 ctx,
                 queries.ask(Query.recipients())
-                        .compose(all -> reads.read(() -> JsonObject.of("alerts", all).toBuffer())));
+                        .compose(all ->
+                                reads.read(() -> JsonObject.of("alerts", all).toBuffer())));
     }
 
     private void whyNot(RoutingContext ctx) {

@@ -29,11 +29,17 @@ class FleetNoteCases extends FleetCases {
     /** Starts or ends the alert of this test; returns its id. */
     private String report(boolean firing) {
         JsonObject alert = JsonObject.of(
-                "labels", JsonObject.of("alertname", "BackupSlow", "job", test, "severity", "info", "env", "test"),
-                "annotations", JsonObject.of("summary", "The backup is slow"),
-                "generatorURL", "javascript:alert(1)",
-                "endsAt", firing ? "2120-01-01T00:00:00Z" : "2020-01-01T00:00:00Z");
-        assertThat(fleet.call("POST", "/api/v2/alerts", JsonArray.of(alert).encode()).status()).isEqualTo(200);
+                "labels",
+                JsonObject.of("alertname", "BackupSlow", "job", test, "severity", "info", "env", "test"),
+                "annotations",
+                JsonObject.of("summary", "The backup is slow"),
+                "generatorURL",
+                "javascript:alert(1)",
+                "endsAt",
+                firing ? "2120-01-01T00:00:00Z" : "2020-01-01T00:00:00Z");
+        assertThat(fleet.call("POST", "/api/v2/alerts", JsonArray.of(alert).encode())
+                        .status())
+                .isEqualTo(200);
         List<JsonObject> open = await().until(
                         () -> fleet.alerts("alert_type=BackupSlow&state=firing"), found -> found.isEmpty() != firing);
         return firing ? open.get(0).getString("id") : null;
@@ -64,9 +70,12 @@ class FleetNoteCases extends FleetCases {
             page.locator("[data-act=copy]").press("Enter");
             assertThat(page.getByText("Copied")).isVisible();
             String markdown = (String) page.evaluate("navigator.clipboard.readText()");
-            assertThat(HtmlRenderer.builder().build().render(Parser.builder().build().parse(markdown)))
+            assertThat(HtmlRenderer.builder()
+                            .build()
+                            .render(Parser.builder().build().parse(markdown)))
                     .contains("<h2>BackupSlow: The backup is slow</h2>", "<strong>Verdict:</strong> noise")
-                    .containsSubsequence("<strong>Fired</strong>", "<strong>Resolved</strong>", "<strong>Note</strong> by ann")
+                    .containsSubsequence(
+                            "<strong>Fired</strong>", "<strong>Resolved</strong>", "<strong>Note</strong> by ann")
                     .contains("&lt;img src=x onerror=alert(1)&gt; **bold** [a](javascript:b)<br />\n# 1. the backup")
                     .doesNotContain("<img", "<a ", "<h1");
         }
@@ -88,7 +97,8 @@ class FleetNoteCases extends FleetCases {
             Locator field = page.locator(".note-form textarea");
             field.fill("x".repeat(4097));
             page.locator("[data-act=real]").click();
-            assertThat(page.locator(".alert-notes [role=alert]")).containsText("4097 characters; allowed: at most 4096");
+            assertThat(page.locator(".alert-notes [role=alert]"))
+                    .containsText("4097 characters; allowed: at most 4096");
             assertThat(field).hasValue("x".repeat(4097));
 
             field.fill("The tape library was offline.");
@@ -99,8 +109,10 @@ class FleetNoteCases extends FleetCases {
             page.evaluate("Object.defineProperty(navigator, 'clipboard', {value: undefined}) && 0");
             page.locator("[data-act=copy]").click();
             assertThat(page.locator("dialog textarea")).isFocused();
-            assertThat((String) page.evaluate(
-                            "(({value, selectionStart, selectionEnd}) => value.slice(selectionStart, selectionEnd))(document.activeElement)"))
+            assertThat(
+                            (String)
+                                    page.evaluate(
+                                            "(({value, selectionStart, selectionEnd}) => value.slice(selectionStart, selectionEnd))(document.activeElement)"))
                     .startsWith("## BackupSlow")
                     .contains("> The tape library was offline.");
             page.keyboard().press("Escape");

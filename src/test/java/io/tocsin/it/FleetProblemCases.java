@@ -36,7 +36,8 @@ class FleetProblemCases extends FleetCases {
             }
             for (int i = 0; i < 3; i++) {
                 page.keyboard().press("c");
-                assertThat(page.locator("[data-act=unfold][aria-expanded=true]")).hasCount(i + 1);
+                assertThat(page.locator("[data-act=unfold][aria-expanded=true]"))
+                        .hasCount(i + 1);
                 page.keyboard().press("k");
             }
             // the list draws only what is on the screen
@@ -102,11 +103,15 @@ class FleetProblemCases extends FleetCases {
 
     @Test
     void alertOfPrometheusLinksToItsGraphAndNoOutageShowsTheDurationOfAScrape() {
-        JsonObject errors = fleet.alerts("alert_type=HighErrorRate&state=firing").get(0);
+        JsonObject errors =
+                fleet.alerts("alert_type=HighErrorRate&state=firing").get(0);
         String source = errors.getJsonObject("context").getString("generator_url");
-        assertThat(fleet.call("GET", "/api/v1/series?cluster=default&type=health_check", "").json().getJsonArray("series"))
+        assertThat(fleet.call("GET", "/api/v1/series?cluster=default&type=health_check", "")
+                        .json()
+                        .getJsonArray("series"))
                 .isNotEmpty()
-                .allSatisfy(one -> assertThat(((JsonObject) one).getJsonArray("alert_keys")).isEmpty());
+                .allSatisfy(one -> assertThat(((JsonObject) one).getJsonArray("alert_keys"))
+                        .isEmpty());
         try (Browser.Tab tab = open("now")) {
             Page page = tab.page();
             assertThat(row(page, "HighErrorRate").locator("a.source")).hasAttribute("href", source);

@@ -8,8 +8,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,7 +62,10 @@ final class RoutingReasons {
                 to.addAll(life.tracking().escalatedTo());
                 monitor.session().concluded().eachRoute(id, (route, rule) -> to.add(route.receiver()));
                 if (life.alert().nextEscalationAt() != null) {
-                    monitor.registry().nextEscalations(id, monitor.now()).keySet().forEach(next -> to.addAll(next.to()));
+                    monitor.registry()
+                            .nextEscalations(id, monitor.now())
+                            .keySet()
+                            .forEach(next -> to.addAll(next.to()));
                 }
                 all.add(new JsonObject().put("id", id).put("to", new JsonArray(List.copyOf(to))));
             }

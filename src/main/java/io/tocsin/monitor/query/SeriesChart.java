@@ -167,7 +167,10 @@ final class SeriesChart {
                     .put("unit", unit(latest))
                     .put("points", points(figures, times, oldest, sample))
                     .put("limits", new JsonArray(List.of(limits)))
-.put("alert_keys", new JsonArray(alerts.stream().map(AlertKey::toString).toList()));
+                    .put(
+                            "alert_keys",
+                            new JsonArray(
+                                    alerts.stream().map(AlertKey::toString).toList()));
         }
     }
 
