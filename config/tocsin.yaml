@@ -137,6 +137,13 @@ proxy:
                                 # subdomains, addresses, networks, each with :port if it
                                 # is for one port; or "*"
 
+# The weekly report, which says who was woken and which alert to fix first; see docs/guides/weekly-report.md. Needs no
+# restart.
+report:
+  # to: [slack]                 # the receivers that get it on Monday; without any, it is   TOCSIN__REPORT__TO
+                                # not sent
+  # at: "09:30"                 # when it is sent, in time_zone; default: "08:00"           TOCSIN__REPORT__AT
+
 # A heartbeat for an external monitor, which notifies you when it stops. It is sent while readings pass all the way
 # through Tocsin, by one member at a time. Needs no restart.
 watchdog:

@@ -60,6 +60,8 @@ import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.process.MetricCatalogue;
 import io.tocsin.platform.process.ProcessMetrics;
 import io.tocsin.recover.RecoveryPart;
+import io.tocsin.report.ReportPart;
+import io.tocsin.report.Reports;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentKind;
 import io.tocsin.store.LeaseHolder;
@@ -118,6 +120,7 @@ public final class Appliance implements AutoCloseable {
     private AnswerLinks answerLinks;
     private Deployments http;
     private ApiVerticle api;
+    private Reports reports;
     private NotifyPart notifiers;
     private RemovedReceivers removedReceivers;
     private MonitorPart monitor;
@@ -189,6 +192,7 @@ public final class Appliance implements AutoCloseable {
         startNotifiers(routes);
         start(new RecoveryPart(vertx, ports.monitor().commands().caller(), clock, registry), PartSettings::recovery);
         startMonitorAndOnCall();
+        start(reportPart(), Settings::report);
         startMemberStatus();
         startReload();
         start(collectors(routes), PartSettings::collectors);
@@ -286,6 +290,8 @@ public final class Appliance implements AutoCloseable {
         Supplier<List<String>> receivers = () -> reconfiguration.inForce().receiversWithoutWays().stream()
                 .map(ReceiverSettings::name)
                 .toList();
+        reports = new Reports(
+                vertx, store, onCall, () -> reconfiguration.inForce().report().zone(), clock::instant);
         api = new ApiVerticle(
                         settings.http(),
                         routes,
@@ -295,6 +301,7 @@ public final class Appliance implements AutoCloseable {
                 .through(() -> reconfiguration.inForce().proxies())
                 .answerTo(answerLinks, store.usedLinks())
                 .notes(store.notes())
+                .reports(reports)
                 .runbooks(Runbooks.beside(settings.rules().path()))
                 .startClosed();
         http.deploy(api);
@@ -382,6 +389,17 @@ public final class Appliance implements AutoCloseable {
     private void openApi() throws StartFailure {
         Deployments.await(api.open(), "http");
         vertx.eventBus().publish(Address.AUDIT, StartupBanner.auditEntry(rules), Address.LOCAL);
+    }
+
+    private ReportPart reportPart() {
+        return new ReportPart(
+                vertx,
+                reports,
+                store,
+                onCall,
+                ports.onCall().testMessages(),
+                () -> members.ownership().owns(Membership.CLUSTER),
+                clock);
     }
 
     private WatchdogPart watchdog() {

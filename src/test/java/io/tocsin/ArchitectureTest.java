@@ -62,6 +62,7 @@ class ArchitectureTest {
             "cli",
             "config",
             "api",
+            "report",
             "notify",
             "collect",
             "recover",
@@ -116,6 +117,7 @@ class ArchitectureTest {
             api        | io.vertx.. io.micrometer.. com.fasterxml.jackson.. io.netty.handler.codec.. io.netty.handler.ipfilter io.netty.util at.favre.lib.. org.commonmark..
             notify     | io.vertx.. io.micrometer.. com.fasterxml.jackson.. ch.qos.logback.. com.samskivert.mustache javax.crypto..
             collect    | io.vertx.. io.micrometer.. com.fasterxml.jackson.. oshi.. javax.naming.. com.google.protobuf.. io.netty.buffer io.netty.handler.codec io.netty.handler.codec.compression
+            report     | io.vertx.core..
             recover    | io.vertx.. io.micrometer..
             monitor    | io.vertx.core.. io.micrometer.. org.HdrHistogram..
             record     | io.vertx.core.. io.micrometer..
@@ -253,7 +255,7 @@ class ArchitectureTest {
     /** Packages of which only some types may be used. */
     @ParameterizedTest(name = "{0} sees of {1} only {2}")
     @CsvSource(delimiter = '|', textBlock = """
-            notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore DocumentKind DocumentStore SharedDocuments DeliveryPlan OutageMessage History Store StoreException | it delivers what was decided and records how it went
+            notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore MessageLog SentMessage DocumentKind DocumentStore SharedDocuments DeliveryPlan OutageMessage History Store StoreException | it delivers what was decided and records how it went
             notify | monitor.plan |                                      | it plans no notification
             api    | store | History Diagnostics AlertStatistics StoreException AuditLog Note NoteStore RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
             api    | silence | MatcherSet                                   | it filters alerts as silences do

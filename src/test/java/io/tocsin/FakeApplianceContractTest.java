@@ -28,6 +28,8 @@ class FakeApplianceContractTest {
         ASKED.put("/api/v1/clusters/{cluster}/nodes", "/api/v1/clusters/orders/nodes");
         ASKED.put("/api/v1/clusters/{cluster}/history", "/api/v1/clusters/orders/history");
         ASKED.put("/api/v1/series", "/api/v1/series?cluster=orders");
+        ASKED.put("/api/v1/problems", "/api/v1/problems");
+        ASKED.put("/api/v1/report", "/api/v1/report");
         ASKED.put("/api/v1/stats", "/api/v1/stats");
         ASKED.put("/api/v1/rules", "/api/v1/rules");
         ASKED.put("/api/v1/rules/{rule}", "/api/v1/rules/memory%20is%20at%2095%20percent%20or%20more");

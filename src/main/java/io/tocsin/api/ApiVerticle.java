@@ -10,6 +10,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.report.Reports;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
@@ -49,6 +50,7 @@ public final class ApiVerticle extends VerticleBase {
     private AnswerLinks links;
     private RecordStore<UsedLink> usedLinks;
     private NoteStore notes;
+    private Reports reports;
     private Runbooks runbooks = Runbooks.SHIPPED;
     private HttpSecurity security;
     private BlockingReads reads;
@@ -89,6 +91,12 @@ public final class ApiVerticle extends VerticleBase {
     public ApiVerticle answerTo(AnswerLinks made, RecordStore<UsedLink> used) {
         links = made;
         usedLinks = used;
+        return this;
+    }
+
+    /** Serves past problems and reports from this source. */
+    public ApiVerticle reports(Reports source) {
+        reports = source;
         return this;
     }
 
@@ -222,6 +230,7 @@ public final class ApiVerticle extends VerticleBase {
                         ports.monitor().members().caller(),
                         ports.targets().caller())
                 .routes());
+        routes.add(new ReportRoutes(reports).routes());
         routes.add(new StatisticsRoutes(reads, sources.history(), sources.clock()).routes());
         routes.add(new RuleRoutes(
                         ports.rules(), ports.monitor().queries().caller(), reads, sources.history(), this::reloadAccess)

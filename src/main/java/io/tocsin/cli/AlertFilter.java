@@ -73,6 +73,13 @@ final class AlertFilter {
         return query(selectedStates(), String.join(",", checked("--severity", severities, Severity.values())));
     }
 
+    /** The same with all states unless some are given. */
+    String queryOfAnyState() {
+        return query(
+                states.isEmpty() ? List.of() : selectedStates(),
+                String.join(",", checked("--severity", severities, Severity.values())));
+    }
+
     /** Whether any of the options is given. */
     boolean isSet() {
         return !states.isEmpty() || !severities.isEmpty() || cluster != null || node != null || type != null;

@@ -13,13 +13,23 @@ import picocli.CommandLine.Option;
         name = "alerts",
         description = {
             "List alerts, newest first.",
-            "Lists open alerts unless --state is given. Exits with 1 if there are none."
+            "Lists open alerts unless --state is given. Exits with 1 if there are none.",
+            "With --since, lists the problems of a period, each with its consequences."
         })
 final class AlertsCommand extends RemoteCommand {
     private static final int MAX_LIMIT = 100_000;
 
     @Mixin
     private AlertFilter filter;
+
+    @Mixin
+    private PeriodOptions period;
+
+    @Option(
+            names = "--search",
+            paramLabel = "TEXT",
+            description = "With --since: only problems with these words or labels, such as \"disk team=db\".")
+    private String search;
 
     @Option(
             names = "--limit",
@@ -32,6 +42,13 @@ final class AlertsCommand extends RemoteCommand {
     int run() {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw Exit.failure("--limit " + limit + ": expected 1 to " + MAX_LIMIT);
+        }
+        if (period.isSet()) {
+            String words = search == null ? "" : "&q=" + ApiClient.encode(search);
+            return PastProblems.list(api(), reply, period.query(null), filter.queryOfAnyState() + words, limit);
+        }
+        if (search != null) {
+            throw Exit.failure("--search: needs --since, such as --since 7d");
         }
         List<JsonNode> alerts = ApiOption.alerts(api(), filter.query(), limit);
         Long total = alerts.size() < limit || output.quiet()

@@ -99,6 +99,7 @@ public final class Cli {
         all.put("hands-off", () -> new HandsOffCommand());
         all.put("why", () -> new WhyCommand());
         all.put("why-not", () -> new WhyNotCommand());
+        all.put("report", () -> new ReportCommand());
         all.put("status", () -> new StatusCommand());
         all.put("reload", () -> new ReloadCommand());
         all.put("watch", () -> new WatchCommand());

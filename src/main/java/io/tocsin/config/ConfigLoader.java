@@ -32,6 +32,7 @@ import io.tocsin.platform.settings.SettingPlace;
 import io.tocsin.platform.settings.SettingProblem;
 import io.tocsin.platform.settings.YamlNode;
 import io.tocsin.recover.RecoveryReader;
+import io.tocsin.report.ReportSettings;
 import io.tocsin.silence.MaintenanceReader;
 import io.tocsin.store.StoreReader;
 import io.tocsin.store.StoreSettings;
@@ -45,6 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -301,7 +303,17 @@ public final class ConfigLoader {
                 root.entries("recovery", RecoveryReader::read),
                 SourcesReader.read(collect, ExportersReader.read(root, report), Kinds.DISCOVERIES),
                 onCall,
-                List.of());
+                List.of(),
+                ConfigOrigin.NONE,
+                ReportSettings.read(
+                        root.section("report"), readerZone, receiversReader.names(), keepingIncidents(receivers)));
+    }
+
+    private static Set<String> keepingIncidents(List<ReceiverSettings> receivers) {
+        return receivers.stream()
+                .filter(ReceiverSettings::keepsIncidents)
+                .map(ReceiverSettings::name)
+                .collect(Collectors.toSet());
     }
 
     private RulesSettings rules(ConfigSection section) {

@@ -17,6 +17,7 @@ import io.tocsin.notify.watchdog.WatchdogSettings;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.record.RecordingSettings;
 import io.tocsin.recover.RecoverySettings;
+import io.tocsin.report.ReportSettings;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.store.StoreSettings;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import java.util.List;
  * @param onCall the names that rules can route to beside those of receivers
  * @param mistakes the mistakes of the configuration that did not prevent the start, a line each
  * @param origin what they were read from
+ * @param report the weekly report, and the time zone of periods
  */
 public record Settings(
         HttpSettings http,
@@ -53,7 +55,8 @@ public record Settings(
         SourceSettings sources,
         OnCallSettings onCall,
         List<String> mistakes,
-        ConfigOrigin origin) {
+        ConfigOrigin origin,
+        ReportSettings report) {
     public Settings {
         maintenance = List.copyOf(maintenance);
         recovery = List.copyOf(recovery);
@@ -61,6 +64,52 @@ public record Settings(
         probes = List.copyOf(probes);
         receivers = List.copyOf(receivers);
         clusters = List.copyOf(clusters);
+    }
+
+    /** Without a weekly report. */
+    public Settings(
+            HttpSettings http,
+            RulesSettings rules,
+            StoreSettings store,
+            HazelcastSettings hazelcast,
+            TelemetrySettings telemetry,
+            HostSettings host,
+            HttpIntakeSettings httpIntake,
+            BusIntakeSettings busIntake,
+            List<ProbeSettings> probes,
+            List<ReceiverSettings> receivers,
+            List<Topology> clusters,
+            WatchdogSettings watchdog,
+            boolean rehearse,
+            ProxySettings proxies,
+            List<MaintenanceSettings> maintenance,
+            List<RecoverySettings> recovery,
+            SourceSettings sources,
+            OnCallSettings onCall,
+            List<String> mistakes,
+            ConfigOrigin origin) {
+        this(
+                http,
+                rules,
+                store,
+                hazelcast,
+                telemetry,
+                host,
+                httpIntake,
+                busIntake,
+                probes,
+                receivers,
+                clusters,
+                watchdog,
+                rehearse,
+                proxies,
+                maintenance,
+                recovery,
+                sources,
+                onCall,
+                mistakes,
+                origin,
+                ReportSettings.DEFAULT);
     }
 
     /** Settings that cannot be reloaded. */
@@ -180,7 +229,8 @@ public record Settings(
                 sources,
                 onCall,
                 found,
-                other);
+                other,
+                report);
     }
 
     /**

@@ -60,6 +60,7 @@ public final class DispatchVerticle extends VerticleBase {
     private boolean shared;
     private BooleanSupplier marked = () -> false;
     private Function<List<Notification>, Future<List<Notification>>> refresh = Future::succeededFuture;
+    private MessageRecorder sentMessages;
     private OutboxClient outboxClient;
     private OutcomeRecorder recorder;
     private EndAfterStart ends;
@@ -124,10 +125,22 @@ public final class DispatchVerticle extends VerticleBase {
     }
 
     private DeliveryAttempts attempts() {
-        OutageMessages messages =
-                new OutageMessages(receiver, settings.updatesInPlace(), alertId -> outbox.progress(name, alertId));
+        OutageMessages messages = new OutageMessages(
+                receiver, settings.updatesInPlace(), alertId -> outbox.progress(name, alertId), this::attempted);
         return new DeliveryAttempts(
                 receiver, messages, new DeliveryThrottle(settings.rate()), clock::instant, meters, log);
+    }
+
+    /** Enters the messages that the receiver accepts in the record for reports. */
+    public DispatchVerticle recordedBy(MessageRecorder record) {
+        sentMessages = record;
+        return this;
+    }
+
+    private void attempted(List<Notification> notifications, boolean quiet, Instant at, DeliveryResult result) {
+        if (sentMessages != null && receiver.logged()) {
+            sentMessages.attempted(settings, notifications, quiet, at, result);
+        }
     }
 
     /** Sets how long attempts under way may take when the verticle stops, in real time, whatever time a test sets. */

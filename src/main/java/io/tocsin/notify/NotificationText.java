@@ -107,7 +107,11 @@ public final class NotificationText {
     }
 
     private static String plainTitle(Alert alert) {
-        return alert.alertType().equals(TestMessageVerticle.NOTICE) ? "Notice from Tocsin" : TEST;
+        return switch (alert.alertType()) {
+            case TestMessageVerticle.NOTICE -> "Notice from Tocsin";
+            case TestMessageVerticle.REPORT -> "Weekly report from Tocsin";
+            default -> TEST;
+        };
     }
 
     private static boolean isTest(Alert alert) {
@@ -130,7 +134,7 @@ public final class NotificationText {
     public static List<String> lines(Notification notification, ZoneId zone) {
         Alert alert = notification.alert();
         if (isTest(alert)) {
-            return List.of(alert.message());
+            return alert.message().lines().toList();
         }
         List<String> lines = new ArrayList<>();
         if (!Headline.saysAll(alert)) {

@@ -22,6 +22,13 @@ final class OutageMessages {
     private final Receiver receiver;
     private final boolean updatesInPlace;
     private final Function<String, CompletionStage<List<Map<String, String>>>> progress;
+    private final Listener listener;
+
+    /** Hears the result of each message that the receiver was asked to send. */
+    interface Listener {
+        /** @param quiet whether the message only continues an earlier one */
+        void attempted(List<Notification> notifications, boolean quiet, Instant at, DeliveryResult result);
+    }
 
     /**
      * For one receiver.
@@ -32,7 +39,9 @@ final class OutageMessages {
     OutageMessages(
             Receiver receiver,
             boolean updatesInPlace,
-            Function<String, CompletionStage<List<Map<String, String>>>> progress) {
+            Function<String, CompletionStage<List<Map<String, String>>>> progress,
+            Listener listener) {
+        this.listener = listener;
         this.receiver = receiver;
         this.updatesInPlace = updatesInPlace;
         this.progress = progress;
@@ -57,16 +66,18 @@ final class OutageMessages {
             Future<DeliveryResult> sent = message.continues() == null
                     ? deliver(message.needed(), now)
                     : receiver.continueMessage(
-                            read.get(message.continues()).result(),
-                            message.needed().get(0));
+                                    read.get(message.continues()).result(),
+                                    message.needed().get(0))
+                            .onSuccess(result -> listener.attempted(message.needed(), true, now, result));
             return sent.map(result -> with(message.progress(), result));
         });
     }
 
     private Future<DeliveryResult> deliver(List<Notification> notifications, Instant now) {
-        return notifications.size() == 1
+        Future<DeliveryResult> sent = notifications.size() == 1
                 ? receiver.deliver(notifications.get(0))
                 : receiver.deliver(new Digest(notifications, now));
+        return sent.onSuccess(result -> listener.attempted(notifications, false, now, result));
     }
 
     private static DeliveryResult with(Map<String, String> more, DeliveryResult result) {

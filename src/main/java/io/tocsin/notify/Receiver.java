@@ -19,6 +19,9 @@ import java.util.Optional;
  * The values of an alert can contain anything: escape them for the service. Results must not quote secrets, see {@link Endpoint}.
  */
 public interface Receiver {
+    /** The result of {@link #continueMessage} at a receiver that cannot change a message. */
+    DeliveryResult NOT_SENT = new DeliveryResult.Delivered("not sent: the message about a consequence stands for it");
+
     /**
      * Delivers once. The same notification may come again after an unknown result, so it carries the same identity each
      * time. A failed future counts as {@link DeliveryResult.Retry}.
@@ -61,8 +64,7 @@ public interface Receiver {
      * @param earlier the {@link DeliveryResult#progress} of the accepted notifications of that alert, newest first
      */
     default Future<DeliveryResult> continueMessage(List<Map<String, String>> earlier, Notification cause) {
-        return Future.succeededFuture(
-                new DeliveryResult.Delivered("not sent: the message about a consequence stands for it"));
+        return Future.succeededFuture(NOT_SENT);
     }
 
     /** Why this receiver does not need a notification; empty if it does. Called before either {@code deliver}. */

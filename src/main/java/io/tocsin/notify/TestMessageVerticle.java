@@ -48,6 +48,9 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
     /** The type of the alert that carries a notice to a person, such as that of a shift. */
     static final String NOTICE = "notice";
 
+    /** The type of the alert that carries the weekly report. */
+    static final String REPORT = "weekly_report";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
     private volatile Map<String, ReceiverSettings> receivers;
@@ -57,6 +60,7 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
     private final Supplier<Instant> now;
     private final Set<String> underWay = new HashSet<>();
     private Consumer<String> accepted = receiver -> {};
+    private MessageRecorder sentMessages;
 
     /**
      * For these receivers.
@@ -80,6 +84,12 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
     /** Tells the name of each receiver that accepts a test or a notice, on the event loop. Called before it is deployed. */
     public TestMessageVerticle onAccepted(Consumer<String> listener) {
         accepted = listener;
+        return this;
+    }
+
+    /** Enters the messages that receivers accept in the record for reports. Called before it is deployed. */
+    public TestMessageVerticle recordedBy(MessageRecorder record) {
+        sentMessages = record;
         return this;
     }
 
@@ -134,7 +144,7 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
             return Refusals.failed(
                     Failure.NOT_FOUND, "no receiver " + Text.clean(name) + "; configured: " + String.join(", ", names));
         }
-        if (text.purpose() == Purpose.NOTICE && settings.keepsIncidents()) {
+        if ((text.purpose() == Purpose.NOTICE || text.purpose() == Purpose.REPORT) && settings.keepsIncidents()) {
             return Refusals.failed(Failure.CONFLICT, name + " gets no notices, because an incident may wake somebody");
         }
         boolean test = text.purpose() == Purpose.TEST;
@@ -155,6 +165,9 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
             // a code goes to a number that is not the person's yet
             if (DeliveryResult.Delivered.isConfirmed(done.result()) && text.purpose() != Purpose.CODE) {
                 accepted.accept(name);
+            }
+            if (done.result() instanceof DeliveryResult.Delivered && sentMessages != null && receiver.logged()) {
+                sentMessages.noticeAccepted(name, begun);
             }
             receiver.close();
         });
@@ -229,11 +242,12 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
     private static Notification message(
             ReceiverSettings settings, PlainText plain, Instant at, long revision, ChangeKind change) {
         String text = plain.text();
-        boolean notice = plain.purpose() == Purpose.NOTICE;
+        boolean report = plain.purpose() == Purpose.REPORT;
+        boolean notice = report || plain.purpose() == Purpose.NOTICE;
         Symptom symptom = new Symptom(Severity.INFO, text, null, null, null, Map.of(), Duration.ZERO, null, List.of());
         Alert alert = new Alert(
                 ID + at.toEpochMilli(),
-                new AlertKey(Head.DEFAULT_CLUSTER, notice ? NOTICE : "test_message", settings.name()),
+                new AlertKey(Head.DEFAULT_CLUSTER, report ? REPORT : notice ? NOTICE : "test_message", settings.name()),
                 null,
                 Map.of(),
                 symptom,

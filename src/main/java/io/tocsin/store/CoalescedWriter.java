@@ -27,8 +27,9 @@ final class CoalescedWriter {
     private static final String ALERT = """
             INSERT INTO alert (id, cluster, alert_type, subject, node, severity, state, began_at, fired_at,
                 acknowledged_at, resolved_at, updated_at, revision, life, rule_hash, fired_by, muted, document, tracking,
-                because, packed, message, other_rules, normal_since, unreported)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                because, packed, message, other_rules, normal_since, unreported, summary_revision, suppression,
+                suppressed_by, acted_by, labels)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (id) DO UPDATE SET
                 subject = excluded.subject, node = excluded.node, severity = excluded.severity, state = excluded.state,
                 began_at = excluded.began_at, fired_at = excluded.fired_at,
@@ -39,7 +40,10 @@ final class CoalescedWriter {
                 muted = CASE WHEN alert.muted = 2 THEN 2 ELSE excluded.muted END,
                 document = excluded.document, tracking = excluded.tracking, because = excluded.because,
                 packed = excluded.packed, message = excluded.message, other_rules = excluded.other_rules,
-                normal_since = excluded.normal_since, unreported = excluded.unreported
+                normal_since = excluded.normal_since, unreported = excluded.unreported,
+                summary_revision = excluded.summary_revision, suppression = excluded.suppression,
+                suppressed_by = excluded.suppressed_by, acted_by = COALESCE(alert.acted_by, excluded.acted_by),
+                labels = excluded.labels
             WHERE excluded.revision >= alert.revision
                 OR (alert.state = 'pending' AND excluded.began_at > alert.began_at)""";
     private static final String TRANSITION = """
@@ -149,6 +153,7 @@ final class CoalescedWriter {
             throws SQLException {
         Alert alert = life.alert();
         Ack ack = alert.ack();
+        AlertSummary.Handling handling = AlertSummary.Handling.of(alert);
         batch.add(
                 alert.id(),
                 alert.cluster(),
@@ -176,7 +181,12 @@ final class CoalescedWriter {
                 bytes == null ? null : alert.message(),
                 bytes == null ? null : otherRules(life),
                 MicrosColumn.of(life.tracking().clearSince()),
-                life.unreported() ? 1 : 0);
+                life.unreported() ? 1 : 0,
+                alert.revision(),
+                handling.suppression() == null ? null : handling.suppression().wire(),
+                handling.suppressedBy(),
+                handling.actedBy(),
+                AlertSummaries.labelsColumn(alert));
     }
 
     /** The column {@code other_rules}. */

@@ -34,9 +34,17 @@ public final class PhoneStore {
     private final DocumentStore logs;
     private final History history;
     private final Outbox outbox;
+    private final MessageLog messages;
     private final DegradedMode degradedMode;
 
-    PhoneStore(ReadPool reader, WriteThread writer, History history, Outbox outbox, DegradedMode degradedMode) {
+    PhoneStore(
+            ReadPool reader,
+            WriteThread writer,
+            History history,
+            Outbox outbox,
+            MessageLog messages,
+            DegradedMode degradedMode) {
+        this.messages = messages;
         this.outbox = outbox;
         this.degradedMode = degradedMode;
         this.reader = reader;
@@ -57,6 +65,11 @@ public final class PhoneStore {
     /** The outbox, in which the notifications of an SMS that fails late are {@linkplain Outbox#reopen reopened}. */
     public Outbox outbox() {
         return outbox;
+    }
+
+    /** Takes each call and SMS that the provider has accepted. */
+    public MessageLog messages() {
+        return messages;
     }
 
     /** The alerts with a notification that waits for a receiver or is being sent, due or not; the most urgent first. */

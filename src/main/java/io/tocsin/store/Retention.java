@@ -84,6 +84,8 @@ final class Retention {
                 + RecordTable.ALL.stream()
                         .mapToInt(table -> records(table, now))
                         .sum()
+                + sliced("message", expired("message", "id", "at", now.minus(keep.history())))
+                + sliced("duty", (c, most) -> DutyLog.deleteEnded(c, ended, most))
                 + ruleSets(ended)
                 + sliced("series_state", SeriesStates::deleteRetired)
                 + counters();

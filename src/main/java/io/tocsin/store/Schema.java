@@ -68,7 +68,8 @@ final class Schema {
             "V22__node_labels.sql -1543254349",
             "V23__document.sql -866456939",
             "V24__series_state.sql -994180533",
-            "V25__note.sql 1602328548");
+            "V25__note.sql 1602328548",
+            "V26__reports.sql 1556196904");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

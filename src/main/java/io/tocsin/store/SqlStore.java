@@ -55,6 +55,9 @@ public final class SqlStore implements Store {
     private final Heartbeat heartbeat;
     private final SqlOutbox outbox;
     private final SqlHistory history;
+    private final AlertSummaries summaries;
+    private final MessageLog messages;
+    private final DutyLog duties;
     private final SqlAudit audit;
     private final NoteStore notes;
     private final RecordStore<Silence> silences;
@@ -119,11 +122,15 @@ public final class SqlStore implements Store {
                 clock,
                 mode.alone());
         this.history = new SqlHistory(reader, degradedMode, rows);
+        this.summaries = new AlertSummaries(reader, writer, rows);
+        this.messages = new MessageLog(reader, writer);
+        resources.push(messages);
+        this.duties = new DutyLog(reader, writer);
         this.audit = new SqlAudit(reader, writer);
         this.notes = new SqlNotes(reader, writer);
         this.silences = new SqlRecords<>(RecordTable.SILENCES, reader, writer);
         this.takeovers = new SqlRecords<>(RecordTable.TAKEOVERS, reader, writer);
-        this.phone = new PhoneStore(reader, writer, history, outbox, degradedMode);
+        this.phone = new PhoneStore(reader, writer, history, outbox, messages, degradedMode);
         this.usedLinks = new SqlRecords<>(RecordTable.USED_LINKS, reader, writer);
         this.serviceIncidents = new SqlRecords<>(RecordTable.SERVICE_INCIDENTS, reader, writer);
         this.retention = new Retention(settings.keep(), writer, reader, heartbeat, meters);
@@ -197,6 +204,21 @@ public final class SqlStore implements Store {
     @Override
     public History history() {
         return history;
+    }
+
+    @Override
+    public AlertSummaries summaries() {
+        return summaries;
+    }
+
+    @Override
+    public MessageLog messages() {
+        return messages;
+    }
+
+    @Override
+    public DutyLog duties() {
+        return duties;
     }
 
     @Override
@@ -383,6 +405,11 @@ public final class SqlStore implements Store {
     @Override
     public int packOldAlerts() {
         return documentUpgrade.packNext();
+    }
+
+    @Override
+    public int summarizeOldAlerts() {
+        return summaries.completeOld();
     }
 
     @Override

@@ -21,6 +21,15 @@ public interface Store extends AutoCloseable {
     /** Alerts with what happened to them, rules and diagnostics, to read. */
     History history();
 
+    /** The alerts of a period, for reports. */
+    AlertSummaries summaries();
+
+    /** The messages that were sent; kept as long as the history. */
+    MessageLog messages();
+
+    /** Who has been on call; kept as long as the history. */
+    DutyLog duties();
+
     /** Actions of users and programs. */
     AuditLog audit();
 
@@ -163,6 +172,12 @@ public interface Store extends AutoCloseable {
      * Blocks.
      */
     int packOldAlerts();
+
+    /**
+     * Adds what reports read to some of the alerts that an earlier version stored; cheap enough for every minute. Returns their
+     * number; 0 once all have it. Blocks.
+     */
+    int summarizeOldAlerts();
 
     /** Writes what waits, then closes. Blocks for a few seconds at most. */
     @Override

@@ -33,6 +33,7 @@ public final class StoreUpkeep {
         long soon = TRIM_EVERY.toMillis();
         vertx.setPeriodic(soon, soon, any -> repeated(store::trimDiagnostics));
         vertx.setPeriodic(soon, soon, any -> repeated(store::packOldAlerts));
+        vertx.setPeriodic(soon, soon, any -> repeated(store::summarizeOldAlerts));
         vertx.setPeriodic(soon, PURGE_EVERY.toMillis(), any -> purge());
     }
 

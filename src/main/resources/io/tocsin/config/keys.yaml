@@ -245,6 +245,14 @@ configuration:
         {list: true, example: [localhost, .example.org, 10.0.0.0/8], about: 'reached directly: names with their subdomains,
          addresses, networks, each with :port if it is for one port; or "*"'}
 
+  report:
+    about: The weekly report, which says who was woken and which alert to fix first; see docs/guides/weekly-report.md.
+    skippable: true
+    reload: true
+    keys:
+      to: {list: true, example: [slack], about: "the receivers that get it on Monday; without any, it is not sent"}
+      at: {type: time, default: "08:00", example: "09:30", about: "when it is sent, in time_zone"}
+
   watchdog:
     about: A heartbeat for an external monitor, which notifies you when it stops. It is sent while readings pass all the way
       through Tocsin, by one member at a time.

@@ -457,33 +457,34 @@ class PageViewCases {
     }
 
     @Test
-    void resolvedAlertsStayListedWhenOthersFollow() {
-        try (FakeAppliance own = new FakeAppliance().start(0).answers("/api/v1/clusters", ctx -> new JsonArray())) {
-            for (int age = 1; age <= 120; age++) {
-                own.put(resolved("old-" + age, 100 + age));
-            }
+    void longHistoryHasPages() {
+        try (FakeAppliance own = FakeIncidents.tell(new FakeAppliance().start(0))) {
+            own.answers(
+                    "/api/v1/problems",
+                    ctx -> pastProblems(Integer.parseInt(ctx.request().getParam("offset"))));
             try (Browser.Tab tab = Browser.open(own.url() + "/#/history")) {
-                Locator rows = tab.page().locator("[aria-labelledby=resolved-title] tbody tr");
+                Locator rows = tab.page().locator(".past > li");
                 assertThat(rows).hasCount(50);
-                tab.page().getByText("Load more").click();
-                assertThat(rows).hasCount(100);
-                for (int age = 1; age <= 10; age++) {
-                    own.put(resolved("new-" + age, age));
-                }
-                // a page that connects again loads its responses again
-                own.cut(false);
-                assertThat(rows).hasCount(110);
-                tab.page().getByText("Load more").click();
-                assertThat(rows).hasCount(130);
+                tab.page().getByText("Older").click();
+                assertThat(rows).hasCount(20);
+                assertThat(rows.first()).containsText("problem 50");
+                assertThat(tab.page().getByText("Older")).isDisabled();
+                tab.page().getByText("Newer").click();
+                assertThat(rows.first()).containsText("problem 0");
             }
         }
     }
 
-    private static JsonObject resolved(String id, int age) {
-        Instant now = Instant.now();
-        return FakeIncidents.document(now, id, "orders", "n1", "queue_length", "info", id, age, "queue is long")
-                .put("state", "resolved")
-                .put("resolved_at", now.toString());
+    /** A page of 70 problems. */
+    private static JsonObject pastProblems(int offset) {
+        JsonArray problems = new JsonArray();
+        for (int i = offset; i < Math.min(70, offset + 50); i++) {
+            problems.add(JsonObject.of("id", "old-" + i, "severity", "info", "title", "problem " + i)
+                    .put("fired_at", "2026-03-01T10:00:00Z")
+                    .put("paged", new JsonArray())
+                    .put("consequences", new JsonArray()));
+        }
+        return JsonObject.of("total", 70, "problems", problems, "next_offset", offset == 0 ? 50 : null);
     }
 
     @Test

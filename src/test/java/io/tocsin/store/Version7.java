@@ -43,6 +43,14 @@ final class Version7 {
             "DROP TABLE series_state",
             "ALTER TABLE owner DROP COLUMN state_epoch",
             "DROP TABLE note",
+            "DROP INDEX alert_by_firing",
+            "ALTER TABLE alert DROP COLUMN summary_revision",
+            "ALTER TABLE alert DROP COLUMN suppression",
+            "ALTER TABLE alert DROP COLUMN suppressed_by",
+            "ALTER TABLE alert DROP COLUMN acted_by",
+            "ALTER TABLE alert DROP COLUMN labels",
+            "DROP TABLE message",
+            "DROP TABLE duty",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}

@@ -12,6 +12,7 @@ import io.tocsin.notify.DailyQuota;
 import io.tocsin.notify.DispatchVerticle;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.KindContext;
+import io.tocsin.notify.MessageRecorder;
 import io.tocsin.notify.NotifyCalls;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverCounters;
@@ -61,6 +62,7 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
     private final MeterRegistry registry;
     private final Function<Notification, Optional<String>> answerPaths;
     private final OnCall onCall;
+    private final MessageRecorder sentMessages;
     private final Deployments delivering;
     private final Deployments answering;
     private final Deployments ofKinds;
@@ -119,6 +121,8 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
         this.routes = routes;
         this.onCall = onCall;
         this.answerPaths = answerPaths;
+        sentMessages =
+                new MessageRecorder(store.messages(), receiver -> onCall.get().personOf(receiver));
         delivering = new Deployments(vertx);
         answering = new Deployments(vertx);
         ofKinds = new Deployments(vertx);
@@ -157,7 +161,8 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
                         screened,
                         clock::followedInstant,
                         calls.people().testMessages())
-                .onAccepted(this::tested);
+                .onAccepted(this::tested)
+                .recordedBy(sentMessages);
         ownership.onChange(this::recheck);
         apply(settings);
         answering.deploy(status);
@@ -248,6 +253,7 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
                 .sendingWhen(() -> ownership.deliversTo(name), shared)
                 .figuresFrom(calls.monitor().queries())
                 .limitedBy(quota)
+                .recordedBy(sentMessages)
                 .succeeding(() -> formerNames(name))
                 .contactMethodWhen(
                         () -> contactMethods().has(name), () -> contactMethods().isMarked(name));

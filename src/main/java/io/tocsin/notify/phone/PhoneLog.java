@@ -5,12 +5,14 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.phone.PhoneProvider.State;
+import io.tocsin.store.SentMessage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +81,15 @@ final class PhoneLog {
 
     Optional<PhoneMessage> find(String id) {
         return messages.stream().filter(one -> one.id.equals(id)).findFirst();
+    }
+
+    /** The outcomes of the messages that the provider has accepted, by their ids. */
+    Map<String, SentMessage.Outcome> outcomes() {
+        Map<String, SentMessage.Outcome> outcomes = new HashMap<>();
+        messages.stream()
+                .filter(one -> one.reference != null)
+                .forEach(one -> outcomes.put(one.id, one.reportedOutcome()));
+        return outcomes;
     }
 
     /** The messages about alerts that were requested within this time. */

@@ -10,6 +10,7 @@ import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.PhoneStore;
 import io.tocsin.store.PhoneStore.Present;
 import io.tocsin.store.PhoneStore.Waiting;
+import io.tocsin.store.SentMessage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -107,6 +108,9 @@ final class PhoneLogs {
         private Copy changed;
         private T result;
 
+        /** The calls or SMS that the provider has accepted with this change, or whose outcome it has changed. */
+        private List<SentMessage> news;
+
         Change(String receiver, Function<PhoneLog, T> change) {
             this.receiver = receiver;
             this.change = change;
@@ -122,6 +126,7 @@ final class PhoneLogs {
 
         synchronized T stored() {
             keep(receiver, changed);
+            news.forEach(store.messages()::add);
             return result;
         }
 
@@ -138,8 +143,13 @@ final class PhoneLogs {
 
         private void apply(String stored) {
             PhoneLog log = newer(receiver, stored);
+            Map<String, SentMessage.Outcome> before = log.outcomes();
             result = change.apply(log);
             log.version++;
+            news = log.messages.stream()
+                    .filter(one -> one.reference != null && one.reportedOutcome() != before.get(one.id))
+                    .map(one -> one.asSent(receiver, log.version))
+                    .toList();
             changed = new Copy(log.version, log.encode());
         }
     }

@@ -2,9 +2,11 @@ package io.tocsin.notify.phone;
 
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
+import io.tocsin.model.WayKind;
 import io.tocsin.notify.DeliveryResult.Delivered;
 import io.tocsin.notify.phone.PhoneProvider.Report;
 import io.tocsin.notify.phone.PhoneProvider.State;
+import io.tocsin.store.SentMessage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -148,6 +150,32 @@ final class PhoneMessage {
             return detail + "; " + callbackRefusal;
         }
         return key.isEmpty() ? detail : "the call was taken, key " + key;
+    }
+
+    /** What has become of it, for reports. */
+    SentMessage.Outcome reportedOutcome() {
+        if (reached() || !state.over()) {
+            return SentMessage.Outcome.SENT;
+        }
+        return state.failed() ? SentMessage.Outcome.FAILED : SentMessage.Outcome.MISSED;
+    }
+
+    /** The same as reports count it, in this version of its log. */
+    SentMessage asSent(String receiver, long version) {
+        SentMessage.Kind kind =
+                plain ? SentMessage.Kind.NOTICE : named.isEmpty() ? SentMessage.Kind.UPDATE : SentMessage.Kind.PAGE;
+        // only a call rings in vain; an SMS that has missed its reader has not arrived
+        boolean lost = reportedOutcome() == SentMessage.Outcome.MISSED
+                && WayKind.of(receiver).orElse(null) != WayKind.CALL;
+        return new SentMessage(
+                id,
+                at,
+                receiver,
+                WayKind.person(receiver),
+                kind,
+                lost ? SentMessage.Outcome.FAILED : reportedOutcome(),
+                named.isEmpty() ? notices : List.copyOf(named.keySet()),
+                version);
     }
 
     /** Whether it is known to be over, although none of the requests that the provider then makes has arrived. */

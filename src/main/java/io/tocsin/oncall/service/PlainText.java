@@ -15,7 +15,9 @@ public record PlainText(Purpose purpose, String text, String number) {
         /** A test of the way was asked for. */
         TEST,
         /** It says something about another way of the person. */
-        NOTICE
+        NOTICE,
+        /** It is the weekly report, which has several lines and goes to no way of a person. */
+        REPORT
     }
 
     /** Without the text and the number. */

@@ -1,0 +1,112 @@
+package io.tocsin.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.model.Text;
+import io.tocsin.model.TimeText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Lists the problems of a period for {@code alerts --since}, each with its consequences in one line. */
+final class PastProblems {
+    private static final int PAGE = 1000;
+    private static final int SEVERITY = 2;
+
+    private PastProblems() {}
+
+    /**
+     * Prints the newest problems, and returns the exit code.
+     *
+     * @param filter query parameters, each after {@code &}
+     */
+    static int list(ApiClient api, Reply reply, String period, String filter, int limit) {
+        ObjectNode answer = (ObjectNode) page(api, period + filter, limit, 0);
+        ArrayNode problems = (ArrayNode) answer.path("problems");
+        // the ends as the member has resolved them, so that an alert that fires meanwhile does not shift the pages
+        String fixed = "since=" + Json.text(answer, "since") + "&until=" + Json.text(answer, "until") + filter;
+        JsonNode next = answer.remove("next_offset");
+        while (next.isNumber() && problems.size() < limit) {
+            JsonNode more = page(api, fixed, limit - problems.size(), next.asInt());
+            problems.addAll((ArrayNode) more.path("problems"));
+            next = more.path("next_offset");
+        }
+        reply.print(answer, Json.texts(problems, "id"), () -> print(reply, answer));
+        long total = answer.path("total").asLong();
+        if (answer.hasNonNull("cut_short")) {
+            reply.warn(Json.text(answer, "cut_short"));
+        }
+        if (total > problems.size()) {
+            reply.warn(problems.size() + " of " + Text.counted(total, "problem") + "; --limit " + total + " shows all");
+        }
+        reply.note((total == 0
+                        ? "no problems"
+                        : Text.counted(total, "problem") + " with "
+                                + Text.counted(answer.path("alerts").asLong(), "alert"))
+                + " from " + PeriodOptions.text(answer));
+        return total == 0 ? Exit.NEGATIVE : 0;
+    }
+
+    private static JsonNode page(ApiClient api, String query, int limit, int offset) {
+        String path = "/api/v1/problems?" + query + "&limit=" + Math.min(PAGE, limit) + "&offset=" + offset;
+        return api.document(path, PeriodOptions.get(api, path));
+    }
+
+    private static void print(Reply reply, JsonNode answer) {
+        Table table = new Table("ID", "FIRED", "SEVERITY", "LASTED", "RESPONSE", "PROBLEM");
+        ZoneId zone = ZoneId.of(Json.text(answer, "time_zone"));
+        for (JsonNode problem : answer.path("problems")) {
+            Instant fired = Instant.parse(Json.text(problem, "fired_at"));
+            table.row(
+                    Json.text(problem, "id"),
+                    PeriodOptions.time(problem, "fired_at", answer),
+                    AlertTable.severity(Json.text(problem, "severity")),
+                    problem.hasNonNull("resolved_at")
+                            ? AlertTable.span(Duration.between(fired, Instant.parse(Json.text(problem, "resolved_at"))))
+                            : "open",
+                    response(problem),
+                    TimeText.in(Json.text(problem, "title"), zone, fired));
+            if (problem.path("consequence_count").asInt() > 0) {
+                table.row("", "", "", "", "", consequences(problem));
+            }
+        }
+        if (!table.isEmpty()) {
+            reply.table(
+                    table,
+                    (column, cell) -> column == SEVERITY && !cell.isBlank()
+                            ? reply.ansi()
+                                    .by(cell.strip().substring(cell.strip().lastIndexOf(' ') + 1), cell)
+                            : cell);
+        }
+    }
+
+    private static String response(JsonNode problem) {
+        List<String> words = new ArrayList<>();
+        words.add(
+                problem.hasNonNull("acted_by")
+                        ? Json.text(problem, "acted_by")
+                        : problem.path("silenced").asBoolean() ? "silenced" : "none");
+        if (problem.hasNonNull("verdict")) {
+            words.add(Json.text(problem, "verdict"));
+        }
+        return String.join(", ", words);
+    }
+
+    private static String consequences(JsonNode problem) {
+        Map<String, Integer> types = new TreeMap<>();
+        problem.path("consequences").forEach(one -> types.merge(Json.text(one, "alert_type"), 1, Integer::sum));
+        int count = problem.path("consequence_count").asInt();
+        return "└ " + Text.counted(count, problem.path("silenced").asBoolean() ? "more silenced alert" : "consequence")
+                + ": "
+                + types.entrySet().stream()
+                        .map(type -> type.getValue() == 1 ? type.getKey() : type.getValue() + " " + type.getKey())
+                        .collect(Collectors.joining(", "))
+                + (count > problem.path("consequences").size() ? ", …" : "");
+    }
+}

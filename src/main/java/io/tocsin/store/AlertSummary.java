@@ -1,0 +1,75 @@
+package io.tocsin.store;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * What reports need of an alert that has fired.
+ *
+ * @param node null for an alert about a whole cluster
+ * @param resolvedAt null while it is open
+ * @param wording null unless it was asked for
+ */
+public record AlertSummary(
+        String id,
+        AlertKey key,
+        String node,
+        Severity severity,
+        Instant firedAt,
+        Instant resolvedAt,
+        Handling handling,
+        Wording wording) {
+    /**
+     * What became of an alert.
+     *
+     * @param suppression what suppresses it, or did at its end; null if nothing does
+     * @param suppressedBy the id of that cause or silence, or the name of that maintenance window
+     * @param actedBy the first person who acknowledged it, resolved it, or silenced it after it had fired; null if nobody did
+     */
+    public record Handling(AlertState state, Suppression.Kind suppression, String suppressedBy, String actedBy) {
+        /** As far as the present state of an alert tells. */
+        static Handling of(Alert alert) {
+            Suppression by = alert.suppression();
+            return new Handling(
+                    alert.state(), by == null ? null : by.kind(), by == null ? null : by.id(), actor(alert));
+        }
+
+        private static String actor(Alert alert) {
+            if (alert.ack() != null && !alert.ack().auto()) {
+                return alert.ack().by();
+            }
+            if (alert.resolution() != null && alert.resolution().by() != null) {
+                return alert.resolution().by();
+            }
+            Suppression by = alert.suppression();
+            boolean silencedLater = by != null
+                    && by.kind() == Suppression.Kind.SILENCE
+                    && alert.firedAt() != null
+                    && by.since().isAfter(alert.firedAt());
+            return silencedLater ? by.by() : null;
+        }
+    }
+
+    /** The latest message of an alert, and its labels. */
+    public record Wording(String message, Map<String, String> labels) {}
+
+    /** The id of the alert of which this one is a consequence, or was at its end; null if there is none. */
+    public String causeId() {
+        return handling.suppression == Suppression.Kind.CONSEQUENCE
+                        || handling.suppression == Suppression.Kind.POSSIBLE_CONSEQUENCE
+                ? handling.suppressedBy
+                : null;
+    }
+
+    /** Whether a silence or a maintenance window holds it back that nobody has set in response to it. */
+    public boolean isSilenced() {
+        return handling.actedBy == null
+                && (handling.suppression == Suppression.Kind.SILENCE
+                        || handling.suppression == Suppression.Kind.MAINTENANCE);
+    }
+}
