@@ -225,6 +225,7 @@ public final class ApiVerticle extends VerticleBase {
                         reads,
                         sources)
                 .routes());
+        routes.add(new NodeRoutes(ports.monitor().queries().caller()).routes());
         routes.add(new ClusterRoutes(
                         ports.monitor().queries().caller(),
                         ports.monitor().members().caller(),

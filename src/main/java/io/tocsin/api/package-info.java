@@ -8,6 +8,7 @@
  * <ul>
  *   <li>The path, role, parameters, limits and response of a call are in the routes of its noun, such as
  *       {@link AlertRoutes}. Each call is also described in {@code api/openapi.json}.
+ *   <li>{@link NodeRoutes} serves {@code nodes} and {@code checks}.
  *   <li>{@link CommandRoutes} serves {@code ack}, {@code escalate}, {@code resolve}, {@code forget} and
  *       {@code hands-off}, and {@link BulkRoutes} does so for several alerts.
  *   <li>{@link ServiceRoutes} serves {@code /-/healthy}, {@code /-/ready} and {@code /metrics}.
@@ -28,7 +29,8 @@
  *
  * <ul>
  *   <li>Each view is one resource with its forms: {@code page/alert-list-view.js}, {@code page/alert-view.js},
- *       {@code page/cluster-view.js}, {@code page/jobs-view.js}, {@code page/silences-view.js},
+ *       {@code page/cluster-view.js}, {@code page/nodes-view.js}, {@code page/node-view.js},
+ *       {@code page/checks-view.js}, {@code page/silences-view.js},
  *       {@code page/oncall-view.js}, {@code page/ways-view.js}, {@code page/receivers-view.js},
  *       {@code page/route-test-view.js}, {@code page/rules-view.js}, {@code page/history-view.js} and
  *       {@code page/diagnostics-view.js}. A new view is added in {@code page/app.js}.
@@ -44,7 +46,9 @@
  *       sections of one alert.
  *   <li>{@code page/time-chart.js} draws a chart, {@code page/cluster-charts.js} those of a cluster, and
  *       {@code page/sparkline.js} the small one in a row.
- *   <li>{@code page/scrape-targets.js} lists the scrape targets. {@code page/push-devices.js} switches push on and
+ *   <li>{@code page/node-table.js} and {@code page/check-table.js} draw the tables of nodes and checks, and
+ *       {@code page/inventory.js} has their search and paging.
+ *   <li>{@code page/push-devices.js} switches push on and
  *       lists the devices.
  *   <li>{@code page/format.js} writes times, durations and numbers. {@code page/shortcuts.js} has the keyboard
  *       shortcuts.

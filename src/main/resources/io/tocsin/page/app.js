@@ -7,7 +7,6 @@ import * as alertList from './alert-list-view.js';
 import * as alert from './alert-view.js';
 import { sendInterrupted } from './alert-actions.js';
 import { loadSession, loginRequired, session } from './api.js';
-import * as cluster from './cluster-view.js';
 import { layout } from './layout.js';
 import { startLiveUpdates, stopLiveUpdates } from './live-state.js';
 import { loginForm, restoreView } from './login-form.js';
@@ -15,10 +14,13 @@ import { evictUnused } from './query-cache.js';
 import { renderWith, requestRender } from './render.js';
 import { listLink, onNavigate, route } from './router.js';
 import { listenForShortcuts } from './shortcuts.js';
-import * as jobs from './jobs-view.js';
 
+const checks = onDemand(() => import('./checks-view.js'));
+const cluster = onDemand(() => import('./cluster-view.js'));
 const diagnostics = onDemand(() => import('./diagnostics-view.js'));
 const history = onDemand(() => import('./history-view.js'));
+const node = onDemand(() => import('./node-view.js'));
+const nodes = onDemand(() => import('./nodes-view.js'));
 const onCall = onDemand(() => import('./oncall-view.js'));
 const receivers = onDemand(() => import('./receivers-view.js'));
 const silences = onDemand(() => import('./silences-view.js'));
@@ -27,7 +29,7 @@ const rules = onDemand(() => import('./rules-view.js'));
 const ways = onDemand(() => import('./ways-view.js'));
 
 /** The views by their name in the URL. Each module has `view()`, `title()` and `shortcuts`. */
-const VIEWS = { __proto__: null, now: alertList, alert, cluster, jobs, silences, oncall: onCall, ways, receivers, routes, rules, history, diagnostics };
+const VIEWS = { __proto__: null, now: alertList, alert, nodes, node, cluster, checks, silences, oncall: onCall, ways, receivers, routes, rules, history, diagnostics };
 const RENDER_INTERVAL_MS = 1_000;
 const SESSION_RETRY_MS = 2_000;
 

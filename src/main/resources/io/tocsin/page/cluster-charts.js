@@ -18,6 +18,9 @@ const MAX_LINES = 24;
 const TYPES = ['throughput', 'latency', 'resource_usage', 'metric'];
 const TITLE_ENDINGS = { throughput: ' throughput', latency: ' latency', resource_usage: ' usage', health_check: ' check' };
 
+/** The charts of each response, as the page renders every second. */
+const computed = new WeakMap();
+
 /** The percentiles of latency to choose from. */
 export const PERCENTILES = ['p50', 'p95', 'p99', 'max'];
 
@@ -31,17 +34,23 @@ export function chartStart(firstPoint) {
  * @param {string} cluster
  * @param {string} node empty for all nodes
  * @param {string} percentile of latency; the charts of a single node have all percentiles
+ * @param {string[]} types of series, each fetched by itself so that many metrics do not crowd out the others; '' for all
  */
-export function clusterCharts(cluster, node, percentile) {
-  const query = new URLSearchParams({ cluster, since: '1h', limit: 1000 });
-  if (node) query.set('node', node);
-  const response = cachedGet(`/api/v1/series?${query}`, REFRESH_MS);
-  if (!response.data) return html`<p class="muted panel pad">${loadingText(response, 'No readings are stored.')}</p>`;
-  const charts = chartsOf(response.data.series, node, percentile);
+export function clusterCharts(cluster, node, percentile = 'p99', types = ['']) {
+  const responses = types.map((type) => {
+    const query = new URLSearchParams({ cluster, since: '1h', limit: 1000, ...(node && { node }), ...(type && { type }) });
+    return cachedGet(`/api/v1/series?${query}`, REFRESH_MS);
+  });
+  const missing = responses.find((response) => !response.data);
+  if (missing) return html`<p class="muted panel pad">${loadingText(missing, 'No readings are stored.')}</p>`;
+  const charts = responses.flatMap(({ data }) => {
+    if (computed.get(data)?.percentile !== percentile) computed.set(data, { percentile, charts: chartsOf(data.series, node, percentile) });
+    return computed.get(data).charts;
+  });
   if (!charts.length) return html`<p class="muted panel pad">No readings in the last hour.</p>`;
   const from = chartStart(Math.min(...charts.flatMap(({ lines }) => lines.map((line) => line.points[0][0]))));
   return html`<div class="charts">${charts.slice(0, MAX_CHARTS).map((each) => chart(each, from))}</div>
-    ${charts.length > MAX_CHARTS ? html`<p class="small">${pluralize(charts.length - MAX_CHARTS, 'more chart')}. Select a node to see fewer at once.</p>` : nothing}`;
+    ${charts.length > MAX_CHARTS ? html`<p class="small">${pluralize(charts.length - MAX_CHARTS, 'more chart')} ${node ? 'not shown' : 'not shown. Open a node to see its own'}.</p>` : nothing}`;
 }
 
 /** The title of a series: "Append latency", "Memory usage". */
@@ -62,18 +71,27 @@ function chartsOf(allSeries, node, percentile) {
     const key = `${TYPES.indexOf(series.type)} ${subject(series)}`;
     if (!charts.has(key)) charts.set(key, { key, title: seriesTitle(series), type: series.type, unit: series.unit, lines: [], limits: new Map() });
     const { lines, limits } = charts.get(key);
-    lines.push({ name: lineName(series, node), points: series.points });
+    lines.push(series);
     for (const limit of series.limits ?? []) {
       if (typeof limit.limit === 'number') limits.set(limit.limit, limit);
     }
   }
+  for (const each of charts.values()) {
+    each.lines = each.lines.map((series, _, all) => ({ name: lineName(series, all, node), points: series.points }));
+  }
   return [...charts.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-function lineName(series, node) {
-  const labels = Object.entries(series.labels ?? {}).map(([name, value]) => `${name}=${value}`).join(' ');
-  const own = [series.key.percentile, labels].filter(Boolean).join(' ');
-  return (node ? own || series.node : [series.node, labels].filter(Boolean).join(' ')) || series.type;
+/** Names a line by what tells it from the others of its chart: its node, and the values of the labels that differ. */
+function lineName(series, all, node) {
+  const ofNode = all.filter((other) => other.node === series.node);
+  const { mount, interface: device, ...others } = series.labels ?? {};
+  const differing = Object.entries(others).filter(([name, value]) => ofNode.some((other) => other.labels?.[name] !== value));
+  // the device and type of a disk follow from its mount
+  const part = mount ?? device;
+  const unique = part && ofNode.filter((other) => (other.labels?.mount ?? other.labels?.interface) === part).length === 1;
+  const words = [node ? series.key.percentile : series.node, part, ...(unique ? [] : differing.map(([, value]) => value))];
+  return words.filter(Boolean).join(' ') || 'latest';
 }
 
 function chart({ type, title, unit, lines, limits }, from) {

@@ -1,24 +1,26 @@
 /**
- * The list of clusters; and one cluster with the health of its nodes and components and the charts of the last hour.
+ * The list of clusters; and one cluster with its nodes, its health and, if it is small, the charts of the last hour.
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
 import { exactSearch } from './alert-filter.js';
 import { clustersByHealth, hasNodeCounts, nodeBar, ownerResponds } from './cluster-cards.js';
 import { chartStart, clusterCharts, PERCENTILES } from './cluster-charts.js';
-import { formatCount, formatDuration, formatTime, pluralize } from './format.js';
-import { icon, iconLabel, toneClass } from './icons.js';
+import { formatCount, formatTime, pluralize } from './format.js';
+import { iconLabel, toneClass } from './icons.js';
+import { searchField } from './inventory.js';
 import { live } from './live-state.js';
+import { nodeTable } from './node-table.js';
 import { cachedGet } from './query-cache.js';
-import { linkTo, navigate, route, updateQuery } from './router.js';
+import { linkTo, navigate, route } from './router.js';
 import { serverNow } from './server-clock.js';
-import { equal, silenceForm } from './silence-actions.js';
 import './time-chart.js';
 import { loadingText, property, selectField } from './ui.js';
 
 const REFRESH_MS = 10_000;
 const REFRESH_HISTORY_MS = 30_000;
-const RECENT_MS = 60_000;
+/** More lines in a chart cannot be told apart; each node has charts of its own. */
+const MAX_CHARTED_NODES = 9;
 const REDRAW_MS = 10_000;
 const DEFAULT_PERCENTILE = 'p99';
 
@@ -47,7 +49,6 @@ function clusterDetails() {
   const apiPath = `/api/v1/clusters/${encodeURIComponent(route.id)}`;
   const nodes = cachedGet(`${apiPath}/nodes`, REFRESH_MS);
   const history = cachedGet(`${apiPath}/history?since=1h`, REFRESH_HISTORY_MS);
-  const node = route.query.get('node') ?? '';
   const percentile = route.query.get('p') ?? DEFAULT_PERCENTILE;
   return html`<div class="stack">
     <header class="panel pad view-header ${toneClass(cluster.status)}">
@@ -61,17 +62,13 @@ function clusterDetails() {
         ${ownerResponds(cluster) ? property('Series', formatCount(cluster.series)) : nothing}
       </dl>
     </header>
-    <div class="columns wide-first">
-      <section class="panel pad" aria-labelledby="nodes-title"><h2 id="nodes-title">Nodes and components</h2>
-        ${nodes.data ? nodeTable(nodes.data.nodes, node) : loading(nodes)}</section>
-      <section class="panel pad" aria-labelledby="health-title"><h2 id="health-title">Healthy nodes, last hour</h2>
-        ${history.data ? healthHistory(history.data.points) : loading(history)}</section>
-    </div>
-    <div class="title-line charts-title"><h2>Last hour</h2>
-      <span class="selects">${selectField('node', 'Node', [['', 'All'], ...(nodes.data?.nodes ?? []).map((each) => [each.node, each.node])], node)}
-      ${selectField('p', 'Latency', PERCENTILES.map((each) => [each, each]), percentile)}</span></div>
-    ${node ? silenceForm(`node ${route.id}/${node}`, [[`all of ${node}`, [equal('cluster', route.id), equal('node', node)]]]) : nothing}
-    ${clusterCharts(route.id, node, percentile)}
+    <section class="panel pad" aria-labelledby="nodes-title"><div class="title-line"><h2 id="nodes-title">Nodes</h2>${searchField('Search nodes')}</div>
+      ${nodes.data ? nodeTable(nodes.data.nodes, route.id) : loading(nodes)}</section>
+    <section class="panel pad" aria-labelledby="health-title"><h2 id="health-title">Healthy nodes, last hour</h2>
+      ${history.data ? healthHistory(history.data.points) : loading(history)}</section>
+    ${nodes.data?.nodes.length <= MAX_CHARTED_NODES ? html`<div class="title-line charts-title"><h2>Last hour</h2>
+      <span class="selects">${selectField('p', 'Latency', PERCENTILES.map((each) => [each, each]), percentile)}</span></div>
+      ${clusterCharts(route.id, '', percentile)}` : nothing}
   </div>`;
 }
 
@@ -101,31 +98,6 @@ function countOpenAlerts(cluster) {
     }
   }
   return openAlerts.counts.get(cluster) ?? 0;
-}
-
-/** A row for each node, a column for each component; those with problems come first. */
-function nodeTable(nodes, selected) {
-  if (!nodes.length) return html`<p class="muted">No nodes yet.</p>`;
-  const problems = new Map();
-  for (const { component, status } of nodes.flatMap((node) => node.components)) {
-    problems.set(component, (problems.get(component) ?? 0) + (status !== 'healthy'));
-  }
-  const components = [...problems.keys()].sort((a, b) => problems.get(b) - problems.get(a) || (a < b ? -1 : 1));
-  return html`<div class="scroll" tabindex="0" role="region" aria-labelledby="nodes-title"><table class="node-table responsive">
-    <thead><tr><th>Node</th>${components.map((name) => html`<th>${name}</th>`)}</tr></thead>
-    <tbody>${nodes.map((node) => html`<tr class=${node.node === selected ? 'selected' : ''}>
-      <th scope="row" class="title"><button class="node-button" aria-pressed=${node.node === selected} title="Show the charts of this node only"
-        @click=${() => updateQuery({ node: node.node === selected ? '' : node.node })}>${icon(node.status)}<span>${node.node}</span><span class="visually-hidden">${node.status}</span></button></th>
-      ${components.map((name) => componentCell(name, node.components.find((each) => each.component === name)))}</tr>`)}</tbody></table></div>`;
-}
-
-function componentCell(name, component) {
-  if (!component) return html`<td class="muted"><span aria-label="not reported">·</span></td>`;
-  const { detail, status, last_seen: lastSeen } = component;
-  const age = lastSeen ? serverNow() - Date.parse(lastSeen) : 0;
-  const tooltip = [detail, lastSeen ? `last seen ${formatDuration(age)} ago` : null].filter(Boolean).join(', ');
-  const note = html`${detail}${age > RECENT_MS ? html`${detail ? ', ' : ''}<span class="nowrap">${formatDuration(age)} ago</span>` : nothing}`;
-  return html`<td title=${tooltip} data-label=${name}>${iconLabel(status)}${status === 'healthy' ? nothing : html`<div class="small">${note}</div>`}</td>`;
 }
 
 /** The number of healthy nodes as a step chart, if it is known, and the latest changes as text. */

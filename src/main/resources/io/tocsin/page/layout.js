@@ -14,12 +14,15 @@ import { serverNow } from './server-clock.js';
 import { showShortcuts } from './shortcuts.js';
 import { promptForName, savedName } from './user-name.js';
 
-const NAVIGATION = [['now', 'Alerts'], ['cluster', 'Clusters'], ['jobs', 'Jobs'], ['silences', 'Silences'], ['oncall', 'On call'], ['receivers', 'Receivers'], ['rules', 'Rules'], ['history', 'History'], ['diagnostics', 'Diagnostics']];
+const NAVIGATION = [['now', 'Alerts'], ['nodes', 'Nodes'], ['checks', 'Checks'], ['silences', 'Silences'], ['oncall', 'On call'], ['history', 'History'], ['receivers', 'Receivers'], ['rules', 'Rules'], ['diagnostics', 'Diagnostics']];
+/** On a phone so many views stay in the header, and the others are in its menu; base.css has the same number. */
+const PHONE_TABS = 3;
 /** A stream that is silent for longer counts as disconnected. */
 const SILENCE_MS = 20_000;
 /** The banner waits this long, as most connections are back by then. */
 const BANNER_DELAY_MS = 2_500;
 
+let menuOpen = false;
 let disconnectedAt = 0;
 /** The last log-out that failed: why, and the token of its session, as the next one may be another user's. */
 let failedLogOut = null;
@@ -35,11 +38,13 @@ export function layout(view) {
 
 function header() {
   const status = connectionStatus();
-  const current = { alert: 'now', ways: 'oncall', routes: 'rules' }[route.view] ?? route.view;
-  return html`<header class="header">
+  const current = { alert: 'now', node: 'nodes', cluster: 'nodes', ways: 'oncall', routes: 'rules' }[route.view] ?? route.view;
+  const inMenu = NAVIGATION.slice(PHONE_TABS).some(([view]) => view === current);
+  return html`<header class="header ${menuOpen ? 'open' : ''}" @keydown=${closeOnEscape}>
     <a class="skip-link" href="#main" @click=${skipToContent}>Skip to content</a>
-    <a class="brand" href="#/now">${LOGO}Tocsin</a>
-    <nav aria-label="Views">${NAVIGATION.map(([view, text]) => html`
+    <a class="brand" href="#/now" aria-label="Tocsin">${LOGO}<span>Tocsin</span></a>
+    <button class="button text menu-button ${inMenu ? 'current' : ''}" aria-expanded=${menuOpen} aria-controls="views" @click=${() => showMenu(!menuOpen)}>Menu</button>
+    <nav id="views" aria-label="Views" @click=${() => showMenu(false)}>${NAVIGATION.map(([view, text]) => html`
       <a href="#/${view}" aria-current=${view === current ? 'page' : nothing}>${text}</a>`)}</nav>
     <div class="header-end">
       <span class="connection ${status.ok ? 'tone-ok' : 'tone-crit'}" role="status">${icon(status.icon)}<span>${status.text}</span></span>
@@ -47,6 +52,18 @@ function header() {
       <button class="button text help" aria-label="Keyboard shortcuts" title="Keyboard shortcuts (?)" @click=${showShortcuts}>?</button>
     </div>
   </header>`;
+}
+
+function showMenu(open) {
+  menuOpen = open;
+  requestRender();
+}
+
+function closeOnEscape(event) {
+  if (event.key !== 'Escape' || !menuOpen) return;
+  event.stopPropagation();
+  showMenu(false);
+  event.currentTarget.querySelector('.menu-button').focus();
 }
 
 function connectionStatus() {

@@ -23,12 +23,13 @@ function parseFragment() {
   const cut = text.indexOf('?');
   const path = cut < 0 ? text : text.slice(0, cut);
   const [view, ...rest] = path.split('/');
-  return {
-    // notifications link to "#/alerts/ID"
-    view: view === 'alerts' ? (rest.length ? 'alert' : 'now') : view || 'now',
-    id: decode(rest.join('/')),
-    query: new URLSearchParams(cut < 0 ? '' : text.slice(cut + 1)),
-  };
+  const id = decode(rest.join('/'));
+  const query = new URLSearchParams(cut < 0 ? '' : text.slice(cut + 1));
+  // links of earlier releases
+  if (view === 'jobs') return { view: 'checks', id, query };
+  if (view === 'cluster' && id && query.get('node')) return { view: 'node', id: query.get('node'), query: new URLSearchParams({ cluster: id }) };
+  // notifications link to "#/alerts/ID"
+  return { view: view === 'alerts' ? (rest.length ? 'alert' : 'now') : view || 'now', id, query };
 }
 
 function decode(text) {

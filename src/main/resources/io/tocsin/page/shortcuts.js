@@ -17,12 +17,12 @@ const HELP = [
   ['s', 'Silence the selection'],
   ['r', 'Resolve'],
   ['/', 'Search'],
-  ['1 … 5', 'Alerts, Clusters, Rules, History, Diagnostics'],
+  ['1 … 5', 'Alerts, Nodes, Rules, History, Diagnostics'],
   ['Esc', 'Clear selection or search, or go to Alerts'],
   ['?', 'Show this help'],
 ];
 
-const VIEW_KEYS = { 1: 'now', 2: 'cluster', 3: 'rules', 4: 'history', 5: 'diagnostics' };
+const VIEW_KEYS = { 1: 'now', 2: 'nodes', 3: 'rules', 4: 'history', 5: 'diagnostics' };
 
 /** Opens the dialog with all shortcuts. */
 export function showShortcuts() {

@@ -94,7 +94,7 @@ class TimeChart extends HTMLElement {
       },
       axes: [
         { ...axis, size: 26, space: 70, incrs: TIME_STEPS, values: (_, ticks) => ticks.map(shortTime) },
-        { ...axis, size: 56, space: 34, ...(this.#data.whole ? { incrs: WHOLE_STEPS } : {}), values: (_, ticks) => ticks.map(formatNumber) },
+        { ...axis, size: 56, space: 34, ...(this.#data.whole ? { incrs: WHOLE_STEPS } : {}), values: (_, ticks) => ticks.map(shortNumber) },
       ],
       series: [{}, ...this.#data.lines.map((line, i) => ({
         label: line.name,
@@ -172,6 +172,12 @@ function drawLabel(ctx, { text, ink, x, y }, background) {
 function sameData(a, b) {
   return a.lines.length === b.lines.length && a.lines.every((line, i) => line.name === b.lines[i].name
     && line.points === b.lines[i].points) && JSON.stringify([a.limits, a.events]) === JSON.stringify([b.limits, b.events]);
+}
+
+/** A number that fits beside an axis: "300G" for 300,000,000,000. */
+function shortNumber(value) {
+  const [size, prefix] = [[1e12, 'T'], [1e9, 'G'], [1e6, 'M']].find(([least]) => Math.abs(value) >= least) ?? [1, ''];
+  return formatNumber(value / size) + prefix;
 }
 
 function shortTime(s) {

@@ -22,4 +22,8 @@ class FleetPageIT extends FleetCases {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Notes extends FleetNoteCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Nodes extends FleetNodeCases {}
 }

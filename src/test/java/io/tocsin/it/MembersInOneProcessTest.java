@@ -190,6 +190,28 @@ class MembersInOneProcessTest {
                     .doesNotContain("n1");
         }
 
+        for (String cluster : CLUSTERS) {
+            JsonObject about = JsonObject.of("cluster", cluster, "node", "n2", "ttl", "1h");
+            JsonArray readings = JsonArray.of(
+                    JsonObject.of("type", "resource_usage", "resource_type", "disk", "usage_percent", 42)
+                            .mergeIn(about),
+                    JsonObject.of("type", "health_check", "check_name", "ping", "result", "pass")
+                            .mergeIn(about));
+            await().until(() -> both.get(0)
+                            .post("/api/v1/telemetry", "application/json", readings.encode())
+                            .status()
+                    == 202);
+        }
+        for (HttpCaller member : both) {
+            for (String list : List.of("nodes", "checks")) {
+                await().untilAsserted(() -> assertThat(Fleet.objects(
+                                member.get("/api/v1/" + list + "?node=n2").json(), list))
+                        .as("each member lists the %s of both", list)
+                        .extracting(one -> one.getString("cluster"))
+                        .isEqualTo(CLUSTERS));
+            }
+        }
+
         int running = runners.apply(both.get(0)).contains(address(0) + " ok") ? 0 : 1;
         members.remove(running).close();
         server.answer("depth", FakeQueryServer.vector("cluster=c0 node=n1 7"));

@@ -107,7 +107,7 @@ async (assets) => {
     location.hash = fragment;
   });
   check('the link of a notification', await go('#/alerts/a-1'), ['alert', 'a-1', '']);
-  check('any name survives a link', await go(router.linkTo('cluster', 'a/b?c#%', { node: 'n&1', p: '' })), ['cluster', 'a/b?c#%', 'node=n%261']);
+  check('any name survives a link', await go(router.linkTo('cluster', 'a/b?c#%', { q: 'n&1', p: '' })), ['cluster', 'a/b?c#%', 'q=n%261']);
   check('a broken escape stays text', await go('#/rules/100%'), ['rules', '100%', '']);
   check('the alerts without an id are the list', await go('#/alerts?q=n3'), ['now', '', 'q=n3']);
   router.updateQuery({ state: 'firing' });

@@ -130,6 +130,16 @@ public record Query<R>(Class<R> result, JsonObject json) {
         return of(JsonObject.class, "nodes").with("cluster", cluster);
     }
 
+    /** The same for one node, or for all if it is null. An older member answers with all. */
+    public static Query<JsonObject> nodes(String cluster, String node) {
+        return nodes(cluster).with("node", node);
+    }
+
+    /** {@code {checks}}: the last result of each probe and health check. An older member answers with its nodes instead. */
+    public static Query<JsonObject> checks(String cluster, String node) {
+        return nodes(cluster, node).with("checks", true);
+    }
+
     /** The newest reading of each series. */
     public static Query<JsonArray> readings(String cluster) {
         return of(JsonArray.class, "readings").with("cluster", cluster);

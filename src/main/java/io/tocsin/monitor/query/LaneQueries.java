@@ -63,13 +63,18 @@ public final class LaneQueries {
             case "readings" ->
                 monitor == null ? null : readings(monitor, query.getString("node"), query.getString("type"));
             case "readings-since" -> monitor == null ? null : ChangedReadings.of(monitor, query);
-            case "nodes" -> monitor == null ? null : NodeMatrix.of(monitor);
+            case "nodes" -> monitor == null ? null : nodes(monitor, query);
             case "rules" -> rules(monitors.values(), rules);
             default ->
                 throw Refusals.of(
                         Failure.INVALID,
                         "what: " + Text.quoted(query.getString("what"), 40) + " is not a query that this member knows");
         };
+    }
+
+    private static JsonObject nodes(ClusterMonitor monitor, JsonObject query) {
+        String node = query.getString("node");
+        return query.getBoolean("checks", false) ? CheckResults.of(monitor, node) : NodeMatrix.of(monitor, node);
     }
 
     /** The cluster of an open alert; null if the alert is not open here. */

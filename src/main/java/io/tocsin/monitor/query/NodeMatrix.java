@@ -3,8 +3,10 @@ package io.tocsin.monitor.query;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthStatus;
+import io.tocsin.model.LabelSets;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;
+import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Source;
 import io.tocsin.model.Text;
@@ -13,12 +15,16 @@ import io.tocsin.monitor.ClusterMonitor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The nodes of a cluster with their components, as JSON. A silent node is unhealthy; otherwise a node has the status
+ * The nodes of a cluster with their labels, usage and components, as JSON. A silent node is unhealthy; otherwise a node has the status
  * that the cluster's health gives it or, if it gives none, that of its worst component.
  */
 final class NodeMatrix {
@@ -30,18 +36,24 @@ final class NodeMatrix {
     private static final class Node {
         private SeenSource source;
         private HealthStatus worst;
+        private final NodeUsage usage = new NodeUsage();
         private final TreeMap<String, ComponentHealth> components = new TreeMap<>();
     }
 
-    private final Map<String, Node> nodes = new TreeMap<>();
+    private final Map<String, Node> nodes = new HashMap<>();
     private final ClusterHealth health;
+    private final Set<String> unhealthy;
+    private final Set<String> degraded;
     private int components;
 
     private NodeMatrix(ClusterHealth health) {
         this.health = health;
+        this.unhealthy = health == null ? Set.of() : new HashSet<>(health.unhealthyNodes());
+        this.degraded = health == null ? Set.of() : new HashSet<>(health.degradedNodes());
     }
 
-    static JsonObject of(ClusterMonitor monitor) {
+    /** @param only the one node that is wanted; null for all */
+    static JsonObject of(ClusterMonitor monitor, String only) {
         NodeMatrix matrix = new NodeMatrix(monitor.session().health());
         Topology topology = monitor.settings().session().topology();
         if (topology != null) {
@@ -59,8 +71,18 @@ final class NodeMatrix {
         }
         monitor.session().lookup().each(matrix::add);
         JsonArray nodes = new JsonArray();
-        matrix.nodes.forEach((name, node) -> nodes.add(matrix.json(name, node)));
+        new TreeMap<>(matrix.nodes).forEach((name, node) -> {
+            if (only == null || only.equals(name)) {
+                nodes.add(matrix.json(name, node).put("labels", labels(monitor, name)));
+            }
+        });
         return new JsonObject().put("nodes", nodes);
+    }
+
+    /** The labels on which the sources of a node agree. */
+    private static JsonObject labels(ClusterMonitor monitor, String node) {
+        List<Map<String, String>> sets = monitor.session().sources().labels().of(node);
+        return new JsonObject(new TreeMap<>(sets == null ? Map.of() : LabelSets.agreed(sets)));
     }
 
     private Node node(String name) {
@@ -68,6 +90,9 @@ final class NodeMatrix {
     }
 
     private void add(Reading reading) {
+        if (reading instanceof ResourceUsage usage && nodes.containsKey(usage.node())) {
+            nodes.get(usage.node()).usage.add(usage);
+        }
         if (reading instanceof ComponentHealth component && components < MAX_COMPONENTS) {
             components++;
             Node node = node(component.node());
@@ -97,14 +122,15 @@ final class NodeMatrix {
                 .put(
                         "last_seen",
                         node.source == null ? null : node.source.lastSeen().toString())
+                .put("usage", node.usage.json())
                 .put("components", components);
     }
 
     private HealthStatus status(String name, Node node) {
-        if (health != null && health.unhealthyNodes().contains(name) || node.source != null && node.source.silent()) {
+        if (unhealthy.contains(name) || node.source != null && node.source.silent()) {
             return HealthStatus.UNHEALTHY;
         }
-        if (health != null && health.degradedNodes().contains(name)) {
+        if (degraded.contains(name)) {
             return HealthStatus.DEGRADED;
         }
         if (node.worst == null) {

@@ -11,5 +11,7 @@
  *   <li>{@link InputSearch} finds out whether the input of a rule has been seen, and suggests similar names.
  *       {@link RuleInputReport} merges that for all members.
  * </ul>
+ *
+ * <p>{@link NodeUsage} finds the figures of a node in the list of nodes, and {@link CheckResults} lists probes and health checks.
  */
 package io.tocsin.monitor.query;

@@ -1,0 +1,107 @@
+/**
+ * The table of nodes, worst first, which the views of all nodes and of one cluster share. Its search and order are in the URL.
+ * @module
+ */
+import { html, nothing } from './lib/lit-html.js';
+import { SEVERITIES } from './alert-filter.js';
+import { formatDuration, pluralize } from './format.js';
+import { iconLabel } from './icons.js';
+import { labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
+import { live } from './live-state.js';
+import { linkTo, route, updateQuery } from './router.js';
+import { serverNow } from './server-clock.js';
+
+const COLUMNS = [['node', 'Node'], ['', 'State'], ['cpu', 'CPU'], ['memory', 'Memory'], ['disk', 'Fullest disk']];
+const RANKS = { unhealthy: 0, degraded: 1, healthy: 3 };
+/** Bars are marked from these shares on. Alerts have their own limits, in the rules. */
+const HIGH_PERCENT = 75;
+const FULL_PERCENT = 90;
+const names = new Intl.Collator('en', { numeric: true });
+
+const byUsage = (resource) => (a, b) => (b.usage?.[`${resource}_percent`] ?? -1) - (a.usage?.[`${resource}_percent`] ?? -1);
+const ORDERS = {
+  __proto__: null,
+  '': (a, b) => a.rank - b.rank || a.severity - b.severity || (RANKS[a.status] ?? 2) - (RANKS[b.status] ?? 2) || b.peak - a.peak,
+  node: () => 0,
+  cpu: byUsage('cpu'),
+  memory: byUsage('memory'),
+  disk: byUsage('disk'),
+};
+
+/** The rows as last computed, as the page renders every second. */
+let computed = { nodes: null, key: '', rows: [] };
+
+/** The state of a node, with an icon. */
+export function nodeState({ status, silent }) {
+  return silent ? iconLabel('unhealthy', 'Silent') : iconLabel(status ?? 'unknown');
+}
+
+/** A share as a number and a bar; a dash if there is no current reading. */
+export function usageBar(percent, name = null) {
+  if (percent == null) return html`<span class="muted">–</span>`;
+  const level = percent >= FULL_PERCENT ? 'full' : percent >= HIGH_PERCENT ? 'high' : '';
+  return html`<span class="usage ${level}"><b>${Math.floor(percent)} %</b><svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
+    <rect width=${Math.max(0, Math.min(100, percent))} height="6"/></svg>${name ? html`<span class="small" title=${name}>${name}</span>` : nothing}</span>`;
+}
+
+/**
+ * The table.
+ * @param {object[]} nodes as the API has them
+ * @param {string} [cluster] that of all nodes, if they name none
+ */
+export function nodeTable(nodes, cluster) {
+  const sort = route.query.get('sort') in ORDERS ? route.query.get('sort') : '';
+  const rows = rowsOf(nodes, cluster, route.query.get('q') ?? '', sort);
+  if (!rows.length) return html`<p class="muted">${nodes.length ? 'No node matches.' : 'No nodes yet. A node appears with its first reading.'}</p>`;
+  const sortButton = ([key, text]) => html`<button class="sort" data-sort=${key} aria-pressed=${key === sort} @click=${() => updateQuery({ sort: key })}>${text}</button>`;
+  return html`<div class="phone-sort" role="group" aria-label="Sort by">${COLUMNS.map(sortButton)}</div>
+    <table class="inventory node-table responsive" aria-label="Nodes">
+    <thead><tr>${COLUMNS.map((column) => html`<th aria-sort=${column[0] !== sort ? nothing : sort === 'node' ? 'ascending' : 'descending'}>${sortButton(column)}</th>`)}
+      <th>Labels</th><th>Open alerts</th></tr></thead>
+    <tbody>${shownRows(rows).map(row)}</tbody></table>${moreButton(rows, 'node')}`;
+}
+
+function rowsOf(nodes, cluster, search, sort) {
+  const key = JSON.stringify([live.version, search, sort]);
+  if (computed.nodes !== nodes || computed.key !== key) {
+    const alerts = alertsByNode();
+    const several = nodes.some((node) => node.cluster !== nodes[0].cluster && node.cluster !== 'tocsin' && nodes[0].cluster !== 'tocsin');
+    const rows = nodes.map((node) => rowOf({ cluster, ...node }, alerts, several))
+      .filter(matchesSearch(search, (node) => [node.node, node.cluster, node.status, node.silent && 'silent']))
+      .sort((a, b) => ORDERS[sort](a, b) || names.compare(a.node, b.node));
+    computed = { nodes, key, rows };
+  }
+  return computed.rows;
+}
+
+function alertsByNode() {
+  const alerts = new Map();
+  for (const alert of live.alerts.values()) {
+    if (!alert.node || alert.state === 'pending') continue;
+    const key = `${alert.cluster}\n${alert.node}`;
+    const { count, severity } = alerts.get(key) ?? { count: 0, severity: SEVERITIES.length };
+    alerts.set(key, { count: count + 1, severity: Math.min(severity, SEVERITIES.indexOf(alert.severity)) });
+  }
+  return alerts;
+}
+
+function rowOf(node, alerts, several) {
+  const { count, severity } = alerts.get(`${node.cluster}\n${node.node}`) ?? { count: 0, severity: SEVERITIES.length };
+  const { cpu_percent: cpu, memory_percent: memory, disk_percent: disk } = node.usage ?? {};
+  const rank = Math.min(RANKS[node.status] ?? 2, severity === 0 ? RANKS.unhealthy : count ? RANKS.degraded : RANKS.healthy);
+  return { ...node, count, severity, rank, peak: Math.max(cpu ?? -1, memory ?? -1, disk ?? -1), namesCluster: several || node.cluster === 'tocsin' };
+}
+
+function row(node) {
+  const { usage = {} } = node;
+  const link = linkTo('node', node.node, { cluster: node.cluster });
+  const troubled = node.components.filter(({ status }) => status !== 'healthy');
+  const figure = (label, percent, name) => html`<td class="figure ${percent == null ? 'muted' : ''}" data-label=${label}>${usageBar(percent, name)}</td>`;
+  return html`<tr>
+    <td class="title"><a href=${link}><bdi>${node.node}</bdi></a>${node.namesCluster ? html` <span class="small">in ${node.cluster}</span>` : nothing}
+      ${troubled.length ? html`<div class="small">${troubled.slice(0, 3).map(({ component, status }) => `${component} is ${status}`).join(', ')}${troubled.length > 3 ? ', …' : ''}</div>` : nothing}</td>
+    <td class="nowrap">${nodeState(node)}${node.silent && node.last_seen ? html` <span class="small">${formatDuration(serverNow() - Date.parse(node.last_seen))}</span>` : nothing}</td>
+    ${figure('CPU', usage.cpu_percent)}${figure('Memory', usage.memory_percent)}${figure('Disk', usage.disk_percent, usage.disk)}
+    <td class="label-cell">${labelChips(node.labels, (q) => updateQuery({ q }))}</td>
+    <td class=${node.count ? 'alert-cell' : 'muted'}>${node.count ? iconLabel(SEVERITIES[node.severity], pluralize(node.count, 'alert')) : nothing}</td></tr>`;
+}
