@@ -75,6 +75,9 @@ rules:
                                 # alerts resolve; 1m or more
   watch: true                   # reload saved rules and configuration; false: on SIGHUP    TOCSIN__RULES__WATCH
                                 # and ./tocsin reload only
+  share: true                   # an edit of the rules on one member goes into force on     TOCSIN__RULES__SHARE
+                                # all, through their database; see
+                                # docs/guides/share-rules.md
   zone: UTC                     # time zone of TimeOfDay in rules                           TOCSIN__RULES__ZONE
   stuck_after: 10s              # a rule that has not returned for this long is             TOCSIN__RULES__STUCK_AFTER
                                 # quarantined and its thread replaced; 1s or more

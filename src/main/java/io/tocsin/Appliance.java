@@ -33,6 +33,7 @@ import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.membership.ApplianceClock;
 import io.tocsin.membership.HazelcastSettings;
 import io.tocsin.membership.LocalMember;
+import io.tocsin.membership.MembersSeen;
 import io.tocsin.membership.Membership;
 import io.tocsin.monitor.health.ClockJumps;
 import io.tocsin.monitor.health.MemberHealthReporter;
@@ -64,6 +65,7 @@ import io.tocsin.report.ReportPart;
 import io.tocsin.report.Reports;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentKind;
+import io.tocsin.store.DocumentStore;
 import io.tocsin.store.LeaseHolder;
 import io.tocsin.store.OlderMembers;
 import io.tocsin.store.SqlStore;
@@ -97,6 +99,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Appliance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Appliance.class);
+    private static final DocumentKind MEMBERS_SEEN = DocumentKind.of("member_seen", "known member");
     private static final Duration DRAIN = Duration.ofMillis(500);
     private static final Duration STORE_EVERY = Duration.ofSeconds(2);
 
@@ -168,7 +171,8 @@ public final class Appliance implements AutoCloseable {
         CompletableFuture<RuleSet> loading = CompletableFuture.supplyAsync(this::loadRules);
         store = SqlStore.open(settings.store(), registry, clock, leaseHolder());
         store.beginStart();
-        rules = loaded(loading);
+        loaded(loading);
+        rules = reload.share(store, onCall.get()::knows, clock::nanos);
         store.saveRules(rules.hash(), rules.rules(), reload.stored(rules));
         MetricCatalogue.register(registry, rules.rules());
         joinMembers();
@@ -266,7 +270,8 @@ public final class Appliance implements AutoCloseable {
         VertxOptions options = new VertxOptions()
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
-        members = new Membership(settings.hazelcast(), self, options, registry);
+        members = new Membership(settings.hazelcast(), self, options, registry).remembering(membersSeen());
+        reload.joined(members);
         vertx = Deployments.await(members.start(), "event bus and its cluster");
         clock.joined(vertx, members.clock());
         ports = new ApiPorts(
@@ -278,6 +283,11 @@ public final class Appliance implements AutoCloseable {
                 new Port<>(Replays.class, clock));
         http = new Deployments(vertx);
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
+    }
+
+    private MembersSeen membersSeen() {
+        DocumentStore seen = store.documents(MEMBERS_SEEN);
+        return new MembersSeen(seen.all().keySet(), entry -> seen.update(entry, any -> "seen"));
     }
 
     private void bindApi(Routes routes) throws StartFailure {

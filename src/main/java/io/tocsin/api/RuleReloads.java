@@ -38,4 +38,19 @@ public interface RuleReloads {
      * @param ruleHash of the rules in force; the result is null if these were not tested
      */
     Future<JsonArray> scenarios(String ruleHash, String file);
+
+    /** Reloads, and takes the whole folder as an edit, whatever other members have changed. */
+    default Future<Result> reloadAllFiles(boolean force) {
+        return reload(force);
+    }
+
+    /** {@code sharing} in {@code GET /api/v1/rules}; null unless the rules are shared. */
+    default Future<JsonObject> sharing() {
+        return Future.succeededFuture();
+    }
+
+    /** The body of {@code GET /api/v1/rule-files}. */
+    default Future<JsonObject> files() {
+        return Future.succeededFuture(JsonObject.of("shared", false, "files", new JsonObject()));
+    }
 }

@@ -44,8 +44,9 @@ final class RuleRoutes {
         return List.of(
                 HttpRoute.get("/api/v1/rules", Access.VIEWER, this::rules).parameters("inputs"),
                 HttpRoute.get("/api/v1/rules/:rule", Access.VIEWER, this::rule),
+                HttpRoute.get("/api/v1/rule-files", Access.VIEWER, ctx -> Responses.send(ctx, reloads.files())),
                 HttpRoute.post("/-/reload", Access.ADMIN, this::reload)
-                        .parameters("force")
+                        .parameters("force", "all")
                         .audited("reload"));
     }
 
@@ -55,9 +56,11 @@ final class RuleRoutes {
                 : null;
         Future<JsonObject> lastReload = reloads.last().otherwiseEmpty();
         Future<JsonObject> ofConfiguration = reloads.lastOfConfiguration().otherwiseEmpty();
+        Future<JsonObject> sharing = reloads.sharing().otherwiseEmpty();
         Responses.send(
                 ctx,
                 queries.ask(Query.rules())
+                        .compose(rules -> sharing.map(state -> state == null ? rules : rules.put("sharing", state)))
                         .compose(rules -> inputs == null
                                 ? Future.succeededFuture(rules)
                                 : inputs.map(found -> withInputs(rules, found)))
@@ -112,8 +115,9 @@ final class RuleRoutes {
 
     private void reload(RoutingContext ctx) {
         boolean force = RequestParameters.of(ctx).flag("force", false);
+        boolean all = RequestParameters.of(ctx).flag("all", false);
         reloadAccess.run();
-        reloader.reload(force)
+        (all ? reloader.reloadAllFiles(force) : reloader.reload(force))
                 .map(result -> {
                     JsonObject body = result.document();
                     JsonObject configuration = body.getJsonObject("configuration");

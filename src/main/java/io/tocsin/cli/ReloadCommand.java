@@ -16,39 +16,44 @@ final class ReloadCommand extends RemoteCommand {
     @Option(
             names = "--force",
             description =
-                    "Also if scenarios fail, a row would lose its last receiver, or nobody would hear of a critical alert.")
+                    "Also if a file was changed on another member too, scenarios fail, a row would lose its last receiver, or nobody would hear of a critical alert.")
     private boolean force;
 
     @Override
     int run() {
         JsonNode rules = api().postForResult("/-/reload" + (force ? "?force=true" : ""), "result");
+        return print(reply, rules);
+    }
+
+    /** Prints the result of a reload, and returns the exit code. */
+    static int print(Reply reply, JsonNode rules) {
         JsonNode configuration = rules.path("configuration");
         reply.print(rules, List.of(), () -> {
-            printRules(rules);
+            printRules(reply, rules);
             if (configuration.isObject()) {
-                printConfiguration(configuration);
+                printConfiguration(reply, configuration);
             }
             rules.path("routing_warnings").forEach(line -> reply.line("warning: " + line.asText()));
         });
         return rules.has("error") || configuration.has("error") ? Exit.NEGATIVE : 0;
     }
 
-    private void printRules(JsonNode rules) {
-        result("rules", rules, "hash " + Json.text(rules, "rule_hash"));
+    private static void printRules(Reply reply, JsonNode rules) {
+        result(reply, "rules", rules, "hash " + Json.text(rules, "rule_hash"));
         rules.path("problems")
                 .forEach(one -> reply.line("  " + Json.text(one, "file") + ":" + Json.text(one, "line") + ":"
                         + Json.text(one, "column") + ": " + Json.text(one, "what")));
     }
 
-    private void printConfiguration(JsonNode configuration) {
-        result("configuration", configuration, "");
-        lines("", configuration.path("problems"));
-        lines(configuration.has("error") ? "would change " : "", configuration.path("changes"));
-        lines("needs a restart: ", configuration.path("needs_restart"));
-        lines("warning: ", configuration.path("warnings"));
+    private static void printConfiguration(Reply reply, JsonNode configuration) {
+        result(reply, "configuration", configuration, "");
+        lines(reply, "", configuration.path("problems"));
+        lines(reply, configuration.has("error") ? "would change " : "", configuration.path("changes"));
+        lines(reply, "needs a restart: ", configuration.path("needs_restart"));
+        lines(reply, "warning: ", configuration.path("warnings"));
     }
 
-    private void result(String what, JsonNode reload, String details) {
+    private static void result(Reply reply, String what, JsonNode reload, String details) {
         if (reload.has("error")) {
             String yet = reload.path("waiting").asBoolean() ? " yet" : "";
             reply.line(what + " not reloaded" + yet + ": " + Json.text(reload, "error"));
@@ -57,7 +62,7 @@ final class ReloadCommand extends RemoteCommand {
         }
     }
 
-    private void lines(String label, JsonNode lines) {
+    private static void lines(Reply reply, String label, JsonNode lines) {
         lines.forEach(line -> reply.line("  " + label + line.asText()));
     }
 }

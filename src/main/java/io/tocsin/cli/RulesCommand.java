@@ -21,9 +21,15 @@ import picocli.CommandLine.Parameters;
         name = "rules",
         description = {
             "List the rules in force, and whether their input has been seen.",
-            "The subcommands read the files and need no running member."
+            "list, show and diff read the files and need no running member."
         },
-        subcommands = {RulesCommand.ListRules.class, RulesCommand.Show.class, RulesDiffCommand.class})
+        subcommands = {
+            RulesCommand.ListRules.class,
+            RulesCommand.Show.class,
+            RulesDiffCommand.class,
+            RulesPullCommand.class,
+            RulesPushCommand.class
+        })
 final class RulesCommand extends RemoteCommand {
     private static final String RULES = "/api/v1/rules";
 

@@ -232,6 +232,7 @@ final class StatusCommand extends RemoteCommand {
             lines.add("tocsin  " + (ready ? ansi.green("★ ready") : ansi.red("❌ not ready: " + reason(readiness))));
             lines.add(row("alerts", alerts(status.path("open_alerts"))));
             lines.add(row("rules", rules(status.path("rules"))));
+            addSharing(status.path("rules").path("sharing"));
             MembersText members = new MembersText(ansi, now, status.path("members"));
             if (!members.summary().isEmpty()) {
                 lines.add(row("members", members.summary()));
@@ -247,6 +248,32 @@ final class StatusCommand extends RemoteCommand {
             addTable(members.lines());
             addTable(clusters(status.path("clusters")));
             return List.copyOf(lines);
+        }
+
+        /** Where the shared rules were edited, and what keeps an edit out of force; nothing if they are not shared. */
+        private void addSharing(JsonNode sharing) {
+            if (sharing.path("revision").asLong() > 1) {
+                lines.add(row(
+                        "", "edited on " + Json.text(sharing, "edited_on") + " at " + Json.text(sharing, "edited_at")));
+            }
+            note("", Json.text(sharing, "waiting"));
+            note("the edit of this member is refused: ", Json.text(sharing, "refused"));
+            note("the shared rules are not in force here: ", Json.text(sharing, "not_followed"));
+            note(
+                    sharing.path("unpublished").asBoolean()
+                            ? "an edit applies on this member only: "
+                            : "edits are not shared now: ",
+                    Json.text(sharing, "paused"));
+            note(
+                    "files that differ here, see \"tocsin rules pull\": ",
+                    Text.cut(String.join(", ", Json.texts(sharing.path("differing_files"))), 200));
+            note("members whose files differ: ", String.join(", ", Json.texts(sharing.path("differing_members"))));
+        }
+
+        private void note(String label, String text) {
+            if (!text.isEmpty()) {
+                lines.add(row("", ansi.amber(label + Text.clean(text))));
+            }
         }
 
         /** How many targets answer, and those that do not; nothing without targets. */

@@ -12,5 +12,12 @@ import java.time.ZoneId;
  * @param watch whether changed files are loaded automatically
  * @param zone the time zone of {@link io.tocsin.model.TimeOfDay}
  * @param stuckAfter how long one piece of work may take before its rule counts as stuck
+ * @param share whether members that share a database also share edits of their rules
  */
-public record RulesSettings(Path path, Duration staleAfter, boolean watch, ZoneId zone, Duration stuckAfter) {}
+public record RulesSettings(
+        Path path, Duration staleAfter, boolean watch, ZoneId zone, Duration stuckAfter, boolean share) {
+    /** Settings that share edits. */
+    public RulesSettings(Path path, Duration staleAfter, boolean watch, ZoneId zone, Duration stuckAfter) {
+        this(path, staleAfter, watch, zone, stuckAfter, true);
+    }
+}

@@ -31,7 +31,9 @@ public enum Feature {
     /** The queries {@code rule-inputs} and {@code route-test-clusters}. */
     RULE_QUERIES(22, "this query"),
     /** An earlier release takes a result for a sign of life of its node, and never ends its series. */
-    QUERY_RESULTS(23, "collect.queries");
+    QUERY_RESULTS(23, "collect.queries"),
+    /** An earlier release runs the rules of its own folder. */
+    SHARED_RULES(24, "shared rules");
 
     private final int schema;
     private final String words;

@@ -21,12 +21,16 @@ import java.util.Set;
  *
  * <p>A member that takes part is healthy. One that is ailing or draining, or that left in good order although it is
  * configured, is degraded. A lost member is unhealthy: for an hour if it is not configured, otherwise until it is back.
- * A configured member that does not join within a minute is unhealthy too. A member that is not configured is healthy
+ * A configured member that does not join within a minute is unhealthy too, but only degraded while it is still being set up.
+ * A member that is not configured is healthy
  * again once it has left, or an hour after it was lost, as it needs no further attention.
  */
 final class MemberReadings {
     /** The time that a configured member has to join. */
     static final Duration JOIN_GRACE = Duration.ofMinutes(1);
+
+    /** A member that is being set up is reported before its node counts as silent, which would page. */
+    static final Duration SET_UP_GRACE = Duration.ofSeconds(15);
 
     /**
      * A lost member is not reported for this time: if this member is the one that is cut off, it loses the others one
@@ -48,12 +52,19 @@ final class MemberReadings {
 
     private final ConfiguredMembers configuredMembers;
     private final Instant begun;
+    private final MembersSeen seen;
 
     /**
      * @param configuredMembers the configured member list
      * @param begun when this member started to observe the others
      */
     MemberReadings(ConfiguredMembers configuredMembers, Instant begun) {
+        this(configuredMembers, begun, MembersSeen.all());
+    }
+
+    /** @param seen tells which members are still being set up */
+    MemberReadings(ConfiguredMembers configuredMembers, Instant begun, MembersSeen seen) {
+        this.seen = seen;
         this.configuredMembers = configuredMembers;
         this.begun = begun;
     }
@@ -81,10 +92,11 @@ final class MemberReadings {
                     differences(one, readings, now);
                 }
             }
-            if (begun.plus(JOIN_GRACE).isBefore(now)) {
-                configuredMembers.nodes().stream()
-                        .filter(node -> !reported.contains(node))
-                        .forEach(node -> readings.add(missing(node, now)));
+            for (String node : configuredMembers.nodes()) {
+                Duration grace = seen.isBeingSetUp(node) ? SET_UP_GRACE : JOIN_GRACE;
+                if (!reported.contains(node) && begun.plus(grace).isBefore(now)) {
+                    readings.add(missing(node, now));
+                }
             }
         }
         return readings;
@@ -123,8 +135,9 @@ final class MemberReadings {
         return health(one.node(), status, details, now);
     }
 
-    private static ComponentHealth missing(String node, Instant now) {
-        return health(node, HealthStatus.UNHEALTHY, Map.of("state", "missing"), now);
+    private ComponentHealth missing(String node, Instant now) {
+        HealthStatus status = seen.isBeingSetUp(node) ? HealthStatus.DEGRADED : HealthStatus.UNHEALTHY;
+        return health(node, status, Map.of("state", "missing"), now);
     }
 
     private static ComponentHealth health(String node, HealthStatus status, Map<String, Object> details, Instant now) {

@@ -58,12 +58,15 @@ final class MemberSession {
     private final Vertx vertx;
     private final HazelcastInstance hazelcast;
     private final String place;
+    private final MembersSeen seen;
     private final AgreedClock agreedClock;
     private Map<String, Set<MemberDifference>> differences = Map.of();
     private volatile MemberAnnouncer announcer;
     private volatile SettledOwnership ownership;
 
-    MemberSession(HazelcastSettings settings, LocalMember self, Vertx vertx, HazelcastInstance hazelcast) {
+    MemberSession(
+            HazelcastSettings settings, LocalMember self, Vertx vertx, HazelcastInstance hazelcast, MembersSeen seen) {
+        this.seen = seen;
         this.settings = settings;
         this.self = self;
         this.vertx = vertx;
@@ -105,7 +108,7 @@ final class MemberSession {
                 new MinorityStepDown(self.alive()),
                 announcer::schedule,
                 System::nanoTime);
-        MemberReadings readings = new MemberReadings(configured, agreedClock.instant());
+        MemberReadings readings = new MemberReadings(configured, agreedClock.instant(), seen);
         MemberReports reports = new MemberReports(vertx, ownership, readings, registry);
         ownership.onChange(() -> reports.reportIfDue(announcer.view(), agreedClock::instant, System.nanoTime()));
         MemberMeters.register(registry, announcer::view, ownership);
@@ -113,6 +116,12 @@ final class MemberSession {
         announcer.start(announcement(place, node(), self), view -> {
             ownership.update(view);
             configured.resolveNames(view, System.nanoTime());
+            seen.present(
+                    view.members().stream()
+                            .filter(one -> one.state() == MemberState.READY)
+                            .map(configured::node)
+                            .toList(),
+                    configured.nodes());
             reports.reportIfDue(view, agreedClock::instant, System.nanoTime());
             reachability.check(clocks.silent());
             logDifferences(view);

@@ -51,6 +51,7 @@ public final class Membership {
     private final VertxOptions options;
     private final MeterRegistry registry;
 
+    private MembersSeen seen = MembersSeen.all();
     private volatile Vertx vertx;
     private volatile HazelcastInstance hazelcast;
     private volatile RepairingClusterManager manager;
@@ -73,6 +74,12 @@ public final class Membership {
         this.self = self;
         this.options = new VertxOptions(options);
         this.registry = registry;
+    }
+
+    /** Has members that are still being set up reported as degraded, not as unhealthy. Call it before {@link #start}. */
+    public Membership remembering(MembersSeen known) {
+        seen = known;
+        return this;
     }
 
     /**
@@ -290,7 +297,7 @@ public final class Membership {
                                 : describeFirstMember());
         log.info(LogFamily.SUCCESS, "{}", block);
         blocks = new ReplicatedBlocks(hazelcast);
-        session = new MemberSession(settings, self, clustered, hazelcast);
+        session = new MemberSession(settings, self, clustered, hazelcast, seen);
         session.join(registry)
                 .onSuccess(admitted -> {
                     manager.watch(clustered, ClockSync.address(address));

@@ -169,6 +169,9 @@ configuration:
          its alerts resolve}
       watch:
         {type: flag, default: true, skippable: true, about: "reload saved rules and configuration; false: on SIGHUP and ./tocsin reload only"}
+      share:
+        {type: flag, default: true, about: "an edit of the rules on one member goes into force on all, through their database; see
+         docs/guides/share-rules.md"}
       zone: {type: zone, default: UTC, skippable: true, about: time zone of TimeOfDay in rules}
       stuck_after:
         {type: duration, default: 10s, min: 1s, skippable: true, about: a rule that has not returned for this long is

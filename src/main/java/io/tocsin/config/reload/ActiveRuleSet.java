@@ -9,10 +9,12 @@ import java.util.function.Consumer;
 final class ActiveRuleSet implements AutoCloseable {
     private final List<RuleSet> previous = new ArrayList<>();
     private RuleSet current;
+    private String announced;
     private Consumer<String> listener = hash -> {};
 
     ActiveRuleSet(RuleSet first) {
         this.current = first;
+        this.announced = first.hash();
     }
 
     /** Calls the listener with the hash of each following rule set. */
@@ -28,13 +30,24 @@ final class ActiveRuleSet implements AutoCloseable {
      * Puts another rule set in force.
      *
      * @param onAllLanes whether all lanes use it already, so that earlier ones can be closed
+     * @param announce whether the listener hears of it now, or at the next {@link #announce}
      */
-    synchronized void replace(RuleSet next, boolean onAllLanes) {
+    synchronized void replace(RuleSet next, boolean onAllLanes, boolean announce) {
         previous.add(current);
         current = next;
-        listener.accept(next.hash());
+        if (announce) {
+            announce();
+        }
         if (onAllLanes) {
             closePrevious();
+        }
+    }
+
+    /** Tells the listener of the rule set in force, unless it knows it. */
+    synchronized void announce() {
+        if (!current.hash().equals(announced)) {
+            announced = current.hash();
+            listener.accept(announced);
         }
     }
 

@@ -59,6 +59,18 @@ final class Guards {
         inForce = stored == null ? read() : texts(stored.getJsonObject("guards"));
     }
 
+    private Guards(Guards other, Map<String, String> files, Path folder) {
+        this.folder = folder;
+        this.store = other.store;
+        this.member = other.member;
+        this.inForce = GuardCheck.guardsAmong(files, Map.of());
+    }
+
+    /** For one edit of shared rules: from the files in force to those in a folder. */
+    Guards between(Map<String, String> files, Path merged) {
+        return new Guards(this, files, merged);
+    }
+
     private static Map<String, String> texts(JsonObject json) {
         Map<String, String> texts = new TreeMap<>();
         json.forEach(guard -> texts.put(guard.getKey(), (String) guard.getValue()));

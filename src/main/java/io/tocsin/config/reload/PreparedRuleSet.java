@@ -15,6 +15,7 @@ import java.util.List;
  * @param scenarios the scenario results
  * @param duration how long the preparation took
  * @param objection why rules without errors are held back; null if they are not
+ * @param unshared why sharing keeps rules without errors out of force; null if it does not
  */
 record PreparedRuleSet(
         RuleSet rules,
@@ -23,7 +24,11 @@ record PreparedRuleSet(
         boolean forceable,
         RuleSetCheck.Result scenarios,
         Duration duration,
-        ReloadDecision.Objection objection) {
+        ReloadDecision.Objection objection,
+        Unshared unshared) {
+    /** @param waits whether the other members are still to check them; otherwise they conflict with an edit made elsewhere */
+    record Unshared(String reason, boolean waits) {}
+
     /** Rules that have not been held back. */
     PreparedRuleSet(
             RuleSet rules,
@@ -32,7 +37,7 @@ record PreparedRuleSet(
             boolean forceable,
             RuleSetCheck.Result scenarios,
             Duration duration) {
-        this(rules, problems, failure, forceable, scenarios, duration, null);
+        this(rules, problems, failure, forceable, scenarios, duration, null, null);
     }
 
     /** Rules with errors, which were not checked further. */
@@ -43,7 +48,7 @@ record PreparedRuleSet(
     /** Frees the rules, and returns the result of holding them back. */
     PreparedRuleSet heldBack(ReloadDecision.Objection why) {
         discard();
-        return new PreparedRuleSet(null, problems, null, false, scenarios, duration, why);
+        return new PreparedRuleSet(null, problems, null, false, scenarios, duration, why, null);
     }
 
     /** Frees the rules, and returns the result of a failure that is not theirs. */
@@ -61,7 +66,7 @@ record PreparedRuleSet(
 
     /** Whether they wait for the other half of an edit. */
     boolean waits() {
-        return objection != null && objection.waits();
+        return objection != null && objection.waits() || unshared != null && unshared.waits();
     }
 
     List<RuleProblem> errors() {
@@ -70,5 +75,10 @@ record PreparedRuleSet(
 
     List<RuleProblem> warnings() {
         return problems.stream().filter(RuleProblem::warning).toList();
+    }
+
+    /** The result of rules that sharing keeps out of force. The caller frees them. */
+    PreparedRuleSet unshared(Unshared why) {
+        return new PreparedRuleSet(null, problems, null, !why.waits(), scenarios, duration, null, why);
     }
 }

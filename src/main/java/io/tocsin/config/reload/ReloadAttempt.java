@@ -72,6 +72,9 @@ record ReloadAttempt(
         if (prepared.rules() != null) {
             return confirmed ? null : "not every lane has confirmed the new rules in time; all will use them";
         }
+        if (prepared.unshared() != null) {
+            return prepared.unshared().reason();
+        }
         if (prepared.objection() != null) {
             return prepared.objection().text(Part.RULES);
         }

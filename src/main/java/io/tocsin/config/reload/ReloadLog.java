@@ -28,13 +28,14 @@ final class ReloadLog {
      * Logs the result of an attempt.
      *
      * @param afterFailure whether the previous attempt failed
+     * @param origin the member that made the edit; null for this one
      */
-    void result(ReloadAttempt attempt, boolean afterFailure) {
+    void result(ReloadAttempt attempt, boolean afterFailure, String origin) {
         switch (attempt.outcome()) {
-            case TAKEN -> reloaded(attempt);
+            case TAKEN -> reloaded(attempt, origin);
             case UNCHANGED -> unchanged(attempt, afterFailure);
             default -> {
-                if (attempt.prepared().objection() == null) {
+                if (attempt.prepared().objection() == null && attempt.prepared().unshared() == null) {
                     notReloaded(attempt);
                 } else {
                     heldBack(attempt);
@@ -53,7 +54,7 @@ final class ReloadLog {
                 more);
     }
 
-    private void reloaded(ReloadAttempt attempt) {
+    private void reloaded(ReloadAttempt attempt, String origin) {
         RuleSetDifference difference = RuleSetDifference.of(attempt.before(), attempt.inForce());
         LogBlock block =
                 LogBlock.of("★ rules reloaded: " + Text.counted(ReloadAttempt.countFiles(attempt.inForce()), "file")
@@ -62,6 +63,9 @@ final class ReloadLog {
                         + Text.counted(difference.added().size(), "rule") + " new, "
                         + difference.changed().size() + " changed, "
                         + difference.removed().size() + " removed");
+        if (origin != null) {
+            block.with("Edited on", Text.clean(origin));
+        }
         addRules(block, "New", difference.added(), attempt.inForce());
         addRules(block, "Changed", difference.changed(), attempt.inForce());
         addRules(block, "Removed", difference.removed(), attempt.before());

@@ -4,6 +4,7 @@ import io.tocsin.api.RuleReloads;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.config.reload.ReloadAttempt.Outcome;
 import io.tocsin.config.reload.ReloadAttempt.Trigger;
+import io.tocsin.config.share.RuleMerge.Mode;
 import io.tocsin.evaluate.RuleSet;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
@@ -32,6 +33,8 @@ final class ReloadRun {
     /** Null if the rules are not read, as is the next for the configuration. */
     private PreparedRuleSet prepared;
 
+    private Mode mode;
+    private boolean readFolder = true;
     private ConfigReloader.Read read;
     private ReloadDecision decision;
     private ConfigAttempt ofConfig;
@@ -43,14 +46,30 @@ final class ReloadRun {
         this.worker = worker;
         this.trigger = trigger;
         this.force = force;
+        this.mode = force ? Mode.FORCED : Mode.CHANGED;
+    }
+
+    /** Takes the whole folder as an edit, whatever other members have changed. */
+    ReloadRun withAllFiles() {
+        mode = Mode.ALL;
+        return this;
+    }
+
+    /** Makes the next step of the sharing, and leaves the folder unread. */
+    ReloadRun withoutFolder() {
+        readFolder = false;
+        return this;
     }
 
     /** Reads and checks parts. Completes with the versions that the files of both have afterwards. */
     Future<Map<Part, Long>> read(Set<Part> parts) {
         return worker.executeBlocking(() -> {
+            if (rules.shared() != null && readFolder && parts.contains(Part.CONFIGURATION)) {
+                rules.shared().sharing().checkAgain();
+            }
             if (parts.contains(Part.RULES)) {
                 versions.put(Part.RULES, rules.watcher().version());
-                prepared = rules.read(force);
+                prepared = rules.read(readFolder, mode, force);
             }
             // last, as the rules take long
             if (parts.contains(Part.CONFIGURATION)) {
@@ -90,6 +109,9 @@ final class ReloadRun {
                         keepOnly(Set.of());
                         throw unexpected;
                     }
+                    if (prepared != null && rules.shared() != null) {
+                        rules.shared().ended(prepared);
+                    }
                     return prepared;
                 })
                 .compose(ready -> ready == null ? Future.succeededFuture() : rules.putInForce(trigger, ready, worker))
@@ -101,6 +123,9 @@ final class ReloadRun {
         if (!parts.contains(Part.RULES) && prepared != null) {
             prepared.discard();
             prepared = null;
+            if (rules.shared() != null) {
+                rules.shared().sharing().dropped();
+            }
         }
         read = parts.contains(Part.CONFIGURATION) ? read : null;
     }
@@ -109,7 +134,7 @@ final class ReloadRun {
     private void judgeAndConfigure() {
         judge();
         if (takesRules()) {
-            prepared = rules.store(prepared);
+            prepared = rules.store(prepared, force);
             if (prepared.rules() == null) {
                 judge();
             }
@@ -130,7 +155,10 @@ final class ReloadRun {
     }
 
     private void judge() {
-        decision = config.judge(rules.inForce(), editedRules(), read, force);
+        boolean forcedElsewhere = rules.shared() != null
+                && editedRules() != rules.inForce()
+                && rules.shared().wasForced();
+        decision = config.judge(rules.inForce(), editedRules(), read, force || forcedElsewhere);
     }
 
     private boolean takesRules() {

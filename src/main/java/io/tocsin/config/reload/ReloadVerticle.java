@@ -8,6 +8,7 @@ import io.tocsin.config.Settings;
 import io.tocsin.config.reload.ReloadAttempt.Trigger;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.membership.Ownership;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.platform.call.Port;
@@ -46,6 +47,9 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
     /** How often a requested reload reads files that change while they are checked. */
     private static final int MAX_READS = 3;
 
+    /** How long a requested reload waits for the other members to check its edit. */
+    private static final Duration WAIT_FOR_MEMBERS = Duration.ofSeconds(25);
+
     private final boolean watch;
     private final RuleReloader rules;
     private final ConfigReloader config;
@@ -59,6 +63,14 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
 
     /** Whether a requested reload has not begun. Those of changed files do not count: a request often follows a save. */
     private boolean requestWaits;
+
+    /** Null unless the rules are shared, as is the next. */
+    private Ownership ownership;
+
+    private SharedRulesWatch sharedRules;
+
+    /** The result of the last step that the sharing made by itself. */
+    private Result lastStep;
 
     private TimerClock timers;
     private WorkerExecutor worker;
@@ -111,6 +123,13 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
         return this;
     }
 
+    /** Shares the rules with the other members. */
+    ReloadVerticle sharing(RuleSharing sharing, Ownership members) {
+        rules.share(sharing);
+        ownership = members;
+        return this;
+    }
+
     @Override
     public Future<?> start() {
         timers = TimerClock.of(vertx, clock);
@@ -121,9 +140,20 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
         rules.start(vertx);
         config.start(vertx);
         if (config.wasRefusedAtStart()) {
-            enqueue(() -> reloadNow(Set.of(Part.CONFIGURATION), Trigger.CHANGE, false, MAX_READS));
+            enqueue(() -> reloadNow(Set.of(Part.CONFIGURATION), Trigger.CHANGE, false, false, MAX_READS));
         } else if (config.wasSavedAtStart()) {
             schedule.saved(Part.CONFIGURATION, timers.nanos());
+        }
+        if (ownership != null) {
+            sharedRules = new SharedRulesWatch(
+                    vertx,
+                    rules.shared(),
+                    ownership,
+                    () -> running.isComplete(),
+                    () -> enqueue(this::shareStep),
+                    rules::announce);
+            sharedRules.start(timers);
+            sharedRules.look();
         }
         if (watch) {
             timers.after(POLL, this::look);
@@ -134,7 +164,63 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
     @Override
     public Future<?> stop() {
         stopped = true;
+        if (sharedRules != null) {
+            sharedRules.stop();
+        }
         return Future.succeededFuture();
+    }
+
+    /** Makes the next step of the sharing, with a configuration that waits for its rules. */
+    private Future<Result> shareStep() {
+        boolean withConfiguration = config.isHeldBack() && schedule.wasJudged(Part.CONFIGURATION);
+        Set<Part> parts = withConfiguration ? Set.of(Part.values()) : Set.of(Part.RULES);
+        ReloadRun run = new ReloadRun(rules, config, worker, Trigger.CHANGE, false).withoutFolder();
+        return run.read(parts)
+                .compose(versions -> run.finish(parts, Set.of(Part.values())))
+                .onSuccess(result -> lastStep = result);
+    }
+
+    /** Answers a request once the members have checked its edit, or the time is up. */
+    private Future<Result> onceShared(Result first) {
+        if (sharedRules == null || !first.document().getBoolean("waiting")) {
+            return Future.succeededFuture(first);
+        }
+        lastStep = null;
+        return Future.any(sharedRules.settled(), timers.passed(WAIT_FOR_MEMBERS))
+                .compose(any -> vertx.executeBlocking(rules.shared().sharing()::waiting, false))
+                .map(waiting -> {
+                    if (waiting != null || lastStep == null) {
+                        return waiting == null
+                                ? first
+                                : new Result(first.status(), first.document().put("error", waiting));
+                    }
+                    JsonObject document = first.document().copy();
+                    document.remove("error");
+                    document.mergeIn(lastStep.document())
+                            .put("trigger", first.document().getString("trigger"));
+                    for (String ofCheck : List.of("cases", "scenarios_left_out", "warnings")) {
+                        document.put(ofCheck, first.document().getValue(ofCheck));
+                    }
+                    boolean configured = !document.getJsonObject("configuration", JsonObject.of())
+                            .containsKey("error");
+                    return new Result(configured ? lastStep.status() : first.status(), document);
+                });
+    }
+
+    @Override
+    public Future<JsonObject> sharing() {
+        return Future.succeededFuture(
+                sharedRules == null ? null : rules.shared().sharing().status());
+    }
+
+    @Override
+    public Future<JsonObject> files() {
+        return vertx.executeBlocking(rules::files, false);
+    }
+
+    @Override
+    public Future<Result> reloadAllFiles(boolean force) {
+        return onRequest(Trigger.HTTP, force, true);
     }
 
     /** Looks at the files on a thread of its own, so that a change is acknowledged while other rules are prepared. */
@@ -201,8 +287,9 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
     }
 
     /** Reloads without waiting for the files to be quiet, but reads them again if they change while they are checked. */
-    private Future<Result> reloadNow(Set<Part> parts, Trigger trigger, boolean force, int readsLeft) {
-        ReloadRun run = new ReloadRun(rules, config, worker, trigger, force);
+    private Future<Result> reloadNow(Set<Part> parts, Trigger trigger, boolean force, boolean all, int readsLeft) {
+        ReloadRun ofChanges = new ReloadRun(rules, config, worker, trigger, force);
+        ReloadRun run = all ? ofChanges.withAllFiles() : ofChanges;
         return run.read(parts).compose(after -> {
             if (after.entrySet().containsAll(run.versions().entrySet())) {
                 run.versions().forEach(schedule::judged);
@@ -210,7 +297,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
             }
             return run.finish(Set.of(), Set.of())
                     .compose(dropped -> readsLeft > 1
-                            ? reloadNow(parts, trigger, force, readsLeft - 1)
+                            ? reloadNow(parts, trigger, force, all, readsLeft - 1)
                             : Future.failedFuture("the files keep changing while they are checked"));
         });
     }
@@ -232,15 +319,15 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
 
     @Override
     public Future<Result> reload(boolean force) {
-        return onRequest(Trigger.HTTP, force);
+        return onRequest(Trigger.HTTP, force, false);
     }
 
     @Override
     public Future<Result> reloadOnSignal() {
-        return onRequest(Trigger.SIGNAL, false);
+        return onRequest(Trigger.SIGNAL, false, false);
     }
 
-    private Future<Result> onRequest(Trigger trigger, boolean force) {
+    private Future<Result> onRequest(Trigger trigger, boolean force, boolean all) {
         if (requestWaits) {
             return Refusals.failed(
                     Failure.CONFLICT,
@@ -250,8 +337,9 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
         return enqueue(() -> {
                     requestWaits = false;
                     Set<Part> parts = config.canReload() ? Set.of(Part.values()) : Set.of(Part.RULES);
-                    return reloadNow(parts, trigger, force, MAX_READS);
+                    return reloadNow(parts, trigger, force, all, MAX_READS);
                 })
+                .compose(this::onceShared)
                 .recover(failure -> Refusals.failed(Failure.BUSY, "not reloaded: " + failure.getMessage()));
     }
 
@@ -262,6 +350,9 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
             LOG.error(LogFamily.FAILURE, "❌ a reload has ended without a result", failure);
         });
         running = next;
+        if (sharedRules != null) {
+            next.onSuccess(result -> sharedRules.look());
+        }
         return next;
     }
 }

@@ -3,11 +3,16 @@ package io.tocsin.config.reload;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.RuleReloads;
+import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
+import io.tocsin.config.share.RuleTree;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.membership.Membership;
+import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.monitor.scenario.CaseThreads;
@@ -15,6 +20,7 @@ import io.tocsin.monitor.scenario.ReloadScenarios;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.settings.ShippedFiles;
 import io.tocsin.store.Store;
+import io.tocsin.store.StoreException;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
@@ -28,10 +34,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Loads the rules at the start and wires what replaces them while the appliance runs. */
 public final class RuleReload implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RuleReload.class);
+
     /** Scenarios of changed rules run for this long at most. */
     private static final Duration SCENARIO_LIMIT = Duration.ofSeconds(20);
 
@@ -49,6 +61,12 @@ public final class RuleReload implements AutoCloseable {
     private ActiveRuleSet activeRules;
     private List<RuleProblem> refused = List.of();
     private boolean shipped;
+
+    /** Null unless the rules are shared, as is the next. */
+    private RuleSharing sharing;
+
+    private SharingMembers members;
+    private boolean startedShared;
 
     /** Reads the state of the folder, so that every later change is noticed. Blocks. */
     public RuleReload(Settings settings, Clock clock) {
@@ -106,12 +124,86 @@ public final class RuleReload implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the rules to start with: those that the members share, if they do. An edit of this member's files is judged once it
+     * runs, unless its configuration has only the receivers of that edit. Call it after {@link #load} or {@link #fallBack}. Blocks.
+     *
+     * @param receivers whether a name is that of a receiver, rota or person
+     * @param nanos a clock that never jumps
+     */
+    public RuleSet share(Store store, Predicate<String> receivers, LongSupplier nanos) {
+        RuleSet own = activeRules.current();
+        if (!settings.rules().share()
+                || !settings.store().shared()
+                || !settings.hazelcast().enabled()) {
+            return own;
+        }
+        members = new SharingMembers(settings, store, nanos);
+        sharing = new RuleSharing(store, members, clock);
+        RuleTree folder = usableFolder();
+        sharing.runs(folder != null && folder.rules().equals(own.texts()) ? folder : new RuleTree(own.texts()));
+        try {
+            RuleTree shared = sharing.atStart(folder);
+            if (shared != null) {
+                RuleTree edited = sharing.editedAtStart();
+                boolean renamed = !edited.equals(shared) && !knowsAll(shared, receivers) && knowsAll(edited, receivers);
+                startWith(renamed ? edited : shared);
+            }
+        } catch (RuleProblems | StoreException unusable) {
+            LOG.error(
+                    LogFamily.FAILURE,
+                    "❌ the shared rules cannot be used, so this member starts with its own: {}",
+                    Text.clean(Text.cut(unusable.getMessage(), 300)));
+        }
+        return activeRules.current();
+    }
+
+    private void startWith(RuleTree files) throws RuleProblems {
+        if (!files.rules().equals(activeRules.current().texts())) {
+            activeRules.replace(RuleSet.of(files.rules()), true, true);
+            startedShared = true;
+        }
+        sharing.runs(files);
+    }
+
+    private static boolean knowsAll(RuleTree files, Predicate<String> receivers) {
+        return new RuleFiles(files.rules()).routedReceivers().stream().allMatch(receivers);
+    }
+
+    /** Null if it has errors. */
+    private RuleTree usableFolder() {
+        try {
+            return !refused.isEmpty()
+                    ? null
+                    : shipped ? shippedTree() : RuleTree.read(settings.rules().path());
+        } catch (RuleProblems unreadable) {
+            refused = unreadable.problems();
+            return null;
+        }
+    }
+
+    /** The shipped rules with their scenarios. */
+    static RuleTree shippedTree() {
+        return new RuleTree(shippedFiles(name -> RuleFolder.isRules(name) || RuleTree.isScenario(name)));
+    }
+
+    /** Tells it of the members that share the rules. */
+    public void joined(Membership membership) {
+        if (members != null) {
+            members.joined(membership);
+        }
+    }
+
     /** The shipped rules by file name; none if this build contains none. */
     static Map<String, String> shippedFiles() {
+        return shippedFiles(RuleFolder::isRules);
+    }
+
+    private static Map<String, String> shippedFiles(Predicate<String> wanted) {
         Map<String, String> texts = new TreeMap<>();
         try {
             ShippedFiles.read("rules").forEach((name, bytes) -> {
-                if (RuleFolder.isRules(name)) {
+                if (wanted.test(name)) {
                     texts.put(name.substring("rules/".length()), new String(bytes, StandardCharsets.UTF_8));
                 }
             });
@@ -128,6 +220,9 @@ public final class RuleReload implements AutoCloseable {
 
     /** Where the rules in force were read, for people. */
     public String source() {
+        if (startedShared) {
+            return "the database, as the members share them";
+        }
         if (!refused.isEmpty()) {
             return (shipped ? "this version, as " : "the store, as ")
                     + settings.rules().path() + " has errors";
@@ -155,7 +250,7 @@ public final class RuleReload implements AutoCloseable {
         Gauge.builder("tocsin_rules_trial_threads_lost", threads, CaseThreads::stuck)
                 .description("Threads of rule trials that do not return")
                 .register(registry);
-        return new ReloadVerticle(
+        ReloadVerticle verticle = new ReloadVerticle(
                         new ReloadSettings(
                                 settings.rules().path(),
                                 settings.rules().watch(),
@@ -167,6 +262,7 @@ public final class RuleReload implements AutoCloseable {
                         new ReloadVerticle.Services(
                                 folder, this::runScenarios, store, clock, registry, port, commands, lanes))
                 .withErrorsAtStart(refused);
+        return sharing == null ? verticle : verticle.sharing(sharing, members.ownership());
     }
 
     /** Calls back with the hash of each later rule set when it comes into force. */

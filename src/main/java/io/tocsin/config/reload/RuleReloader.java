@@ -5,6 +5,7 @@ import io.tocsin.api.RuleReloads;
 import io.tocsin.bus.Address;
 import io.tocsin.config.reload.ReloadAttempt.Outcome;
 import io.tocsin.config.reload.ReloadAttempt.Trigger;
+import io.tocsin.config.share.RuleMerge.Mode;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.Text;
@@ -19,6 +20,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -40,9 +43,17 @@ final class RuleReloader extends Reloader {
     private final Commands commands;
     private final Function<RuleSet, Future<RuleChange>> lanes;
     private final ReloadLog log;
+
+    /** Null unless the rules are shared. */
+    private SharedReload shared;
+
+    /** The last attempt that read the folder; following another member does not end the alert about it. */
+    private ReloadAttempt ofFolder;
+
     private Vertx vertx;
     private ProblemReports problems;
     private ReloadAttempt last;
+    private boolean started;
     private List<RuleSetCheck.Case> cases;
     private List<RuleProblem> refusedAtStart = List.of();
 
@@ -74,6 +85,7 @@ final class RuleReloader extends Reloader {
         } else {
             report(withoutLanes(Trigger.CHANGE, PreparedRuleSet.refused(refusedAtStart)), false);
         }
+        started = true;
     }
 
     @Override
@@ -107,13 +119,42 @@ final class RuleReloader extends Reloader {
     }
 
     /** Reads, compiles and checks the files. Blocks. */
-    PreparedRuleSet read(boolean force) {
-        return preparation.prepare(activeRules.current(), force);
+    PreparedRuleSet read(boolean readFolder, Mode mode, boolean force) {
+        return shared == null
+                ? preparation.prepare(activeRules.current(), force)
+                : shared.prepare(activeRules.current(), readFolder, mode, force);
+    }
+
+    /** Takes the rules from all members from now on. */
+    void share(RuleSharing sharing) {
+        shared = new SharedReload(sharing, preparation);
+    }
+
+    /** Null unless the rules are shared. */
+    SharedReload shared() {
+        return shared;
+    }
+
+    /**
+     * Tells the other members which rules this one has. An edit that could not be published is not announced: this member would
+     * give up its clusters, and without the database no other could take them. Blocks.
+     */
+    void announce() {
+        if (shared == null || !shared.sharing().isAhead()) {
+            activeRules.announce();
+        }
+    }
+
+    /** The files in force; scenarios are only kept while rules are shared. Blocks. */
+    JsonObject files() {
+        Map<String, String> texts =
+                shared == null ? inForce().texts() : shared.sharing().running().texts();
+        return JsonObject.of("shared", shared != null, "files", new JsonObject(new TreeMap<>(texts)));
     }
 
     /** See {@link RuleSetPreparation#save}. Blocks. */
-    PreparedRuleSet store(PreparedRuleSet prepared) {
-        return preparation.save(prepared);
+    PreparedRuleSet store(PreparedRuleSet prepared, boolean force) {
+        return shared == null ? preparation.save(prepared) : shared.accept(prepared, force);
     }
 
     /** Gives rules to the lanes, unless they have errors or are held back. */
@@ -132,7 +173,8 @@ final class RuleReloader extends Reloader {
         return lanes.apply(next)
                 .transform(reply -> worker.executeBlocking(() -> {
                     // a lane that did not answer in time uses the old rules until it processes the new ones
-                    activeRules.replace(next, reply.succeeded());
+                    activeRules.replace(next, reply.succeeded(), false);
+                    announce();
                     RuleChange change = reply.succeeded() ? reply.result() : RuleChange.NONE;
                     return new ReloadAttempt(clock.get(), trigger, current, prepared, change, reply.succeeded());
                 }));
@@ -145,29 +187,51 @@ final class RuleReloader extends Reloader {
 
     /** Publishes the result of an attempt, and returns its document. Repeated failures of automatic retries are logged only once. */
     JsonObject report(ReloadAttempt attempt, boolean isRetry) {
-        boolean afterFailure = last != null && !last.succeeded();
+        boolean aboutFolder = shared == null || !started || shared.isAboutFolder();
+        String origin = shared == null ? null : shared.origin();
+        boolean waitsForMembers =
+                attempt.prepared().unshared() != null && attempt.prepared().waits();
+        if (!aboutFolder
+                && attempt.outcome() == Outcome.UNCHANGED
+                && (last == null || !last.prepared().waits())) {
+            return attempt.json(settings.folder());
+        }
+        boolean afterFailure =
+                last != null && !last.succeeded() && last.prepared().unshared() == null;
         boolean isNews = !isRetry || attempt.trigger() != Trigger.CHANGE || !attempt.failedLike(last);
         last = attempt;
         cases = attempt.cases(cases);
-        registry.counter(
-                        "tocsin_rules_reloads_total",
-                        "result",
-                        attempt.outcome().wire())
-                .increment();
+        if (!waitsForMembers) {
+            registry.counter(
+                            "tocsin_rules_reloads_total",
+                            "result",
+                            attempt.outcome().wire())
+                    .increment();
+        }
         if (isNews) {
-            log.result(attempt, afterFailure);
+            log.result(attempt, afterFailure, origin);
         }
-        if (isNews && attempt.trigger() != Trigger.HTTP && attempt.outcome() != Outcome.UNCHANGED) {
-            vertx.eventBus().publish(Address.AUDIT, attempt.auditEntry(), Address.LOCAL);
+        if (isNews && attempt.trigger() != Trigger.HTTP && attempt.outcome() != Outcome.UNCHANGED && !waitsForMembers) {
+            JsonObject entry = attempt.auditEntry();
+            if (origin != null) {
+                entry.put("detail", entry.getString("detail") + ", edited on " + Text.clean(origin));
+            }
+            vertx.eventBus().publish(Address.AUDIT, entry, Address.LOCAL);
         }
+        if (!aboutFolder) {
+            return attempt.json(settings.folder());
+        }
+        // the sharing raises the alerts about what the members make of an edit
+        boolean folderIsFine = attempt.prepared().unshared() != null || shared != null && shared.concernsOthers();
+        ofFolder = folderIsFine ? null : attempt;
         // also if it is no news here: the alert may be that of a member that has left
-        ended(attempt.prepared().objection(), attempt.isWorthRetrying(isRetry));
+        ended(folderIsFine ? null : attempt.prepared().objection(), attempt.isWorthRetrying(isRetry));
         return attempt.json(settings.folder());
     }
 
     @Override
     void updateAlert() {
-        problems.report(SUBJECT, last.succeeded() ? noProblem() : notInForce(last));
+        problems.report(SUBJECT, ofFolder == null || ofFolder.succeeded() ? noProblem() : notInForce(ofFolder));
     }
 
     private Command.RulesVerdict noProblem() {

@@ -1,5 +1,6 @@
 package io.tocsin.config.reload;
 
+import io.tocsin.config.share.RuleTree;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleProblems;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,7 +55,17 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
         return prepared;
     }
 
-    private boolean keepsShippedRules() {
+    /** The same for merged files in some folder, which are to replace those of a tree. */
+    RuleSetPreparation of(Path merged, RuleTree inForce) {
+        return new RuleSetPreparation(merged, false, check, store, guards.between(inForce.texts(), merged));
+    }
+
+    /** What a start falls back on. */
+    Map<String, String> stored(RuleSet rules) {
+        return keepsShippedRules() ? Map.of(RuleReload.SHIPPED, "") : rules.texts();
+    }
+
+    boolean keepsShippedRules() {
         return optional && Files.notExists(folder);
     }
 
