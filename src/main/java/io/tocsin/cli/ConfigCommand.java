@@ -1,9 +1,11 @@
 package io.tocsin.cli;
 
 import io.tocsin.config.Kinds;
+import io.tocsin.platform.settings.ConfigPage;
 import io.tocsin.platform.settings.ConfigReference;
 import io.tocsin.platform.settings.ConfigSchema;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** The command {@code config}. It prints what this version declares and reads no file. */
 @Command(
@@ -16,14 +18,18 @@ final class ConfigCommand extends CommandGroup {
             name = "reference",
             description = {
                 "Print every key with its meaning, default and example.",
-                "The output is config/tocsin.yaml as it is shipped; ./tocsin check --show prints the values in force."
+                "The output is a valid configuration file. ./tocsin check --show prints the values in force."
             })
     static final class Reference extends Subcommand {
+        @Option(names = "--markdown", description = "Print them as a page of the manual instead of YAML.")
+        private boolean markdown;
+
         @Override
         int run() {
             reply.print(
                     () -> ConfigSchema.document(Kinds.KEYS),
-                    () -> terminal.out().print(ConfigReference.text(Kinds.KEYS)));
+                    () -> terminal.out()
+                            .print(markdown ? ConfigPage.text(Kinds.KEYS) : ConfigReference.text(Kinds.KEYS)));
             return 0;
         }
     }

@@ -26,6 +26,7 @@ import io.tocsin.notify.watchdog.WatchdogSettings;
 import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.InitialValues;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingPlace;
@@ -244,6 +245,7 @@ public final class ConfigLoader {
         OverrideLayers layers = new OverrideLayers(tree, report);
         layers.environment(source.environment());
         layers.commandLine(source.sets());
+        InitialValues.apply(Kinds.KEYS, tree);
         ProxyReader.addVariables(tree, source.environment());
         ReceiverTemplates.apply(tree);
         TargetsByLabel.apply(Kinds.KEYS.keys().get("receivers"), tree);
@@ -259,6 +261,8 @@ public final class ConfigLoader {
 
     private Settings settings() {
         Path data = overrides.data() == null ? Path.of("data") : overrides.data();
+        // is applied already, and only checked here
+        root.value(InitialValues.KEY);
         HttpSettings http = HttpReader.read(root, data);
         RulesSettings rules = rules(root.section("rules"));
         StoreSettings store =

@@ -1,7 +1,7 @@
 # Declares the keys of the configuration, except those that a kind brings in a file of its own (see below). Reading, errors,
-# the reference config/tocsin.yaml and the JSON schema config/tocsin.schema.json follow from these files; checks across keys
-# are in the readers of the features.
-# After a change, write both files anew with ./tocsin config reference and ./tocsin config schema.
+# the page docs/reference/configuration.md and the JSON schema config/tocsin.schema.json follow from these files; checks
+# across keys are in the readers of the features.
+# After a change, write both files anew with ./tocsin config reference --markdown and ./tocsin config schema.
 #
 # A key has these attributes, all optional but about:
 #   about      its meaning, with the unit
@@ -11,7 +11,8 @@
 #   default    the value if none is set; the reference has it without a #, unless there is an example
 #   otherwise  the default in words, if there is none or a reader computes it
 #   example    the value in the reference
-#   initial    the value in a new installation, if that is not the default; for keys directly below a section of the top level
+#   initial    the value with "defaults: 2", which new installations have; for keys directly below a section of the top level.
+#              A further one would change running installations, so it needs a new number
 #   min, max   the range of a number or duration
 #   one_of     the allowed values
 #   pattern    a regular expression for the value, or for the names of a map
@@ -97,6 +98,11 @@ shared:
     except: {list: true, about: conditions on the labels of series that are left out}
 
 configuration:
+  defaults:
+    {type: number, default: 1, example: 2, min: 1, max: 2, skippable: true, reload: true, about: "which set of defaults
+     applies; 2, as in a new installation, changes those of telemetry.record, oncall.calls_for, oncall.quiet_hours and
+     oncall.shift_notices"}
+
   http:
     about: The API and the page.
     keys:
@@ -427,7 +433,7 @@ configuration:
 
   receivers:
     about: Where notifications are sent; see docs/notifications.md. The routing rules refer to these names, and skip those that
-      are not configured here; log always exists. A receiver can have any name, and takes the keys shown for log.
+      are not configured here; log always exists. A receiver can have any name, and takes type, routed_like and like.
     skippable: true
     reload: true
     entry: ops
@@ -463,7 +469,7 @@ configuration:
              5m, 1h at most"}
           phone: {type: phone, example: "+43 660 1234567", about: for sms and call}
           ways:
-            {list: or_one, example: [push, sms after 2m, call after 5m every 10m], otherwise: "these, without every",
+            {list: or_one, example: [push, sms after 2m, call after 5m every 10m], otherwise: "push, sms after 2m, call after 5m",
              about: "each until an acknowledgement; \"if critical\" or \"if warning\" at the end of one leaves out lesser alerts"}
           quiet_hours: {example: "22:00-07:00", otherwise: oncall.quiet_hours, about: "warnings wait then; or none"}
           time_zone: {type: zone, example: Asia/Tokyo, otherwise: "oncall.zone if set, else time_zone", about: of hours and messages}

@@ -16,7 +16,9 @@ class ShippedFilesCommandsTest {
 
     @Test
     void configPrintsTheShippedReferenceAndSchema() throws Exception {
-        assertThat(cli.run("config", "reference").out()).isEqualTo(Files.readString(Path.of("config/tocsin.yaml")));
+        assertThat(cli.run("config", "reference").out()).contains("\nhttp:\n  host: 127.0.0.1 ", "TOCSIN__HTTP__PORT");
+        assertThat(cli.run("config", "reference", "--markdown").out())
+                .isEqualTo(Files.readString(Path.of("docs/reference/configuration.md")));
         assertThat(cli.run("config", "schema").out()).isEqualTo(Files.readString(Path.of("config/tocsin.schema.json")));
     }
 

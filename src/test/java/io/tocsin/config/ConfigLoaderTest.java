@@ -13,6 +13,7 @@ import io.tocsin.notify.pagerduty.PagerDutySettings;
 import io.tocsin.notify.slack.SlackSettings;
 import io.tocsin.notify.template.WordingSettings;
 import io.tocsin.notify.webhook.WebhookSettings;
+import io.tocsin.platform.settings.ConfigReference;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.store.PostgresSettings;
 import io.tocsin.store.StoreSettings;
@@ -112,7 +113,7 @@ class ConfigLoaderTest {
                 clusters:
                   name: {nodes: [a]}
                 """.formatted(KEY));
-        String text = Files.readString(SHIPPED);
+        String text = ConfigReference.text(Kinds.KEYS);
         List<String> keys = load(full, Map.of(), Map.of()).values().stream()
                 .map(LoadedConfig.Value::key)
                 .map(key -> key.replace(".pagerduty.", ".name."))

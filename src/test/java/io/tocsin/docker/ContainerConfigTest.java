@@ -116,12 +116,12 @@ class ContainerConfigTest {
 
     @Test
     void imageChangesNoDefaultAndTheManifestsHaveTheSettingsOfNewInstallations() throws Exception {
-        Matcher edit =
-                Pattern.compile("sed -i -E 's/(.+?)/.+' config/tocsin.yaml").matcher(Files.readString(Dockerfile.FILE));
+        Matcher edit = Pattern.compile("sed -i -E 's/(.+?)/(.+)/' config/tocsin.yaml")
+                .matcher(Files.readString(Dockerfile.FILE));
         assertThat(edit.find()).isTrue();
         String shipped = Files.readString(Path.of("config/tocsin.yaml"));
-        Path inImage =
-                Files.writeString(secrets.resolve("image.yaml"), shipped.replaceAll("(?m)" + edit.group(1), "#"));
+        Path inImage = Files.writeString(
+                secrets.resolve("image.yaml"), shipped.replaceAll("(?m)" + edit.group(1), edit.group(2)));
         assertThat(ConfigLoader.load(inImage, Map.of(), Map.of(), Overrides.NONE)
                         .settings()
                         .onCall())

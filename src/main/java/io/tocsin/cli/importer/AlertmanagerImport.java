@@ -74,7 +74,7 @@ public final class AlertmanagerImport {
         Map<String, String> files = new LinkedHashMap<>();
         files.put(
                 "config/tocsin.yaml",
-                "# The receivers of Alertmanager. config/tocsin.yaml of tocsin init lists all other keys.\n"
+                "# The receivers of Alertmanager. tocsin config reference lists all other keys.\n"
                         + receivers.configuration(
                                 folder.toAbsolutePath().normalize().resolve(SECRETS))
                         + ConfigReference.initialSettings(Kinds.KEYS));

@@ -11,8 +11,8 @@
  *   <li>Write the check as a {@code Probe}, and a {@link io.tocsin.collect.probe.ProbeKind} that reads the keys into a record of its
  *       own and creates that check. {@link io.tocsin.collect.probe.DnsProbeKind} is the shortest example.
  *   <li>Add the kind to {@code PROBES} in {@code io.tocsin.config.Kinds}.
- *   <li>Write {@code config/tocsin.yaml} and {@code config/tocsin.schema.json} anew with {@code ./tocsin config reference} and {@code
- *       ./tocsin config schema}.
+ *   <li>Write {@code docs/reference/configuration.md} and {@code config/tocsin.schema.json} anew with {@code ./tocsin config
+ *       reference --markdown} and {@code ./tocsin config schema}.
  * </ol>
  */
 package io.tocsin.collect.probe;

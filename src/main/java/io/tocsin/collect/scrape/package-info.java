@@ -13,8 +13,8 @@
  *   <li>Write a {@link io.tocsin.collect.scrape.DiscoveryKind} that reads the keys into a record of its own, and creates a {@code
  *       TargetSource} for each list of targets. {@link io.tocsin.collect.scrape.FileDiscoveryKind} is the shortest example.
  *   <li>Add the kind to {@code DISCOVERIES} in {@code io.tocsin.config.Kinds}.
- *   <li>Write {@code config/tocsin.yaml} and {@code config/tocsin.schema.json} anew with {@code ./tocsin config reference} and {@code
- *       ./tocsin config schema}.
+ *   <li>Write {@code docs/reference/configuration.md} and {@code config/tocsin.schema.json} anew with {@code ./tocsin config
+ *       reference --markdown} and {@code ./tocsin config schema}.
  * </ol>
  */
 package io.tocsin.collect.scrape;

@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes every declared key as a configuration file for a new installation: the shipped {@code config/tocsin.yaml}. */
+/** Writes every declared key as a configuration file for a new installation, which {@code config reference} prints. */
 public final class ConfigReference {
     private static final String HEAD = """
             # yaml-language-server: $schema=tocsin.schema.json
@@ -31,7 +31,7 @@ public final class ConfigReference {
             #                 log names the other keys that have changed. See docs/configuration.md.
             #
             # Keys without a # show their default, unless their comment names another. The others show an example.
-            # ./tocsin config reference prints it as it is shipped.
+            # ./tocsin config reference prints this text, which is a valid configuration.
             """;
 
     private static final int COMMENT_COLUMN = 32;

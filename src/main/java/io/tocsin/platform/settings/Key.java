@@ -160,8 +160,8 @@ public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, 
         return Stream.concat(Stream.of(name), Stream.ofNullable(alternative()));
     }
 
-    /** Its meaning, what is allowed and its default, for people. */
-    String description() {
+    /** Its meaning and what is allowed, for people. */
+    List<String> meaning() {
         List<String> parts = new ArrayList<>(List.of(get(Attribute.ABOUT)));
         if (has(Attribute.MIN)) {
             parts.add(range());
@@ -174,6 +174,12 @@ public record Key(String name, Map<Attribute, YamlNode> attributes, Map<String, 
         if (alternative() != null) {
             parts.add((has(Attribute.SECRET) ? "a secret, also as " : "also as ") + alternative());
         }
+        return parts;
+    }
+
+    /** Its meaning, what is allowed and its default, for people. */
+    String description() {
+        List<String> parts = meaning();
         if (has(Attribute.OTHERWISE)) {
             parts.add("default: " + get(Attribute.OTHERWISE));
         } else if ((has(Attribute.EXAMPLE) || has(Attribute.INITIAL))

@@ -195,7 +195,8 @@ public final class YamlReader {
                         at,
                         full,
                         "is written twice",
-                        "the first one is on line " + first.key().line());
+                        "the first one is on line " + first.key().line()
+                                + (first.value() instanceof YamlNode.Mapping ? ", so move these keys there" : ""));
             }
         }
         return mapping;

@@ -41,7 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The declaration of the keys agrees with the readers, and with the files that are written from it. */
 class KeysTest {
-    private static final Path REFERENCE = Path.of("config/tocsin.yaml");
+    private static final Path SHIPPED = Path.of("config/tocsin.yaml");
+    private static final Path REFERENCE = Path.of("docs/reference/configuration.md");
     private static final Path SCHEMA = Path.of("config/tocsin.schema.json");
 
     @TempDir
@@ -50,14 +51,27 @@ class KeysTest {
     @Test
     void committedReferenceAndSchemaFollowFromTheDeclaration() {
         assertThat(REFERENCE)
-                .as("edit keys.yaml, then: ./tocsin config reference > new.yaml && mv new.yaml %s", REFERENCE)
+                .as("edit keys.yaml, then: ./tocsin config reference --markdown > %s", REFERENCE)
                 .content(StandardCharsets.UTF_8)
-                .isEqualTo(ConfigReference.text(Kinds.KEYS))
+                .isEqualTo(ConfigPage.text(Kinds.KEYS));
+        assertThat(SHIPPED)
+                .content(StandardCharsets.UTF_8)
                 .startsWith("# yaml-language-server: $schema=" + SCHEMA.getFileName() + "\n");
         assertThat(SCHEMA)
                 .as("edit keys.yaml, then: ./tocsin config schema > new.json && mv new.json %s", SCHEMA)
                 .content(StandardCharsets.UTF_8)
                 .isEqualTo(ConfigSchema.document(Kinds.KEYS).toPrettyString() + "\n");
+    }
+
+    @Test
+    void pageHasARowOrAHeadingForEveryKey() throws Exception {
+        String page = Files.readString(REFERENCE);
+        Kinds.KEYS
+                .documented()
+                .flatMap(section -> Stream.concat(Stream.of(section), below(section)))
+                .filter(key -> !key.name().equals("log"))
+                .forEach(key ->
+                        assertThat(page).containsPattern("(?m)^(\\||#+) `(type: |[\\w.]+\\.)?" + key.name() + "`"));
     }
 
     @Test
@@ -130,7 +144,8 @@ class KeysTest {
 
     @Test
     void schemaAcceptsTheReferenceAndAllExamples() throws Exception {
-        assertThat(isValid(Files.readString(REFERENCE))).isTrue();
+        assertThat(isValid(Files.readString(SHIPPED))).isTrue();
+        assertThat(isValid(ConfigReference.text(Kinds.KEYS))).isTrue();
         assertThat(isValid(new JsonObject(examples(Kinds.KEYS)).encode())).isTrue();
     }
 
