@@ -158,10 +158,16 @@ public record Excerpt(RecordingHeader header, String cluster, Instant from, Inst
             Instant begin = span.get(0).at();
             Instant end = span.stream().map(RecordingEntry::at).reduce(begin, Excerpt::latest);
             if (end.isAfter(covered)) {
-                if (!begin.isAfter(covered)) {
-                    joined.removeIf(entry -> !entry.at().isBefore(begin));
+                if (!begin.isAfter(covered) && ((RecordingEntry.Opened) span.get(0)).continued()) {
+                    // the same monitor goes on, and its state came after other entries of that instant
+                    joined.removeIf(entry -> entry.at().isAfter(begin)
+                            || entry instanceof RecordingEntry.Gap && entry.at().equals(begin));
+                    span.stream().filter(entry -> entry.at().isAfter(begin)).forEach(joined::add);
+                } else {
+                    joined.removeIf(entry -> !entry.at().isBefore(begin) && !(entry instanceof RecordingEntry.Gap)
+                            || entry.at().isAfter(begin));
+                    joined.addAll(span);
                 }
-                joined.addAll(span);
                 covered = end;
             }
         }

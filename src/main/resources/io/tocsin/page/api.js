@@ -77,8 +77,8 @@ export async function logOut() {
 }
 
 /** Sends a GET request and returns the JSON body. */
-export function get(path) {
-  return send('GET', path);
+export function get(path, timeoutMs = TIMEOUT_MS) {
+  return send('GET', path, undefined, false, timeoutMs);
 }
 
 /** Sends a POST request, which completes even if the page is closed meanwhile. */
@@ -96,7 +96,7 @@ export function relative(path) {
   return path.slice(1);
 }
 
-async function send(method, path, body, repeated = false) {
+async function send(method, path, body, repeated = false, timeoutMs = TIMEOUT_MS) {
   const sentIn = session;
   const headers = { Accept: 'application/json' };
   if (body !== undefined) headers['Content-Type'] = 'application/json';
@@ -109,7 +109,7 @@ async function send(method, path, body, repeated = false) {
       headers,
       body: body === undefined ? undefined : JSON.stringify(body),
       keepalive: method === 'POST',
-      signal: AbortSignal.timeout(TIMEOUT_MS),
+      signal: AbortSignal.timeout(timeoutMs),
     });
     // the body may take long to arrive
     syncServerClock(response.headers.get('Date'));

@@ -25,11 +25,12 @@ const onCall = onDemand(() => import('./oncall-view.js'));
 const receivers = onDemand(() => import('./receivers-view.js'));
 const silences = onDemand(() => import('./silences-view.js'));
 const routes = onDemand(() => import('./route-test-view.js'));
+const whyNot = onDemand(() => import('./why-not-view.js'));
 const rules = onDemand(() => import('./rules-view.js'));
 const ways = onDemand(() => import('./ways-view.js'));
 
 /** The views by their name in the URL. Each module has `view()`, `title()` and `shortcuts`. */
-const VIEWS = { __proto__: null, now: alertList, alert, nodes, node, cluster, checks, silences, oncall: onCall, ways, receivers, routes, rules, history, diagnostics };
+const VIEWS = { __proto__: null, now: alertList, alert, nodes, node, cluster, checks, silences, oncall: onCall, ways, receivers, routes, rules, 'why-not': whyNot, history, diagnostics };
 const RENDER_INTERVAL_MS = 1_000;
 const SESSION_RETRY_MS = 2_000;
 

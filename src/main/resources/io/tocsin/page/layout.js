@@ -38,7 +38,7 @@ export function layout(view) {
 
 function header() {
   const status = connectionStatus();
-  const current = { alert: 'now', node: 'nodes', cluster: 'nodes', ways: 'oncall', routes: 'rules' }[route.view] ?? route.view;
+  const current = { alert: 'now', node: 'nodes', cluster: 'nodes', ways: 'oncall', routes: 'rules', 'why-not': 'rules' }[route.view] ?? route.view;
   const inMenu = NAVIGATION.slice(PHONE_TABS).some(([view]) => view === current);
   return html`<header class="header ${menuOpen ? 'open' : ''}" @keydown=${closeOnEscape}>
     <a class="skip-link" href="#main" @click=${skipToContent}>Skip to content</a>

@@ -208,6 +208,8 @@ function ruleDetails(ruleSet) {
         ${alertsFired(rule) === null ? nothing : property('Fired', `${pluralize(alertsFired(rule), 'alert')} in 24 h`)}
         ${listed?.last_fired ? property('Last matched', formatTime(listed.last_fired, serverNow())) : nothing}
         ${property('Alerts', html`<a href=${linkTo('now', '', { q: exactSearch('rule', rule.name) })}>Show open alerts</a>`)}
+        ${rule.family === 'routing' && rule.file?.endsWith('.csv') ? nothing
+    : property('Why no alert?', html`<a href=${linkTo('why-not', rule.name)}>Explain, now or in the past</a>`)}
         ${listed?.last_error ? property('Error', html`<span class="tone-crit">${listed.last_error}</span>`) : nothing}</dl></header>
     ${warningNotice(warningsAbout(rule, ruleSet))}${inputList(rule)}
     <div class="columns wide-first">

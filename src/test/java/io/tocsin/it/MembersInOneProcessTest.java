@@ -157,6 +157,40 @@ class MembersInOneProcessTest {
     }
 
     @Test
+    void anyMemberAnswersFromTheRecordingOfTheOwnerOrNamesIt() throws Exception {
+        moreKeys = Map.of("telemetry.record", "true");
+        Path rules = EditedRules.only(folder.resolve("rules"), "threshold/memory", "routing/log")
+                .withTimes("0s", "1h")
+                .folder();
+        HttpCaller first = start(rules, Clock.systemUTC());
+        start(rules, Clock.systemUTC());
+        CLUSTERS.forEach(one -> await().untilAsserted(
+                        () -> first.telemetry(SampleMessages.memory("n1", 10).put("cluster", one))));
+        awaitPlacement();
+        String cluster = CLUSTERS.stream()
+                .filter(one -> address(1).equals(owners(first).get(one)))
+                .findFirst()
+                .orElseThrow();
+        first.telemetry(SampleMessages.memory("n1", 90).put("cluster", cluster).put("ttl", "1h"));
+        String whyNot = "/api/v1/rules/memory%20is%20above/why-not?node=n1&cluster=" + cluster;
+        JsonObject live = first.get(whyNot).json();
+        String then = whyNot + "&at=" + live.getString("at");
+        String readings = "/api/v1/alerts/"
+                + first.alerts("&cluster=" + cluster + "&node=n1").get(0).getString("id") + "/readings";
+
+        await().untilAsserted(() -> assertThat(first.get(then).body()).contains(live.getString("says")));
+        assertThat(first.get(then).json().getJsonObject("recording").getString("member"))
+                .isEqualTo(address(1));
+        assertThat(first.get(readings).json().getInteger("readings")).isPositive();
+        assertThat(first.get("/api/v1/recordings").json().getJsonArray("members"))
+                .hasSize(2);
+
+        members.remove(1).close();
+        await().untilAsserted(() -> assertThat(first.get(then).body()).contains("it may be on " + address(1)));
+        assertThat(first.get(readings).json().getJsonArray("gaps").encode()).contains("it may be on " + address(1));
+    }
+
+    @Test
     void queryRunsOnOneMemberAndAnotherOneEndsItsSeriesAfterAFailover() throws Exception {
         foreign = Vertx.vertx();
         FakeQueryServer server = FakeQueryServer.start(foreign);

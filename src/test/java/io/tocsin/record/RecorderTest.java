@@ -54,6 +54,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -365,6 +366,47 @@ class RecorderTest {
                             .count())
                     .isEqualTo(everyType().size()));
         }
+    }
+
+    @Test
+    void shortDiskCostsTheOldestFilesFirst() throws IOException {
+        Path oldest = Files.write(folder.resolve("20250101T000000.000Z-00001.tocsin"), new byte[1000]);
+        Path newer = Files.write(folder.resolve("20250101T000000.000Z-00002.tocsin"), new byte[1000]);
+
+        try (Recorder recorder =
+                Recorder.start(settings(64, 2048), header(), registry, 1000, () -> Files.exists(oldest) ? -500 : 500)) {
+            assertThat(recorder.problem()).isNull();
+        }
+
+        assertThat(oldest).doesNotExist();
+        assertThat(newer).exists();
+    }
+
+    @Test
+    void fullDiskPausesTheRecordingKeepsThePastAndLeavesAGap() throws IOException {
+        AtomicLong room = new AtomicLong(1L << 30);
+        try (Recorder recorder = Recorder.start(settings(64, 2048), header(), registry, 1000, room::get)) {
+            Recorder.LaneRecording lane = recorder.lane(0);
+            lane.add(new RecordingEntry.Put(0, T0, "east", everyType()));
+            await().until(() ->
+                    registry.get("tocsin_recording_readings_total").counter().count() > 0);
+            room.set(-(1L << 29));
+            await().until(() -> recorder.problem() != null);
+            assertThat(recorder.problem()).contains("nearly full");
+            lane.add(new RecordingEntry.Put(0, T0.plusSeconds(5), "east", everyType()));
+            await().until(() ->
+                    registry.get("tocsin_recording_dropped_total").counter().count() > 0);
+            room.set(1L << 30);
+            await().until(() -> recorder.problem() == null);
+            assertThat(lane.needsSnapshots()).isTrue();
+            FinishedRecording.end(recorder);
+        }
+
+        List<Path> files = RecordingFolder.files(folder);
+        assertThat(read(files.get(0))).singleElement().isInstanceOf(RecordingEntry.Put.class);
+        assertThat(read(files.get(1)))
+                .containsExactly(new RecordingEntry.Gap(
+                        0, T0.plusSeconds(5), 1, everyType().size(), Recorder.DISK_FULL));
     }
 
     private Path recordManyBatches() throws IOException {

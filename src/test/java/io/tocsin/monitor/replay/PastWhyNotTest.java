@@ -341,6 +341,21 @@ class PastWhyNotTest {
         assertThatThrownBy(() -> ask(question, settings(), rules, 0)).hasMessageContaining("had more than 0 series");
     }
 
+    /** All releases so far wrote version 1 of the format. The values are those of the release's own replay.json. */
+    @Test
+    void recordingOfAReleaseIsExplainedByTheRulesInForce() throws IOException {
+        Path released = Path.of("src/test/resources/upgrade/0.1.0/data/recordings");
+        var question =
+                new PastWhyNot.Question("memory is at 95", "web-1", "main", Instant.parse("2026-12-20T10:22:30Z"));
+
+        JsonObject answer = ask(question, new RecordingSettings(false, released, 64, 2048), rules, 1000)
+                .getJsonObject("answer");
+
+        assertThat(answer.getString("says")).contains("usagePercent >= 95: is 89.5, 5.5 short");
+        assertThat(answer.getJsonArray("notes").getString(0))
+                .contains("an earlier version wrote this recording", "these are the rules in force now");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             03:10                     | 2026-03-29T01:10:00Z
