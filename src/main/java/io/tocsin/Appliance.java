@@ -79,6 +79,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -300,8 +301,7 @@ public final class Appliance implements AutoCloseable {
         Supplier<List<String>> receivers = () -> reconfiguration.inForce().receiversWithoutWays().stream()
                 .map(ReceiverSettings::name)
                 .toList();
-        reports = new Reports(
-                vertx, store, onCall, () -> reconfiguration.inForce().report().zone(), clock::instant);
+        reports = new Reports(vertx, store, onCall, this::timeZone, clock::instant);
         api = new ApiVerticle(
                         settings.http(),
                         routes,
@@ -312,6 +312,7 @@ public final class Appliance implements AutoCloseable {
                 .answerTo(answerLinks, store.usedLinks())
                 .notes(store.notes())
                 .reports(reports)
+                .timeZone(this::timeZone)
                 .runbooks(Runbooks.beside(settings.rules().path()))
                 .startClosed();
         http.deploy(api);
@@ -348,14 +349,21 @@ public final class Appliance implements AutoCloseable {
     }
 
     private void startMonitorAndOnCall() throws StartFailure {
-        var inputs = new MonitorPart.Inputs(rules, onCall, removedReceivers::outputs, capacity.forLanes());
+        var inputs =
+                new MonitorPart.Inputs(rules, onCall, removedReceivers::outputs, capacity.forLanes(), this::timeZone);
         monitor = new MonitorPart(vertx, store, members, ports.monitor(), inputs, problems, clock, registry);
         OnCallPart people = new OnCallPart(
                 vertx, onCall, store, members.ownership(), ports.onCall(), monitor::storedSilences, clock);
+        people.readTimesIn(this::timeZone);
         people.load();
         start(monitor, PartSettings::monitor);
         deploy(monitor.replays(ports.replays()));
         start(people, PartSettings::onCall);
+    }
+
+    /** The key {@code time_zone} at present. */
+    private ZoneId timeZone() {
+        return reconfiguration.inForce().report().zone();
     }
 
     private void startMemberStatus() throws StartFailure {

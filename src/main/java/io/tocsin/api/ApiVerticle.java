@@ -29,6 +29,8 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +54,7 @@ public final class ApiVerticle extends VerticleBase {
     private NoteStore notes;
     private Reports reports;
     private Runbooks runbooks = Runbooks.SHIPPED;
+    private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
     private HttpSecurity security;
     private BlockingReads reads;
     private StreamHub streams;
@@ -97,6 +100,12 @@ public final class ApiVerticle extends VerticleBase {
     /** Serves past problems and reports from this source. */
     public ApiVerticle reports(Reports source) {
         reports = source;
+        return this;
+    }
+
+    /** Tells clients this zone, for the times that they show to people; without this call, UTC. */
+    public ApiVerticle timeZone(Supplier<ZoneId> zone) {
+        timeZone = zone;
         return this;
     }
 
@@ -249,7 +258,7 @@ public final class ApiVerticle extends VerticleBase {
         }
         security.addPushRoutes(routes, ports);
         security.addRoutes(routes, reads);
-        handler = routes.behind(security.guard(loopback), TimerClock.of(vertx, sources.clock()));
+        handler = routes.behind(security.guard(loopback, timeZone), TimerClock.of(vertx, sources.clock()));
     }
 
     private Handler<HttpServerRequest> unavailable() {

@@ -33,6 +33,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -147,8 +148,12 @@ final class HttpSecurity {
                         serviceTime);
     }
 
-    /** The checks of each request, for a server that is bound to a loopback address or not. */
-    Routes.Guard guard(boolean loopback) {
+    /**
+     * The checks of each request, for a server that is bound to a loopback address or not.
+     *
+     * @param timeZone is told in each response, like the date
+     */
+    Routes.Guard guard(boolean loopback, Supplier<ZoneId> timeZone) {
         OriginGuard origins = new OriginGuard(loopback && !access.required(), registry);
         AuthorizationHandler roles = new AuthorizationHandler(access, auditor, registry, streams, proxies);
         int rate = settings.intakeLimit();
@@ -157,6 +162,8 @@ final class HttpSecurity {
             @Override
             public void received(RoutingContext ctx) {
                 date(ctx);
+                ZoneId zone = timeZone.get();
+                ctx.response().putHeader("Tocsin-Time-Zone", zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId());
                 connections.request(ctx);
                 OriginGuard.setHeaders(ctx.response().headers());
             }

@@ -82,8 +82,9 @@ final class AccountRemains {
      */
     void find(ApiClient api) {
         JsonNode onCall = api.get("/api/v1/oncall");
+        ServerTimes times = api.times();
         each(onCall, "rotas").filter(rota -> is(rota.path("now"), "person")).forEach(rota -> {
-            String end = Json.text(rota.path("now"), "ends_at");
+            String end = times.minute(Json.text(rota.path("now"), "ends_at"));
             duties.add(name + " is on call now in the rota " + Json.text(rota, "name")
                     + (end.isEmpty() ? "" : ", until " + end)
                     + "; let someone else take over with ./tocsin oncall take");
@@ -91,20 +92,21 @@ final class AccountRemains {
         each(onCall, "takeovers")
                 .filter(one -> is(one, "person"))
                 .forEach(one -> duties.add(name + " has an override in the rota " + Json.text(one, "rota") + " from "
-                        + Json.text(one, "starts_at") + " until " + Json.text(one, "ends_at") + "; ./tocsin oncall end "
+                        + times.minute(Json.text(one, "starts_at")) + " until "
+                        + times.minute(Json.text(one, "ends_at")) + "; ./tocsin oncall end "
                         + Json.text(one, "id")));
         each(onCall, "takeovers")
                 .filter(one -> is(one, "created_by") && !is(one, "person"))
                 .forEach(one -> others.add("an override for " + Json.text(one, "person") + " until "
-                        + Json.text(one, "ends_at") + "; ./tocsin oncall end " + Json.text(one, "id")));
+                        + times.minute(Json.text(one, "ends_at")) + "; ./tocsin oncall end " + Json.text(one, "id")));
         each(onCall, "feeds")
                 .filter(one -> is(one, "created_by"))
                 .forEach(one -> others.add("a calendar feed of the rota " + Json.text(one, "rota")
                         + ", which needs no account; ./tocsin oncall feed --revoke " + Json.text(one, "id")));
         each(api.get("/api/v1/silences"), "silences")
                 .filter(one -> is(one, "created_by") && !Json.text(one, "state").equals("expired"))
-                .forEach(one -> others.add("a silence until " + Json.text(one, "ends_at") + "; ./tocsin silence expire "
-                        + Json.text(one, "id")));
+                .forEach(one -> others.add("a silence until " + times.minute(Json.text(one, "ends_at"))
+                        + "; ./tocsin silence expire " + Json.text(one, "id")));
         ApiOption.forEach(api, "&state=acknowledged", Integer.MAX_VALUE, alert -> {
             if (is(alert, "acknowledged_by")) {
                 others.add("the acknowledgement of the open alert " + Json.text(alert, "id")

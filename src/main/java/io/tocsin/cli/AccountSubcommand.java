@@ -65,6 +65,13 @@ abstract class AccountSubcommand extends Subcommand {
         }
     }
 
+    /** Writes times in the {@code time_zone} of the configuration; in UTC if that has mistakes. */
+    final ServerTimes times() {
+        return configuration()
+                .map(loaded -> new ServerTimes(loaded.settings().report().zone()))
+                .orElse(ServerTimes.UTC);
+    }
+
     private AccountsSettings settings() {
         return config.valid(terminal, null, "correct them, or set the file with --file")
                 .settings()

@@ -57,7 +57,7 @@ final class AckCommand extends RemoteCommand {
             return selection.apply(AlertSelection.Action.ACK, ids, body, api(), reply);
         }
         JsonNode alert = api().post(alertPath(ids.get(0)) + "/ack", body);
-        String until = Json.text(alert, "ack_expires_at");
+        String until = api().times().minute(Json.text(alert, "ack_expires_at"));
         List<String> teams = new ArrayList<>();
         alert.path("acknowledged_for").forEach(name -> teams.add(name.asText()));
         String only =

@@ -110,7 +110,7 @@ final class AlertSelection {
             }
         } finally {
             // a request that fails does not undo those before it
-            results.print(reply);
+            results.print(reply, api.times());
         }
         return results.done.size() == ids.size() ? 0 : Exit.NEGATIVE;
     }
@@ -132,7 +132,7 @@ final class AlertSelection {
             Terminal terminal = reply.terminal();
             reply.warn(Text.counted(ids.size(), action.alerts) + (ids.size() == 1 ? " matches:" : " match:"));
             AlertRows rows = new AlertRows(terminal.clock().instant(), terminal.width());
-            first.forEach(alert -> rows.lines(alert).forEach(terminal.err()::println));
+            first.forEach(alert -> rows.lines(api.times().inMessages(alert)).forEach(terminal.err()::println));
             printMore(ids.size(), reply);
         }
         return ids;
@@ -190,7 +190,7 @@ final class AlertSelection {
             }
         }
 
-        void print(Reply reply) {
+        void print(Reply reply, ServerTimes times) {
             if (all.isEmpty()) {
                 return;
             }
@@ -203,17 +203,18 @@ final class AlertSelection {
                 printMore(refusals.size(), reply);
             }
             List<String> ids = action == Action.SILENCE ? Json.texts(silences, "id") : done;
-            reply.print(document, ids, () -> reply.styled(summary(reply.ansi())));
+            reply.print(document, ids, () -> reply.styled(summary(reply.ansi(), times)));
         }
 
-        private String summary(AnsiStyle ansi) {
+        private String summary(AnsiStyle ansi, ServerTimes times) {
             String alerts = Text.counted(selected, "alert");
             StringBuilder line = new StringBuilder(
                     done.size() == selected
                             ? ansi.green("✅ " + action.done) + " " + alerts
                             : ansi.amber("⚠️ " + action.done) + " " + done.size() + " of " + alerts);
             if (!silences.isEmpty()) {
-                line.append(" until " + Json.text(silences.get(0), "ends_at") + "; later alerts are not silenced");
+                line.append(" until " + times.minute(Json.text(silences.get(0), "ends_at"))
+                        + "; later alerts are not silenced");
                 silences.forEach(silence -> line.append("  ").append(Json.text(silence, "id")));
             }
             return line.toString();

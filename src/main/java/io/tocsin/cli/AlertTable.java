@@ -25,7 +25,8 @@ final class AlertTable {
     }
 
     /** The table; {@link AlertRows} if it would leave too little of the messages. */
-    List<String> lines(List<JsonNode> alerts) {
+    List<String> lines(List<JsonNode> given, ServerTimes times) {
+        List<JsonNode> alerts = given.stream().map(times::inMessages).toList();
         Table table = new Table("ID", "SEVERITY", "STATE", "TYPE", "SUBJECT", "SINCE", "LEVEL", "MESSAGE");
         for (JsonNode alert : alerts) {
             table.row(
@@ -36,7 +37,7 @@ final class AlertTable {
                     subject(alert),
                     age(Json.text(alert, "since")),
                     Json.text(alert, "escalation_level"),
-                    message(alert));
+                    message(alert, times));
         }
         if (width == 0 || table.lastWidth(width) >= AlertRows.MIN_MESSAGE_WIDTH) {
             return table.lines(width, ansi, this::coloured);
@@ -50,19 +51,20 @@ final class AlertTable {
     }
 
     /** What the alert says now and, if that differs, when it fired. */
-    private static String message(JsonNode alert) {
+    private static String message(JsonNode alert, ServerTimes times) {
         String now = Json.text(alert, "message");
         String then = Json.text(alert, "fired_message");
-        return (then.isEmpty() || then.equals(now) ? now : now + " (when it fired: " + then + ")") + suppression(alert);
+        return (then.isEmpty() || then.equals(now) ? now : now + " (when it fired: " + then + ")")
+                + suppression(alert, times);
     }
 
-    /** {@code " (silenced by ann until 2026-03-01 16:00Z)"}; empty if receivers are notified of the alert. */
-    private static String suppression(JsonNode alert) {
+    /** {@code " (silenced by ann until 2026-03-01 16:00 CET)"}; empty if receivers are notified of the alert. */
+    private static String suppression(JsonNode alert, ServerTimes times) {
         JsonNode cause = alert.path("suppression");
         if (!isSuppressed(alert)) {
             return "";
         }
-        String until = minute(Json.text(cause, "until"));
+        String until = times.minute(Json.text(cause, "until"));
         return " ("
                 + switch (Json.text(cause, "kind")) {
                     case "silence" -> "silenced by " + Json.text(cause, "by");
@@ -88,11 +90,6 @@ final class AlertTable {
             case "flapping" -> "flapping";
             default -> "silenced";
         };
-    }
-
-    /** An instant to the minute, {@code 2026-03-01 16:00Z}. */
-    static String minute(String instant) {
-        return instant.length() < 16 ? instant : instant.substring(0, 16).replace('T', ' ') + "Z";
     }
 
     /** Symbol and name: {@code 🚨 critical}. */

@@ -59,7 +59,7 @@ final class AlertsCommand extends RemoteCommand {
         AlertTable table = new AlertTable(reply.ansi(), terminal.clock().instant(), reply.width());
         reply.print(document, Json.texts(alerts, "id"), () -> {
             if (!alerts.isEmpty()) {
-                table.lines(alerts).forEach(reply::styled);
+                table.lines(alerts, api().times()).forEach(reply::styled);
             }
         });
         if (total != null && total > alerts.size()) {

@@ -46,6 +46,7 @@ final class ApiClient {
 
     private Duration commandTimeout = COMMAND_TIMEOUT;
     private Duration readTimeout = READ_TIMEOUT;
+    private volatile String timeZone;
     private final String url;
     private final Secret token;
     /** One factory for all requests, because Java reuses connections per factory; null for Java's default. */
@@ -66,6 +67,11 @@ final class ApiClient {
     /** The member's address, without a trailing slash. */
     String url() {
         return url;
+    }
+
+    /** Writes times in the zone that the member has told in its latest response. */
+    ServerTimes times() {
+        return ServerTimes.of(timeZone);
     }
 
     /** A complete response of any status. */
@@ -155,6 +161,7 @@ final class ApiClient {
                 }
             }
             int status = connection.getResponseCode();
+            timeZone = connection.getHeaderField("Tocsin-Time-Zone");
             InputStream response =
                     status < FIRST_ERROR_STATUS ? connection.getInputStream() : connection.getErrorStream();
             return new OpenResponse(status, response == null ? InputStream.nullInputStream() : response);

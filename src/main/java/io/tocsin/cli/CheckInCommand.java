@@ -30,7 +30,7 @@ final class CheckInCommand extends CommandGroup {
             return reply.list(document, Json.texts(jobs, "name"), "no check-ins", () -> table(jobs));
         }
 
-        private static Table table(JsonNode jobs) {
+        private Table table(JsonNode jobs) {
             Table table = new Table("NAME", "STATE", "LAST RUN", "TOOK", "DUE", "NODE", "EXPECTED");
             for (JsonNode one : jobs) {
                 String state = Json.text(one, "state");
@@ -51,8 +51,8 @@ final class CheckInCommand extends CommandGroup {
             return table;
         }
 
-        private static String minute(JsonNode job, String field) {
-            return job.hasNonNull(field) ? AlertTable.minute(Json.text(job, field)) : "-";
+        private String minute(JsonNode job, String field) {
+            return job.hasNonNull(field) ? api().times().minute(Json.text(job, field)) : "-";
         }
     }
 

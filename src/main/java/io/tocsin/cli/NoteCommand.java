@@ -99,7 +99,7 @@ final class NoteCommand extends RemoteCommand {
     }
 
     private void print(JsonNode note, String verdict, String which) {
-        reply.styled(AlertTable.minute(Json.text(note, "created_at")) + "  "
+        reply.styled(api().times().minute(Json.text(note, "created_at")) + "  "
                 + reply.ansi().bold(Json.text(note, "created_by"))
                 + (verdict.isEmpty() ? "" : "  marked as " + verdict) + "  "
                 + reply.ansi().faint("(" + which + ")"));

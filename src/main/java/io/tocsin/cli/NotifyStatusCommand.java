@@ -25,7 +25,7 @@ final class NotifyStatusCommand extends RemoteCommand {
                     state,
                     Json.text(one, "waiting"),
                     Json.text(one, "given_up"),
-                    last.isObject() ? AlertTable.minute(Json.text(last, "at")) : "-",
+                    last.isObject() ? api().times().minute(Json.text(last, "at")) : "-",
                     Json.cell(one, "member"),
                     one.hasNonNull("problem")
                             ? Json.text(one, "problem")

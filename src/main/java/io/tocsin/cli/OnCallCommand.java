@@ -61,7 +61,7 @@ final class OnCallCommand extends RemoteCommand {
         }
     }
 
-    private static Table rotas(JsonNode rotas) {
+    private Table rotas(JsonNode rotas) {
         Table table = new Table("ROTA", "NOW", "UNTIL", "NEXT", "UNTIL");
         for (JsonNode rota : rotas) {
             JsonNode next = rota.path("next");
@@ -75,7 +75,7 @@ final class OnCallCommand extends RemoteCommand {
         return table;
     }
 
-    private static Table takeovers(JsonNode takeovers) {
+    private Table takeovers(JsonNode takeovers) {
         Table table = new Table("TAKEOVER", "ROTA", "PERSON", "FROM", "UNTIL", "BY");
         for (JsonNode one : takeovers) {
             table.row(
@@ -89,7 +89,7 @@ final class OnCallCommand extends RemoteCommand {
         return table;
     }
 
-    private static Table feeds(JsonNode feeds) {
+    private Table feeds(JsonNode feeds) {
         Table table = new Table("FEED", "ROTA", "CREATED", "BY");
         for (JsonNode one : feeds) {
             table.row(
@@ -105,8 +105,8 @@ final class OnCallCommand extends RemoteCommand {
         return shift.path("person").isTextual() ? Json.text(shift, "person") : "(no one)";
     }
 
-    private static String time(JsonNode shift, String field) {
-        return shift.path(field).isTextual() ? AlertTable.minute(Json.text(shift, field)) : "-";
+    private String time(JsonNode shift, String field) {
+        return shift.path(field).isTextual() ? api().times().minute(Json.text(shift, field)) : "-";
     }
 
     /** The command {@code oncall take}. */
@@ -120,7 +120,8 @@ final class OnCallCommand extends RemoteCommand {
         @Parameters(
                 paramLabel = "TIME",
                 arity = "0..2",
-                description = "A duration such as 6h, or until and a time such as 18:00, in the time zone of the rota.")
+                description = "A duration such as 6h, or until and a time such as 18:00 or \"2026-12-28 09:00\"."
+                        + " A time of day alone is in the zone of the rota, any other in the server's time_zone.")
         private List<String> time = List.of();
 
         @Option(names = "--for", paramLabel = "DURATION", description = "The same as a duration in TIME.")
@@ -129,7 +130,10 @@ final class OnCallCommand extends RemoteCommand {
         @Option(names = "--until", paramLabel = "TIME", description = "The same as until in TIME.")
         private String until;
 
-        @Option(names = "--from", paramLabel = "TIME", description = "Beginning, such as 14:00. Default: now.")
+        @Option(
+                names = "--from",
+                paramLabel = "TIME",
+                description = "Beginning, such as 14:00 or \"2026-12-28 09:00\". Default: now.")
         private String from;
 
         @Option(names = "--rota", paramLabel = "NAME", description = "The rota. Default: oncall, or the only one.")
@@ -149,7 +153,10 @@ final class OnCallCommand extends RemoteCommand {
             Json.putIfSet(body, "rota", rota);
             Json.putIfSet(body, "person", person);
             JsonNode taken = api().post(TAKEOVERS, body, "person", "rota");
-            String shift = "is on call in " + Json.text(taken, "rota") + " until " + time(taken, "ends_at");
+            ServerTimes times = api().times();
+            String shift = "is on call in " + Json.text(taken, "rota")
+                    + (from == null ? "" : " from " + times.minute(Json.text(taken, "starts_at")))
+                    + " until " + times.minute(Json.text(taken, "ends_at"));
             reply.changed(taken, Json.text(taken, "person"), shift + "  " + Json.text(taken, "id"));
             return 0;
         }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,13 +12,13 @@ final class RecordingStatus {
     private RecordingStatus() {}
 
     /** A line for each member of {@code GET /api/v1/recordings}; none if the document is missing. */
-    static List<String> lines(JsonNode recordings, AnsiStyle ansi, Instant now) {
+    static List<String> lines(JsonNode recordings, AnsiStyle ansi, Instant now, ServerTimes times) {
         List<String> lines = new ArrayList<>();
         boolean several = recordings.path("members").size()
                         + recordings.path("unanswered").size()
                 > 1;
         for (JsonNode member : recordings.path("members")) {
-            lines.add((several ? Json.text(member, "member") + "  " : "") + text(member, ansi, now));
+            lines.add((several ? Json.text(member, "member") + "  " : "") + text(member, ansi, now, times));
         }
         recordings
                 .path("unanswered")
@@ -27,7 +26,7 @@ final class RecordingStatus {
         return lines;
     }
 
-    private static String text(JsonNode member, AnsiStyle ansi, Instant now) {
+    private static String text(JsonNode member, AnsiStyle ansi, Instant now, ServerTimes times) {
         List<String> parts = new ArrayList<>();
         if (!member.path("enabled").asBoolean()) {
             parts.add("off; set telemetry.record to true for why-not --at and tune");
@@ -38,7 +37,7 @@ final class RecordingStatus {
             Instant from = Instant.parse(Json.text(member, "from"));
             long kept = member.path("kept_alerts").asLong();
             parts.add("reaches back " + AlertTable.span(Duration.between(from, now)) + ", to "
-                    + from.truncatedTo(ChronoUnit.SECONDS));
+                    + times.minute(from.toString()));
             parts.add(Text.number(Math.ceil(member.path("bytes").asLong() * 10.0 / (1 << 20)) / 10) + " of "
                     + (member.path("limit_bytes").asLong() >> 20) + " MiB"
                     + (kept == 0 ? "" : ", with the readings behind " + Text.counted(kept, "page")));

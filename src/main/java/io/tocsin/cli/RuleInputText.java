@@ -19,12 +19,14 @@ final class RuleInputText {
 
     private final Reply reply;
     private final AlertTable times;
+    private final ServerTimes serverTimes;
     private final JsonNode document;
     private final List<JsonNode> rules = new ArrayList<>();
 
     /** @param document the answer of {@code GET /api/v1/rules} */
-    RuleInputText(Reply reply, JsonNode document) {
+    RuleInputText(Reply reply, JsonNode document, ServerTimes serverTimes) {
         this.reply = reply;
+        this.serverTimes = serverTimes;
         this.times = new AlertTable(reply.ansi(), reply.terminal().clock().instant(), 0);
         this.document = document;
         document.path("rules").forEach(rules::add);
@@ -46,7 +48,7 @@ final class RuleInputText {
         }
         reply.line("");
         reply.line("Inputs are known for the last " + times.age(Json.text(search, "since")) + ", since "
-                + Json.text(search, "since").replaceFirst("\\.\\d+", "") + ".");
+                + serverTimes.second(Json.text(search, "since")) + ".");
         unknown("No answer, or one of an earlier version, from ", search.path("unanswered_members"));
         unknown("These clusters could not be searched: ", search.path("unsearched_clusters"));
         printLacking();

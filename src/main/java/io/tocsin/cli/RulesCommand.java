@@ -36,7 +36,10 @@ final class RulesCommand extends RemoteCommand {
     @Override
     int run() throws JsonProcessingException {
         JsonNode document = inForce();
-        reply.print(document, Json.texts(document.path("rules"), "name"), new RuleInputText(reply, document)::print);
+        reply.print(
+                document,
+                Json.texts(document.path("rules"), "name"),
+                new RuleInputText(reply, document, api().times())::print);
         return 0;
     }
 

@@ -47,13 +47,14 @@ final class SilenceCommand extends CommandGroup {
         @Option(
                 names = "--until",
                 paramLabel = "TIME",
-                description = "End of the silence instead, such as 2026-03-01T16:00:00Z.")
+                description = "End of the silence instead, such as 23:00 or \"2026-12-28 09:00\".")
         private String until;
 
         @Option(
                 names = "--from",
                 paramLabel = "TIME",
-                description = "Beginning of the silence, such as 2026-03-01T14:00:00Z. Default: now.")
+                description =
+                        "Beginning of the silence, such as 22:00, \"sat 22:00\" or \"2026-12-28 09:00\", in the server's time_zone. Default: now.")
         private String from;
 
         @Option(
@@ -104,7 +105,11 @@ final class SilenceCommand extends CommandGroup {
                 body.put("all", true);
             }
             JsonNode silence = api().post(PATH, body);
-            String end = "until " + Json.text(silence, "ends_at");
+            ServerTimes times = api().times();
+            String start = Json.text(silence, "state").equals("pending")
+                    ? "from " + times.minute(Json.text(silence, "starts_at")) + " "
+                    : "";
+            String end = start + "until " + times.minute(Json.text(silence, "ends_at"));
             reply.changed(silence, "silenced", end + "  " + alerts(silence) + Json.text(silence, "id"));
             return 0;
         }
@@ -133,7 +138,7 @@ final class SilenceCommand extends CommandGroup {
             return reply.list(document, Json.texts(silences, "id"), "no silences", () -> table(silences));
         }
 
-        private static Table table(List<JsonNode> silences) {
+        private Table table(List<JsonNode> silences) {
             Table table = new Table("ID", "STATE", "ALERTS", "FROM", "UNTIL", "BY", "MATCHERS", "COMMENT");
             for (JsonNode one : silences) {
                 boolean recurs = Json.text(one, "kind").equals("maintenance");
@@ -141,8 +146,8 @@ final class SilenceCommand extends CommandGroup {
                         recurs ? Json.text(one, "id") : Json.text(one, "id").replaceAll("-.*", ""),
                         Json.text(one, "state"),
                         Json.text(one, "alerts"),
-                        AlertTable.minute(Json.text(one, "starts_at")),
-                        AlertTable.minute(Json.text(one, "ends_at")),
+                        api().times().minute(Json.text(one, "starts_at")),
+                        api().times().minute(Json.text(one, "ends_at")),
                         recurs ? "(configuration)" : Json.text(one, "created_by"),
                         matchers(one),
                         Json.text(one, "comment"));

@@ -43,7 +43,7 @@ final class StatusCommand extends RemoteCommand {
         status.set("targets", optional(api, "/api/v1/targets"));
         status.set("recordings", optional(api, "/api/v1/recordings"));
         status.set("open_alerts", open(api));
-        StatusText text = new StatusText(reply.ansi(), terminal.clock().instant());
+        StatusText text = new StatusText(reply.ansi(), terminal.clock().instant(), api.times());
         reply.print(status, List.of(), () -> text.lines(status).forEach(reply::styled));
         return isReady ? 0 : Exit.NEGATIVE;
     }
@@ -216,12 +216,14 @@ final class StatusCommand extends RemoteCommand {
         private static final int MAX_CLUSTERS = 40;
         private static final int MAX_TARGETS = 20;
 
+        private final ServerTimes times;
         private final AnsiStyle ansi;
         private final Instant now;
         private final List<String> lines = new ArrayList<>();
 
         /** The status as of an instant. */
-        StatusText(AnsiStyle ansi, Instant now) {
+        StatusText(AnsiStyle ansi, Instant now, ServerTimes times) {
+            this.times = times;
             this.ansi = ansi;
             this.now = now;
         }
@@ -242,7 +244,7 @@ final class StatusCommand extends RemoteCommand {
                     .properties()
                     .forEach(receiver ->
                             lines.add(row("receiver", receiver.getKey() + "  " + counts(receiver.getValue()))));
-            RecordingStatus.lines(status.path("recordings"), ansi, now)
+            RecordingStatus.lines(status.path("recordings"), ansi, now, times)
                     .forEach(line -> lines.add(row("recording", line)));
             addTargets(status.path("targets"));
             addTable(members.lines());

@@ -54,7 +54,7 @@ final class TokenCommand extends CommandGroup {
             String token = AccountChanges.createToken(file, name, role, expiry);
             reply.print(() -> withExpiry(new Summary(name, role, expiry)).put("token", token), () -> reply.line(token));
             reply.note("created token " + name + " with role " + role
-                    + (expiry == null ? "" : ", valid until " + expiry)
+                    + (expiry == null ? "" : ", valid until " + times().minute(expiry.toString()))
                     + "; only its hash is stored, in " + file);
             return 0;
         }
@@ -83,14 +83,16 @@ final class TokenCommand extends CommandGroup {
         int runChecked() {
             List<Summary> tokens = AccountChanges.tokens(tokensFile());
             Table table = new Table("NAME", "ROLE", "EXPIRES");
-            tokens.forEach(token -> table.row(token.name(), token.role(), expiry(token.expires())));
+            ServerTimes times = times();
+            tokens.forEach(token -> table.row(token.name(), token.role(), expiry(token.expires(), times)));
             return list(tokens, TokenCommand::withExpiry, table);
         }
 
-        private String expiry(Instant expires) {
+        private String expiry(Instant expires, ServerTimes times) {
             return expires == null
                     ? "never"
-                    : expires + (terminal.clock().instant().isBefore(expires) ? "" : " (expired)");
+                    : times.minute(expires.toString())
+                            + (terminal.clock().instant().isBefore(expires) ? "" : " (expired)");
         }
     }
 

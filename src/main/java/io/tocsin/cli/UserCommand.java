@@ -133,8 +133,10 @@ final class UserCommand extends CommandGroup {
 
         private void offerToRemove(ApiClient api, List<JsonNode> devices) {
             Table table = new Table("DEVICE", "SERVICE", "SINCE");
-            devices.forEach(
-                    one -> table.row(Json.text(one, "name"), Json.text(one, "service"), Json.text(one, "created_at")));
+            devices.forEach(one -> table.row(
+                    Json.text(one, "name"),
+                    Json.text(one, "service"),
+                    api.times().minute(Json.text(one, "created_at"))));
             reply.print(
                     () -> Json.array(devices),
                     devices.stream().map(one -> Json.text(one, "id")).toList(),

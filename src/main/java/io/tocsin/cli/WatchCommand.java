@@ -84,7 +84,7 @@ final class WatchCommand extends RemoteCommand {
 
     private void screen(ApiClient api, BlockingQueue<WatchEvent> events) throws InterruptedException {
         WatchState watched = new WatchState(filter);
-        WatchScreen screen = new WatchScreen(reply.ansi(), api.url());
+        WatchScreen screen = new WatchScreen(reply.ansi(), api.url(), api::times);
         try (FullScreen full = FullScreen.enter(terminal.out())) {
             // quits at once, without the queued events
             FullScreen.onQuitKey(() -> {

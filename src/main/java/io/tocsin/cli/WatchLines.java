@@ -105,13 +105,15 @@ final class WatchLines {
 
     private String text(JsonNode alert, String id) {
         AnsiStyle ansi = reply.ansi();
+        ServerTimes times = api.times();
         String at = Json.text(alert, "updated_at");
         String severity = Json.text(alert, "severity");
         String state = AlertTable.state(alert);
-        return (at.length() > 19 ? at.substring(0, 19) + "Z" : at) + "  "
+        return times.second(at) + "  "
                 + ansi.by(severity, Columns.pad(AlertTable.severity(severity), SEVERITY)) + "  "
                 + ansi.by(Json.text(alert, "state"), Columns.pad(state, STATE)) + "  "
                 + Columns.pad(Json.text(alert, "alert_type"), TYPE) + "  "
-                + Columns.pad(AlertTable.subject(alert), SUBJECT) + "  " + id + "  " + Json.text(alert, "message");
+                + Columns.pad(AlertTable.subject(alert), SUBJECT) + "  " + id + "  "
+                + times.in(Json.text(alert, "message"), at);
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Formats the full-screen view of {@code watch}. */
@@ -19,9 +20,11 @@ final class WatchScreen {
 
     private final AnsiStyle ansi;
     private final String url;
+    private final Supplier<ServerTimes> times;
 
     /** The view of the member at a URL. */
-    WatchScreen(AnsiStyle ansi, String url) {
+    WatchScreen(AnsiStyle ansi, String url, Supplier<ServerTimes> times) {
+        this.times = times;
         this.ansi = ansi;
         this.url = Text.clean(url);
     }
@@ -143,7 +146,8 @@ final class WatchScreen {
         if (all.isEmpty()) {
             return;
         }
-        List<JsonNode> alerts = all.subList(0, Math.min(all.size(), room - 1));
+        List<JsonNode> alerts =
+                all.stream().limit(room - 1).map(times.get()::inMessages).toList();
         List<List<String>> rows = formatted(alerts, now, width);
         lines.add(ansi.bold(rows.get(0).get(0)));
         int left = room - 1;

@@ -6,7 +6,6 @@ import io.tocsin.model.Text;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,24 +29,26 @@ final class WhyCommand extends RemoteCommand {
         }
         String path = "/api/v1/alerts/" + ApiClient.encode(full);
         JsonNode why = api().get(path + "/why");
-        WhyText text = new WhyText(reply.ansi(), terminal.clock().instant());
+        WhyText text = new WhyText(reply.ansi(), terminal.clock().instant(), api().times());
         // the explanation contains only a summary of the alert
-        reply.print(() -> why, () -> text.lines(api().get(path), why).forEach(reply::styled));
+        reply.print(
+                () -> why,
+                () -> text.lines(api().times().inMessages(api().get(path)), why).forEach(reply::styled));
         return 0;
     }
 
     /** Formats the transitions and notifications of an alert in chronological order. */
     private static final class AlertTimeline {
-        private static final DateTimeFormatter DAY = DateTimeFormatter.ISO_LOCAL_DATE.withZone(ZoneOffset.UTC);
-        private static final DateTimeFormatter CLOCK =
-                DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
+        private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
         private final AnsiStyle ansi;
+        private final ServerTimes times;
         private final List<Entry> entries = new ArrayList<>();
 
         private record Entry(Instant at, String what, String colour, String who, String why) {}
 
-        AlertTimeline(AnsiStyle ansi) {
+        AlertTimeline(AnsiStyle ansi, ServerTimes times) {
+            this.times = times;
             this.ansi = ansi;
         }
 
@@ -57,15 +58,16 @@ final class WhyCommand extends RemoteCommand {
             entries.sort(Comparator.comparing(Entry::at));
             List<String> lines = new ArrayList<>();
             String day = "";
-            Table rows = new Table("AT (UTC)", "AFTER", "WHAT", "WHO", "WHY");
+            Table rows = new Table("AT (" + times.zone() + ")", "AFTER", "WHAT", "WHO", "WHY");
             for (Entry entry : entries) {
-                String today = DAY.format(entry.at());
+                String today = entry.at().atZone(times.zone()).toLocalDate().toString();
                 rows.row(
-                        (today.equals(day) ? " ".repeat(11) : today + " ") + CLOCK.format(entry.at()),
+                        (today.equals(day) ? " ".repeat(11) : today + " ")
+                                + CLOCK.format(entry.at().atZone(times.zone())),
                         after(entry),
                         entry.what(),
                         entry.who(),
-                        entry.why());
+                        times.in(entry.why(), entry.at()));
                 day = today;
             }
             if (!rows.isEmpty()) {
@@ -149,10 +151,12 @@ final class WhyCommand extends RemoteCommand {
 
         private final AnsiStyle ansi;
 
+        private final ServerTimes times;
         private final String matched;
 
         /** {@code matched} says which facts they are. */
-        FactLines(AnsiStyle ansi, String matched) {
+        FactLines(AnsiStyle ansi, ServerTimes times, String matched) {
+            this.times = times;
             this.ansi = ansi;
             this.matched = matched;
         }
@@ -203,11 +207,12 @@ final class WhyCommand extends RemoteCommand {
             return lines;
         }
 
-        private static String when(JsonNode fact) {
+        private String when(JsonNode fact) {
             String received = Json.text(fact, "received_at");
             String at = received.isEmpty() ? Json.text(fact, "last_seen") : received;
             String fresh = fact.path("fresh").isBoolean() && !fact.path("fresh").asBoolean() ? ", not fresh" : "";
-            return (at.isEmpty() ? "" : (received.isEmpty() ? ", last seen " : ", received ") + at) + fresh;
+            return (at.isEmpty() ? "" : (received.isEmpty() ? ", last seen " : ", received ") + times.second(at))
+                    + fresh;
         }
     }
 
@@ -215,9 +220,11 @@ final class WhyCommand extends RemoteCommand {
     private static final class WhyText {
         private final AnsiStyle ansi;
         private final AlertTable table;
+        private final ServerTimes times;
         private final List<String> lines = new ArrayList<>();
 
-        WhyText(AnsiStyle ansi, Instant now) {
+        WhyText(AnsiStyle ansi, Instant now, ServerTimes times) {
+            this.times = times;
             this.ansi = ansi;
             this.table = new AlertTable(ansi, now, 0);
         }
@@ -227,8 +234,9 @@ final class WhyCommand extends RemoteCommand {
             field("rules", Json.text(why, "rule_hash"));
             why.path("because").forEach(because -> because(alert, because));
             routed(why.path("routed_by"));
-            suppressed(why.path("suppressed_by"));
-            List<String> timeline = new AlertTimeline(ansi).lines(why.path("transitions"), why.path("notifications"));
+            suppressed(why.path("suppressed_by"), Json.text(alert, "since"));
+            List<String> timeline =
+                    new AlertTimeline(ansi, times).lines(why.path("transitions"), why.path("notifications"));
             if (!timeline.isEmpty()) {
                 heading("timeline");
                 timeline.forEach(line -> lines.add("    " + line));
@@ -248,7 +256,7 @@ final class WhyCommand extends RemoteCommand {
             for (JsonNode reason : reasons) {
                 List<String> to = Json.texts(reason.path("to"));
                 String until = Json.text(reason, "delayed_until");
-                String route = until.isEmpty() ? "route" : "route, delayed until " + until;
+                String route = until.isEmpty() ? "route" : "route, delayed until " + times.second(until);
                 rows.row(
                         Json.text(reason, "kind").equals("route") ? route : "next level",
                         to.isEmpty() ? "nobody" : String.join(", ", to),
@@ -257,7 +265,7 @@ final class WhyCommand extends RemoteCommand {
             rows.lines(0, ansi, (column, cell) -> cell).forEach(line -> lines.add("    " + line));
         }
 
-        private void suppressed(JsonNode suppressed) {
+        private void suppressed(JsonNode suppressed, String since) {
             if (suppressed.isEmpty()) {
                 return;
             }
@@ -265,7 +273,7 @@ final class WhyCommand extends RemoteCommand {
             for (JsonNode each : suppressed) {
                 String kind = Json.text(each, "kind");
                 lines.add("    " + ansi.amber(Columns.pad(kind.isEmpty() ? "-" : kind, 12)) + " "
-                        + (each.isObject() ? Json.text(each, "text") : Text.clean(each.asText())));
+                        + (each.isObject() ? times.in(Json.text(each, "text"), since) : Text.clean(each.asText())));
             }
         }
 
@@ -296,7 +304,8 @@ final class WhyCommand extends RemoteCommand {
             JsonNode rule = because.path("rule");
             heading("rule \"" + Json.text(rule, "name") + "\"  " + Json.text(rule, "file") + ":"
                     + Json.text(rule, "line"));
-            lines.add("    finding: \"" + Json.text(because, "message") + "\"" + times(because));
+            lines.add("    finding: \"" + times.in(Json.text(because, "message"), Json.text(alert, "since")) + "\""
+                    + times(because));
             String drl = because.path("text").asText("");
             if (because.path("text").isNull()) {
                 lines.add("    " + ansi.faint("(the text of this rule version is no longer stored)"));
@@ -306,11 +315,11 @@ final class WhyCommand extends RemoteCommand {
                     .lines(drl, line, NumberedRuleText.matched(drl, line, because.path("facts")))
                     .forEach(lines::add);
             Double value = alert.path("value").isNumber() ? alert.path("value").asDouble() : null;
-            facts(new FactLines(ansi, "matched"), because.path("facts"), value, limit(alert));
+            facts(new FactLines(ansi, times, "matched"), because.path("facts"), value, limit(alert));
             if (because.path("omitted").asInt() > 0) {
                 lines.add("    … and " + Text.counted(because.path("omitted").asInt(), "more fact"));
             }
-            facts(new FactLines(ansi, "now    "), because.path("present_facts"), value, limit(alert));
+            facts(new FactLines(ansi, times, "now    "), because.path("present_facts"), value, limit(alert));
         }
 
         private void facts(FactLines text, JsonNode facts, Double value, String limit) {
@@ -349,7 +358,7 @@ final class WhyCommand extends RemoteCommand {
         }
 
         private String when(String instant) {
-            return instant.isEmpty() ? "" : instant + " (" + table.age(instant) + " ago)";
+            return instant.isEmpty() ? "" : times.second(instant) + " (" + table.age(instant) + " ago)";
         }
 
         private static String value(JsonNode alert) {
@@ -359,17 +368,19 @@ final class WhyCommand extends RemoteCommand {
                     + (limit.isEmpty() ? "" : ", limit " + limit + (type.isEmpty() ? "" : " " + type));
         }
 
-        private static String next(String instant) {
-            return instant.isEmpty() ? "" : ", next level at " + instant;
+        private String next(String instant) {
+            return instant.isEmpty() ? "" : ", next level at " + times.second(instant);
         }
 
-        private static String acknowledgement(JsonNode alert) {
+        private String acknowledgement(JsonNode alert) {
             String by = Json.text(alert, "acknowledged_by");
             String until = Json.text(alert, "ack_expires_at");
             return by.isEmpty()
                     ? ""
-                    : join(by + " at " + Json.text(alert, "acknowledged_at"), Json.text(alert, "ack_message"))
-                            + (until.isEmpty() ? "" : " (until " + until + ")");
+                    : join(
+                                    by + " at " + times.second(Json.text(alert, "acknowledged_at")),
+                                    Json.text(alert, "ack_message"))
+                            + (until.isEmpty() ? "" : " (until " + times.second(until) + ")");
         }
 
         private static String join(String first, String second) {

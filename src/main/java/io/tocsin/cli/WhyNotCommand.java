@@ -39,8 +39,9 @@ final class WhyNotCommand extends RemoteCommand {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "A time in the past, in rules.zone: 03:10, \"yesterday 03:10\", \"sat 03:10\", \"2h ago\" or"
-                    + " \"2026-03-01 03:10\". Default: now.")
+            description =
+                    "A time in the past, in the server's time_zone: 03:10, \"yesterday 03:10\", \"sat 03:10\", \"2h ago\" or"
+                            + " \"2026-03-01 03:10\". Default: now.")
     private String at;
 
     @Override
@@ -66,7 +67,7 @@ final class WhyNotCommand extends RemoteCommand {
             Instant now = answer.has("recording")
                     ? Instant.parse(Json.text(answer, "at"))
                     : terminal.clock().instant();
-            WhyNotText text = new WhyNotText(reply.ansi(), now);
+            WhyNotText text = new WhyNotText(reply.ansi(), now, api().times());
             reply.print(() -> answer, () -> text.lines(answer).forEach(reply::styled));
         }
         boolean unheard = !answer.path("node_known").asBoolean(true);
@@ -92,9 +93,13 @@ final class WhyNotCommand extends RemoteCommand {
 
         private final AnsiStyle ansi;
         private final AlertTable table;
+        private final ServerTimes times;
+        private final Instant now;
         private final List<String> lines = new ArrayList<>();
 
-        WhyNotText(AnsiStyle ansi, Instant now) {
+        WhyNotText(AnsiStyle ansi, Instant now, ServerTimes times) {
+            this.times = times;
+            this.now = now;
             this.ansi = ansi;
             this.table = new AlertTable(ansi, now, 0);
         }
@@ -139,7 +144,7 @@ final class WhyNotCommand extends RemoteCommand {
                     + ansi.faint(Json.text(rule, "file") + ":" + Json.text(rule, "line")));
             lines.add(ansi.bold(Json.text(answer, "says")));
             for (JsonNode each : answer.path("suppressed_by")) {
-                lines.add("  " + ansi.amber("suppressed") + "  " + Json.text(each, "text"));
+                lines.add("  " + ansi.amber("suppressed") + "  " + times.in(Json.text(each, "text"), now));
             }
         }
 
@@ -190,8 +195,8 @@ final class WhyNotCommand extends RemoteCommand {
                 String state = Json.text(alert, "state");
                 field(
                         "alert",
-                        Json.text(alert, "id") + " is " + ansi.by(state, state) + " since " + Json.text(alert, "since")
-                                + "; ./tocsin why " + Json.text(alert, "id"));
+                        Json.text(alert, "id") + " is " + ansi.by(state, state) + " since "
+                                + times.second(Json.text(alert, "since")) + "; ./tocsin why " + Json.text(alert, "id"));
             }
             attempt.path("steps").forEach(this::step);
         }

@@ -1,18 +1,15 @@
 package io.tocsin.report;
 
 import io.tocsin.model.Text;
-import java.time.DateTimeException;
+import io.tocsin.model.TimeParser;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAdjusters;
-import java.util.regex.Pattern;
 
 /**
  * The time that a report is about. Days and weeks are those of the calendar in its zone, so a week with a change of summer time has
@@ -28,9 +25,6 @@ public record Period(Instant from, Instant until, ZoneId zone) {
     /** The latest weekend that has begun, from Friday 17:00 until Monday 09:00. */
     public static final String WEEKEND = "weekend";
 
-    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
-    private static final Pattern LOCAL_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T][\\d:.]+");
-    private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T].*");
     private static final String TIMES =
             "a duration such as 7d, a date such as 2026-12-25, or a time such as \"2026-12-25 18:00\"";
 
@@ -82,27 +76,8 @@ public record Period(Instant from, Instant until, ZoneId zone) {
     }
 
     private static Instant instant(String name, String text, boolean end, ZoneId zone, Instant now) {
-        try {
-            if (DATE.matcher(text).matches()) {
-                return LocalDate.parse(text)
-                        .plusDays(end ? 1 : 0)
-                        .atStartOfDay(zone)
-                        .toInstant();
-            }
-            if (LOCAL_TIME.matcher(text).matches()) {
-                // of an hour that occurs twice, the period has both
-                ZonedDateTime time = LocalDateTime.parse(text.replace(' ', 'T')).atZone(zone);
-                return (end ? time.withLaterOffsetAtOverlap() : time).toInstant();
-            }
-            return INSTANT.matcher(text).matches()
-                    ? OffsetDateTime.parse(text.replaceFirst(" ", "T")).toInstant()
-                    : now.minus(Text.duration(text));
-        } catch (DateTimeException | IllegalArgumentException invalid) {
-            throw new IllegalArgumentException(
-                    name + ": found " + Text.quoted(text, 40) + "; allowed: "
-                            + (end ? "" : LAST_WEEK + ", " + WEEKEND + ", ") + TIMES,
-                    invalid);
-        }
+        String allowed = (end ? "" : LAST_WEEK + ", " + WEEKEND + ", ") + TIMES;
+        return new TimeParser(zone, now).boundary(name, text, end, allowed);
     }
 
     /** Whether an instant lies in it. */

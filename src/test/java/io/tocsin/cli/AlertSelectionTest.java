@@ -73,7 +73,7 @@ class AlertSelectionTest {
         Result result = cli.ask(api, "silence", "add", "--node", "web-1", "--for", "2h", "--yes");
         assertThat(result.code()).isOne();
         assertThat(result.err()).endsWith("alert a2-1 is resolved\n");
-        assertThat(result.out()).contains("silenced 2 of 3 alerts until 2026-01-02T05:04:05Z", "6f1c");
+        assertThat(result.out()).contains("silenced 2 of 3 alerts until 2026-01-02 05:04 UTC", "6f1c");
         assertThat(posts()).singleElement().asString().contains("\"2h\"").doesNotContain("matchers");
     }
 

@@ -306,7 +306,7 @@ class ClientCommandsTest {
         Result result = cli.ask(api, "notify", "status");
         assertThat(result.code()).as("one fails").isOne();
         assertThat(result.out().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
-                .containsExactly("log unknown 0 0 - - -", "slack failing 7 2 2026-01-02 03:00Z a:1 HTTP 403");
+                .containsExactly("log unknown 0 0 - - -", "slack failing 7 2 2026-01-02 03:00 UTC a:1 HTTP 403");
     }
 
     @Test
@@ -356,7 +356,7 @@ class ClientCommandsTest {
                 "-m",
                 "new disks");
         assertThat(result.code()).isZero();
-        assertThat(result.out()).contains("silenced until 2026-01-02T05:00:00Z  2 open alerts  6f1c5c0e-");
+        assertThat(result.out()).contains("silenced until 2026-01-02 05:00 UTC  2 open alerts  6f1c5c0e-");
         assertThat(api.requests)
                 .last()
                 .asString()
@@ -379,7 +379,7 @@ class ClientCommandsTest {
         api.answer("/api/v1/silences", 200, "{\"silences\":[" + SILENCE + "," + over + "]}")
                 .answer("/api/v1/silences/6f1c", 200, over);
         assertThat(cli.ask(api, "silence", "list").out())
-                .contains("6f1c5c0e  active", "2026-01-02 05:00Z", "node=\"n3\"", "new disks")
+                .contains("6f1c5c0e  active", "2026-01-02 05:00 UTC", "node=\"n3\"", "new disks")
                 .doesNotContain("0ver0000");
         assertThat(cli.ask(api, "silence", "list", "--expired", "-q").out().lines())
                 .hasSize(2);
@@ -402,8 +402,9 @@ class ClientCommandsTest {
         Result result = cli.ask(api, "oncall");
         assertThat(result.code()).isZero();
         assertThat(result.out().lines().toList())
-                .anyMatch(line -> line.matches("oncall +ann +2026-01-02 17:00Z +bob +- *"))
-                .anyMatch(line -> line.matches("6f1c5c0e +oncall +ann +2026-01-02 03:00Z +2026-01-02 17:00Z +ann *"));
+                .anyMatch(line -> line.matches("oncall +ann +2026-01-02 17:00 UTC +bob +- *"))
+                .anyMatch(line ->
+                        line.matches("6f1c5c0e +oncall +ann +2026-01-02 03:00 UTC +2026-01-02 17:00 UTC +ann *"));
     }
 
     @Test
@@ -420,7 +421,7 @@ class ClientCommandsTest {
         api.answer("/api/v1/oncall/takeovers", 200, TAKEOVER);
         assertThat(cli.ask(api, "oncall", "take", "until", "18:00", "--by", "ann")
                         .out())
-                .contains("ann is on call in oncall until 2026-01-02 17:00Z");
+                .contains("ann is on call in oncall until 2026-01-02 17:00 UTC");
         assertThat(api.requests).last().asString().contains("{\"until\":\"18:00\",\"created_by\":\"ann\"}");
         cli.ask(api, "oncall", "take", "6h", "--by", "ann", "--rota", "night", "--person", "bob");
         assertThat(api.requests)
@@ -451,7 +452,7 @@ class ClientCommandsTest {
                 "\"value\"",
                 "\"suppression\":{\"kind\":\"silence\",\"by\":\"ann\",\"until\":\"2026-01-02T16:00:00Z\"},\"value\""));
         assertThat(cli.ask(api, "alerts").out())
-                .contains("firing (silenced)", "memory at 89.5 % (silenced by ann until 2026-01-02 16:00Z)");
+                .contains("firing (silenced)", "memory at 89.5 % (silenced by ann until 2026-01-02 16:00 UTC)");
     }
 
     @Test

@@ -106,9 +106,9 @@ class LocalCommandsTest {
         String file = "--file=" + project.resolve("tokens");
         Result created = cli.run("token", "create", "shop", "--role", "ingest", "--expires", "1d", file);
         assertThat(created.out()).hasLineCount(1);
-        assertThat(created.err()).startsWith("created token shop with role ingest, valid until 2026-01-03T03:04:05Z;");
+        assertThat(created.err()).startsWith("created token shop with role ingest, valid until 2026-01-03 03:04 UTC;");
         assertThat(cli.run("token", "list", file).out())
-                .isEqualTo("NAME  ROLE    EXPIRES\nshop  ingest  2026-01-03T03:04:05Z\n");
+                .isEqualTo("NAME  ROLE    EXPIRES\nshop  ingest  2026-01-03 03:04 UTC\n");
         assertThat(cli.run("token", "list", "-q", file).out()).isEqualTo("shop\n");
         assertThat(json(cli.run("token", "list", "-q", "-o", "json", file).out()))
                 .isEqualTo(json("[{\"name\":\"shop\",\"role\":\"ingest\",\"expires_at\":\"2026-01-03T03:04:05Z\"}]"));

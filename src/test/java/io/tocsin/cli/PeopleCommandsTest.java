@@ -77,7 +77,7 @@ class PeopleCommandsTest {
         assertThat(result.code()).as(result.err()).isZero();
         assertThat(result.err())
                 .contains(
-                        "warning: ann is on call now in the rota oncall, until 2026-01-05T09:00:00Z",
+                        "warning: ann is on call now in the rota oncall, until 2026-01-05 09:00 UTC",
                         "warning: ann still has shifts in the rota oncall",
                         "oncall end t1",
                         "remains: oncall.people.ann",

@@ -75,8 +75,8 @@ class WatchScreenTest {
         watched.apply(
                 new WatchEvent.Disconnected("cannot reach http://h:1: connection refused; is it running? x"), NOW);
         watched.apply(new WatchEvent.Disconnected("again"), NOW.plusSeconds(3));
-        List<String> lost =
-                new WatchScreen(new AnsiStyle(false), "http://h:1").lines(watched, NOW.plusSeconds(7), 100, 24);
+        List<String> lost = new WatchScreen(new AnsiStyle(false), "http://h:1", () -> ServerTimes.UTC)
+                .lines(watched, NOW.plusSeconds(7), 100, 24);
         assertThat(String.join("\n", lost))
                 .contains("CONNECTION LOST for 7s", "this data is out of date", "○ offline", "message of a");
         whole(alert("b-1", "critical", "firing", 50));
@@ -98,8 +98,8 @@ class WatchScreenTest {
         assertThat(String.join("\n", frame(100, 24)))
                 .contains("✓ no open alerts", "message of a", "resolved")
                 .doesNotContain("message of b");
-        List<String> after =
-                new WatchScreen(new AnsiStyle(false), "u").lines(watched, NOW.plus(Duration.ofMinutes(1)), 100, 24);
+        List<String> after = new WatchScreen(new AnsiStyle(false), "u", () -> ServerTimes.UTC)
+                .lines(watched, NOW.plus(Duration.ofMinutes(1)), 100, 24);
         assertThat(String.join("\n", after)).doesNotContain("message of a");
     }
 
@@ -164,7 +164,8 @@ class WatchScreenTest {
     }
 
     private List<String> frame(int width, int height) {
-        return new WatchScreen(new AnsiStyle(false), "http://h:1").lines(watched, NOW, width, height);
+        return new WatchScreen(new AnsiStyle(false), "http://h:1", () -> ServerTimes.UTC)
+                .lines(watched, NOW, width, height);
     }
 
     /** The rows of alerts. */

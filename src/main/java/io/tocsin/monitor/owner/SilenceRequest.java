@@ -6,6 +6,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeParser;
 import io.tocsin.platform.call.RequestFields;
 import io.tocsin.silence.MatcherSet;
 import io.vertx.core.json.JsonArray;
@@ -13,7 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,8 +28,10 @@ final class SilenceRequest {
     private static final int MAX_COMMENT = 4096;
 
     private final JsonObject body;
+    private final TimeParser times;
 
-    private SilenceRequest(JsonObject body) {
+    private SilenceRequest(JsonObject body, TimeParser times) {
+        this.times = times;
         this.body = body;
     }
 
@@ -36,9 +39,11 @@ final class SilenceRequest {
      * The silence that a request asks for.
      *
      * @param clusters the known clusters, to tell whether it would silence everything
+     * @param zone that of times that name none
      */
-    static Silence read(JsonObject body, Collection<String> clusters, Instant now) {
-        return new SilenceRequest(body).silence(clusters, now.truncatedTo(ChronoUnit.MILLIS));
+    static Silence read(JsonObject body, Collection<String> clusters, ZoneId zone, Instant now) {
+        return new SilenceRequest(body, new TimeParser(zone, now))
+                .silence(clusters, now.truncatedTo(ChronoUnit.MILLIS));
     }
 
     /** The checked matchers of a request. */
@@ -85,12 +90,14 @@ final class SilenceRequest {
                     "matchers: they match every alert, or every alert that lacks a label; confirm this with --all,"
                             + " in JSON \"all\": true, or name a node, a type or the value of a label");
         }
-        Instant startsAt = instant(key("from"));
-        startsAt = startsAt == null || startsAt.isBefore(now) ? now : startsAt;
+        Object from = body.getValue(key("from"));
+        Instant startsAt =
+                from == null ? now : times.start(key("from"), from.toString()).truncatedTo(ChronoUnit.MILLIS);
+        startsAt = startsAt.isBefore(now) ? now : startsAt;
         Instant endsAt = end(startsAt);
         if (!endsAt.isAfter(startsAt)) {
-            throw new IllegalArgumentException(key("until") + ": " + endsAt + " is not after "
-                    + (startsAt.equals(now) ? "the present time, " : key("from") + ", ") + startsAt);
+            throw new IllegalArgumentException(key("until") + ": " + times.text(endsAt) + " is not after "
+                    + (startsAt.equals(now) ? "the present time, " : key("from") + ", ") + times.text(startsAt));
         }
         return new Silence(
                 UUID.randomUUID().toString(),
@@ -103,7 +110,10 @@ final class SilenceRequest {
     }
 
     private Instant end(Instant startsAt) {
-        Instant endsAt = instant(key("until"));
+        Object until = body.getValue(key("until"));
+        Instant endsAt = until == null
+                ? null
+                : times.end(key("until"), until.toString(), startsAt).truncatedTo(ChronoUnit.MILLIS);
         Object span = body.getValue("for");
         if ((endsAt == null) == (span == null)) {
             throw new IllegalArgumentException(
@@ -123,30 +133,6 @@ final class SilenceRequest {
     /** A key under the name that the request uses. */
     private String key(String name) {
         return CommandKeys.SILENCE.written(body, name);
-    }
-
-    private Instant instant(String field) {
-        Object value = body.getValue(field);
-        if (value == null) {
-            return null;
-        }
-        String text = String.valueOf(value);
-        try {
-            return RequestFields.time(text).truncatedTo(ChronoUnit.MILLIS);
-        } catch (DateTimeException invalid) {
-            throw new IllegalArgumentException(
-                    field + ": found " + RequestFields.found(text) + (isLocal(text) ? ", which has no time zone" : "")
-                            + "; allowed: times such as 2026-03-01T16:00:00Z or 2026-03-01T16:00:00+01:00",
-                    invalid);
-        }
-    }
-
-    private static boolean isLocal(String text) {
-        try {
-            return LocalDateTime.parse(text.replace(' ', 'T')) != null;
-        } catch (DateTimeException invalid) {
-            return false;
-        }
     }
 
     private String text(String field, int max, boolean required) {

@@ -31,6 +31,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -74,6 +76,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     private final Port<SilenceRequests> port;
     private final Queries queries;
     private OlderMembers older = OlderMembers.NONE;
+    private Supplier<ZoneId> zone = () -> ZoneOffset.UTC;
     private MemberRefresh members;
 
     /** For one member. Once deployed, it serves the requests about silences, and keeps {@code silences} up to date. */
@@ -99,6 +102,12 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     /** Has it refuse what these members cannot honour. Call it before the deployment. */
     public SilenceVerticle beside(OlderMembers others) {
         older = others;
+        return this;
+    }
+
+    /** Has it read times that name no zone in this one instead of UTC. Call it before the deployment. */
+    public SilenceVerticle inZone(Supplier<ZoneId> timeZone) {
+        zone = timeZone;
         return this;
     }
 
@@ -161,7 +170,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     @Override
     public Future<JsonObject> add(JsonObject request) {
         Instant now = clock.get();
-        Silence silence = SilenceRequest.read(request, directory.known(), now);
+        Silence silence = SilenceRequest.read(request, directory.known(), zone.get(), now);
         return older.require(SilenceRequest.features(silence.matchers()))
                 .compose(supported -> Future.fromCompletionStage(store.addWithin(silence, MAX_SILENCES, now), context))
                 .compose(stored -> stored

@@ -33,6 +33,7 @@ import io.tocsin.store.OlderMembers;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -67,8 +68,14 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
      * @param onCall who is notified at present
      * @param outputs the kinds of the receivers and the recovery actions at present
      * @param seriesLimit limits the series of all lanes together
+     * @param timeZone the key {@code time_zone} at present
      */
-    public record Inputs(RuleSet rules, OnCall onCall, Supplier<OutputSettings> outputs, SeriesLimit seriesLimit) {}
+    public record Inputs(
+            RuleSet rules,
+            OnCall onCall,
+            Supplier<OutputSettings> outputs,
+            SeriesLimit seriesLimit,
+            Supplier<ZoneId> timeZone) {}
 
     /** Nothing runs before {@link #start}. */
     public MonitorPart(
@@ -131,6 +138,7 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
                         registry,
                         ports.silences(),
                         ports.queries())
+                .inZone(inputs.timeZone())
                 .beside(OlderMembers.of(store, members.ownership())));
     }
 
@@ -168,7 +176,7 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
                 () -> rules,
                 receiver -> inputs.onCall().get().isPersonal(receiver)
                         || inputs.outputs().get().incidentReceivers().contains(receiver),
-                started.rules().zone(),
+                inputs.timeZone(),
                 problem -> problems.report("recording", problem),
                 clock);
         return new ReplayVerticle(new LocalRecording(started.telemetry().record(), recorder), member, port, registry);

@@ -78,7 +78,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
             MonitorPorts ports,
             Supplier<RuleSet> rules,
             Predicate<String> pages,
-            ZoneId zone,
+            Supplier<ZoneId> zone,
             Consumer<String> problem,
             TimerClock clock) {}
 
@@ -134,7 +134,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
 
     @Override
     public Future<JsonObject> whyNot(String rule, String node, String cluster, String at) {
-        Instant instant = PastTime.parse(at, member.clock.instant(), member.zone);
+        Instant instant = PastTime.parse(at, member.clock.instant(), member.zone.get());
         Future<String> named = cluster != null
                 ? Future.succeededFuture(cluster)
                 : member.ports.queries().caller().ask(Query.clusterOf(node));
@@ -172,7 +172,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
                 .compose(others -> Refusals.failed(
                         Failure.NOT_FOUND,
                         "cluster " + Text.clean(Text.cut(cluster, 80)) + " is not recorded at "
-                                + PastTime.text(at, member.zone) + ": " + reasons + others));
+                                + PastTime.text(at, member.zone.get()) + ": " + reasons + others));
     }
 
     /** The end of a sentence that names the members which have not answered; empty if all have. */
@@ -310,7 +310,7 @@ public final class ReplayVerticle extends VerticleBase implements Replays {
     private JsonObject whyNot(PastWhyNot.Question question, PastWhyNot.Limits limits) throws IOException {
         while (true) {
             RuleSet rules = member.rules.get();
-            JsonObject answer = PastWhyNot.ask(question, recording, rules, member.zone, limits);
+            JsonObject answer = PastWhyNot.ask(question, recording, rules, member.zone.get(), limits);
             if (member.rules.get() == rules) {
                 return answer;
             }

@@ -7,22 +7,16 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeParser;
 import io.tocsin.model.UnknownImpact;
-import io.tocsin.model.WeekTime;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -42,8 +36,6 @@ public record AssumedAlert(String cluster, Finding finding, boolean external, Li
     private static final String LABEL = "label.";
 
     private static final Pattern NODE = Pattern.compile("[^=!~\\s\"]+");
-    private static final Pattern WALL_CLOCK =
-            Pattern.compile("(?:([A-Za-z]+)\\s+|(\\d{4}-\\d\\d-\\d\\d)[T\\s]+)?(\\d{1,2}:\\d\\d)");
 
     /**
      * Reads words such as {@code team=db}, and names of nodes that die. {@code cluster}, {@code node} and {@code alertname} or
@@ -132,35 +124,11 @@ public record AssumedAlert(String cluster, Finding finding, boolean external, Li
         if (text == null) {
             return now.truncatedTo(ChronoUnit.SECONDS);
         }
-        Matcher parts = WALL_CLOCK.matcher(text.strip());
-        try {
-            Instant at = parts.matches()
-                    ? next(parts, now, zone)
-                    : OffsetDateTime.parse(text.strip()).toInstant();
-            if (at.isBefore(Instant.EPOCH) || at.atZone(zone).getYear() > 9000) {
-                throw new DateTimeException("out of range");
-            }
-            return at.truncatedTo(ChronoUnit.SECONDS);
-        } catch (DateTimeException | IllegalArgumentException invalid) {
+        Instant at = new TimeParser(zone, now).coming("at", text);
+        if (at.isBefore(Instant.EPOCH) || at.atZone(zone).getYear() > 9000) {
             throw new IllegalArgumentException(
-                    "at: found " + Text.quoted(text, 60) + "; allowed: times such as 03:00, \"sat 03:00\","
-                            + " \"2026-03-01 03:00\" or 2026-03-01T03:00:00+01:00",
-                    invalid);
+                    "at: found " + Text.quoted(text, 60) + "; allowed: times such as 03:00, from 1970 to 9000");
         }
-    }
-
-    private static Instant next(Matcher parts, Instant now, ZoneId zone) {
-        LocalTime time = WeekTime.time(parts.group(3));
-        if (parts.group(2) != null) {
-            return LocalDate.parse(parts.group(2)).atTime(time).atZone(zone).toInstant();
-        }
-        LocalDate day = now.atZone(zone).toLocalDate();
-        if (day.atTime(time).atZone(zone).toInstant().isBefore(now.truncatedTo(ChronoUnit.MINUTES))) {
-            day = day.plusDays(1);
-        }
-        if (parts.group(1) != null) {
-            day = day.with(TemporalAdjusters.nextOrSame(WeekTime.day(parts.group(1))));
-        }
-        return day.atTime(time).atZone(zone).toInstant();
+        return at.truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -16,6 +16,8 @@ import io.tocsin.store.OlderMembers;
 import io.tocsin.store.Store;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,7 @@ public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
     /** The configured rotas that were stored last. */
     private Map<String, Rota> stored;
 
+    private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
     private Settings applied;
     private OnCallVerticle rotas;
     private ShiftNoticeVerticle notices;
@@ -79,6 +82,11 @@ public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
         this.verticles = new Deployments(vertx);
     }
 
+    /** Has requests read times that name no zone in this one instead of UTC. Call it before {@link #start}. */
+    public void readTimesIn(Supplier<ZoneId> zone) {
+        timeZone = zone;
+    }
+
     /**
      * Stores the configured rotas, and puts them in force with the stored contact methods and overrides. Call it before monitors
      * start, so that their first notification reaches the right person. Blocks.
@@ -94,7 +102,7 @@ public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
         applied = settings;
         stored = settings.onCall().rotas();
         rotas = new OnCallVerticle(onCall, store.takeovers(), documents, ownership, clock::instant, ports);
-        verticles.deploy(rotas.beside(OlderMembers.of(store, ownership)));
+        verticles.deploy(rotas.inZone(timeZone).beside(OlderMembers.of(store, ownership)));
         notices = new ShiftNoticeVerticle(
                 onCall,
                 documents,

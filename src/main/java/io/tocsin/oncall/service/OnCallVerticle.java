@@ -8,6 +8,7 @@ import io.tocsin.membership.Ownership;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeParser;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -27,6 +28,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -51,6 +54,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     private final OnCallPorts ports;
     private final Duration patience;
     private OlderMembers older = OlderMembers.NONE;
+    private Supplier<ZoneId> zone = () -> ZoneOffset.UTC;
     private SharedDocuments shared;
     private Calendars calendars;
 
@@ -86,6 +90,16 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     OnCallVerticle beside(OlderMembers others) {
         older = others;
         return this;
+    }
+
+    /** Has it read times that name no zone in this one instead of UTC. Call it before the deployment. */
+    OnCallVerticle inZone(Supplier<ZoneId> timeZone) {
+        zone = timeZone;
+        return this;
+    }
+
+    private TimeParser times() {
+        return new TimeParser(zone.get(), clock.get());
     }
 
     @Override
@@ -135,7 +149,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
 
     @Override
     public Future<JsonObject> takeOver(JsonObject request) {
-        Takeover takeover = new TakeoverRequest(request, onCall.settings(), onCall.get(), clock.get()).read();
+        Takeover takeover = new TakeoverRequest(request, onCall.settings(), onCall.get(), times()).read();
         return onCall.takeovers().size() >= MAX_TAKEOVERS
                 ? failed(Failure.CONFLICT, "there are " + MAX_TAKEOVERS + " takeovers already; end some")
                 : older.require(List.of(Feature.OVERRIDES))

@@ -4,6 +4,7 @@ import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeParser;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.platform.call.RequestFields;
@@ -12,16 +13,13 @@ import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
 /** Reads and checks the request to take over. Errors are {@link IllegalArgumentException}s for its sender. */
-record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients recipients, Instant now) {
+record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients recipients, TimeParser times) {
     private static final int MAX_NAME = 256;
 
     @Limit("days of a takeover")
@@ -33,13 +31,17 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
     Takeover read() {
         String createdBy = RequestFields.text(body, "created_by", MAX_NAME, true);
         String rota = rota(settings, RequestFields.text(body, "rota", MAX_NAME, false));
+        Instant now = times.now();
+        Object from = body.getValue(key("from"));
         Instant present = now.truncatedTo(ChronoUnit.SECONDS);
-        Instant startsAt = body.getValue(key("from")) == null ? present : time(key("from"), rota, present);
+        Instant startsAt = from == null
+                ? present
+                : parser(from, rota).start(key("from"), from.toString()).truncatedTo(ChronoUnit.SECONDS);
         startsAt = startsAt.isBefore(present) ? present : startsAt;
         Instant endsAt = end(rota, startsAt);
         if (!endsAt.isAfter(startsAt) || endsAt.isAfter(startsAt.plus(Duration.ofDays(LONGEST_DAYS)))) {
             throw new IllegalArgumentException(
-                    key("until") + ": " + endsAt + " is not within a year after " + startsAt);
+                    key("until") + ": " + times.text(endsAt) + " is not within a year after " + times.text(startsAt));
         }
         return new Takeover(UUID.randomUUID().toString(), rota, person(createdBy), startsAt, endsAt, createdBy, now);
     }
@@ -98,7 +100,10 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
                     + "; set either for, such as 6h, or until, such as 18:00");
         }
         if (span == null) {
-            return time(key("until"), rota, startsAt);
+            Object until = body.getValue(key("until"));
+            return parser(until, rota)
+                    .end(key("until"), until.toString(), startsAt)
+                    .truncatedTo(ChronoUnit.SECONDS);
         }
         try {
             return startsAt.plus(Text.duration(span.toString()));
@@ -107,25 +112,11 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
         }
     }
 
-    /** A time, or the next time of day after another in the zone of the rota. */
-    private Instant time(String field, String rota, Instant after) {
-        String text = body.getValue(field).toString();
-        try {
-            if (!text.matches("\\d{1,2}:\\d\\d")) {
-                return RequestFields.time(text).truncatedTo(ChronoUnit.SECONDS);
-            }
-            ZoneId zone = settings.rotas().get(rota).zone();
-            ZonedDateTime day = after.atZone(zone);
-            LocalTime time = LocalTime.parse(text.length() == 4 ? "0" + text : text);
-            Instant today = day.toLocalDate().atTime(time).atZone(zone).toInstant();
-            return today.isAfter(after)
-                    ? today
-                    : day.toLocalDate().plusDays(1).atTime(time).atZone(zone).toInstant();
-        } catch (DateTimeException invalid) {
-            throw new IllegalArgumentException(
-                    field + ": " + found(text) + "; allowed: times such as 18:00 or 2026-03-01T18:00:00+01:00",
-                    invalid);
-        }
+    /** A time of day alone is one of the rota's zone, in which its hand-overs are written too. */
+    private TimeParser parser(Object time, String rota) {
+        return TimeParser.isTimeOfDay(time.toString())
+                ? new TimeParser(settings.rotas().get(rota).zone(), times.now())
+                : times;
     }
 
     private static String found(String text) {

@@ -2,9 +2,7 @@ package io.tocsin.platform.call;
 
 import io.tocsin.model.Text;
 import io.vertx.core.json.JsonObject;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 
 /** Reads the fields that the JSON of requests for silences and overrides have in common. */
 public final class RequestFields {
@@ -12,19 +10,6 @@ public final class RequestFields {
     public static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
 
     private RequestFields() {}
-
-    /**
-     * Parses a time with an offset.
-     *
-     * @throws DateTimeException if it is none, or not before the year 10000, as later ones cannot all be stored
-     */
-    public static Instant time(String text) {
-        Instant time = OffsetDateTime.parse(text).toInstant();
-        if (!time.isBefore(YEAR_10000)) {
-            throw new DateTimeException("after the year 9999");
-        }
-        return time;
-    }
 
     /**
      * A text of a request; empty if it may be missing and is.

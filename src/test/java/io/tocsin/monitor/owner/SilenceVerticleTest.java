@@ -143,7 +143,7 @@ class SilenceVerticleTest {
                 .isInstanceOfSatisfying(
                         ReplyException.class,
                         refusal -> assertThat(refusal.failureCode()).isEqualTo(Failure.INVALID))
-                .hasMessageStartingWith("ends_at: found \"+999999999-12-31T23:59:59Z\"; allowed: times such as 2026-");
+                .hasMessageStartingWith("ends_at: found \"+999999999-12-31T23:59:59Z\"; allowed: times such as ");
     }
 
     @Test

@@ -376,7 +376,7 @@ class PastWhyNotTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             today 23:00      | is yet to come
-            tomorrow 03:00   | allowed: times such as
+            tomorrow 03:00   | is yet to come
             25:00            | allowed: times such as
             2026-02-30 03:00 | allowed: times such as
             99999999d ago    | allowed: times such as
