@@ -20,6 +20,7 @@ final class Caller {
     private final String request =
             HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
     private final String client;
+    private final boolean https;
     private Identity identity;
     private String problem;
     private Duration retryAfter;
@@ -27,13 +28,14 @@ final class Caller {
     private String target;
     private String detail;
 
-    private Caller(String client) {
+    private Caller(String client, boolean https) {
         this.client = client;
+        this.https = https;
     }
 
     /** Assigns the request its id, which the response carries as {@code X-Request-Id}. */
     static Caller begin(RoutingContext ctx, TrustedProxies proxies) {
-        Caller caller = new Caller(proxies.client(ctx.request()));
+        Caller caller = new Caller(proxies.client(ctx.request()), proxies.isHttps(ctx.request()));
         ctx.put(KEY, caller);
         ctx.response().putHeader("X-Request-Id", caller.request);
         return caller;
@@ -61,6 +63,11 @@ final class Caller {
     /** When the sender's password can be verified; null if it was, or there is none. */
     Duration retryAfter() {
         return retryAfter;
+    }
+
+    /** Whether the client's connection is encrypted, to Tocsin or to a trusted proxy. */
+    boolean usesHttps() {
+        return https;
     }
 
     /** Where the request comes from, as limits count it: see {@link TrustedProxies#limited}. */

@@ -7,7 +7,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The session cookie: hidden from scripts, and not sent with requests from other sites. */
+/** The session cookie: hidden from scripts, not sent with requests from other sites, and never unencrypted if it was set over HTTPS. */
 final class SessionCookie {
     private static final String NAME = "tocsin_session";
 
@@ -33,7 +33,7 @@ final class SessionCookie {
         return Cookie.cookie(name(ctx), value)
                 .setPath("/")
                 .setHttpOnly(true)
-                .setSecure(ctx.request().isSSL())
+                .setSecure(Caller.of(ctx).usesHttps())
                 .setSameSite(CookieSameSite.STRICT);
     }
 }

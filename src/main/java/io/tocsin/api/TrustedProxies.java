@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /**
  * The reverse proxies whose {@code X-Forwarded-For} is believed. The header is read from its end: each proxy appends the
  * address that it was called from, and the first one that is no trusted proxy is the client. What stands before it may be
- * made up. {@code Forwarded} is not read, as a proxy that does not write it passes on what the client wrote.
+ * made up. {@code Forwarded} is not read for the address, as a proxy that does not write it passes on what the client wrote.
  */
 final class TrustedProxies {
     /** Every client connects directly. */
@@ -25,6 +25,9 @@ final class TrustedProxies {
 
     private static final String HEADER = "X-Forwarded-For";
     private static final Pattern WITH_PORT = Pattern.compile("\\[([^\\]]*)](?::\\d+)?|([^:]*):\\d+");
+
+    /** Matches if the first element of a {@code Forwarded} header, which is about the browser's connection, names HTTPS. */
+    private static final Pattern FORWARDED_HTTPS = Pattern.compile("(?i)(?:^|;)\\s*+proto=(\"?)https\\1\\s*+(?:;|$)");
 
     private final List<IpSubnetFilterRule> networks;
 
@@ -99,9 +102,26 @@ final class TrustedProxies {
         return scheme + "://" + host + prefix;
     }
 
+    /**
+     * Whether the client's connection is encrypted: this one is, or a trusted proxy says so by {@code X-Forwarded-Proto}, or without
+     * that by {@code Forwarded}.
+     */
+    boolean isHttps(HttpServerRequest request) {
+        if (request.isSSL() || !includes(request.remoteAddress())) {
+            return request.isSSL();
+        }
+        String scheme = forwarded(request, "Proto", null);
+        if (scheme != null) {
+            return scheme.equalsIgnoreCase("https");
+        }
+        String standard = request.getHeader("Forwarded");
+        return standard != null
+                && FORWARDED_HTTPS.matcher(standard.split(",", 2)[0]).find();
+    }
+
     private static String forwarded(HttpServerRequest request, String what, String otherwise) {
         String value = request.getHeader("X-Forwarded-" + what);
-        return value == null || value.isBlank() ? otherwise : value.split(",")[0].strip();
+        return value == null || value.isBlank() ? otherwise : value.split(",", 2)[0].strip();
     }
 
     private static String text(InetAddress address) {
