@@ -32,6 +32,13 @@ import picocli.CommandLine.Parameters;
             "Check the configuration, the rules and the account files.",
             "Prints each problem as file:line:column: problem; hint.",
             "Exits with 1 if there is an error, not for warnings."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin check",
+            "  ./tocsin check rules/threshold/memory.drl",
+            "  ./tocsin check --show"
         })
 final class CheckCommand extends Subcommand {
     private static final List<String> RULES = List.of(".drl", ".csv");
@@ -76,7 +83,11 @@ final class CheckCommand extends Subcommand {
         run.accounts();
         Path path = given != null ? given : run.rulesPath();
         boolean alone = file && place != null && path.equals(place) && !RulesFolder.named(place);
-        run.rules(project != null && given == null ? project.resolve(path) : path, alone);
+        Path rules = project != null && given == null ? project.resolve(path) : path;
+        run.rules(rules, alone);
+        if (!file || ownConfig) {
+            run.criticalAlert(rules);
+        }
         if (file) {
             run.keepOnly(absolute(folder));
         }
@@ -319,6 +330,14 @@ final class CheckCommand extends Subcommand {
                     .sorted()
                     .forEach(found::add);
             found.addAll(ReferenceCheck.unroutedReceivers(checked.references(), loaded));
+        }
+
+        /** Finds out whether a critical alert reaches anybody, if all else is without errors. */
+        void criticalAlert(Path folder) throws Exception {
+            if (loaded != null && errors() == 0 && !checked.references().isEmpty()) {
+                String config = configFile == null ? "config" : configFile.toString();
+                found.addAll(new CriticalAlertCheck(loaded).found(folder, config, now));
+            }
         }
 
         /** Drops the problems of all other files. */

@@ -69,10 +69,14 @@ final class ReferenceCheck {
                         + (reference.file().endsWith(".drl") ? "" : ", or name the zone in the column zone"));
     }
 
-    /** The broken references, each at the first place that has it; a receiver at each row that names it. */
+    /**
+     * The broken references, each at the first place that has it; a receiver at each row that names it. The unedited
+     * default routes may name receivers that do not exist.
+     */
     List<RuleProblem> found(Path folder) {
         Map<String, List<ExternalReference>> missing = new LinkedHashMap<>();
         Set<String> receivers = loaded == null ? Set.of() : receivers(loaded);
+        Set<String> optional = DefaultRoutes.uneditedIn(folder);
         for (ExternalReference reference : references) {
             if (reference.kind() == Kind.HOUR) {
                 if (!otherZones.isEmpty()) {
@@ -89,6 +93,7 @@ final class ReferenceCheck {
                                     ? actions().contains(reference.name())
                                     : recipients(loaded).knows(reference.name()));
             if (!there
+                    && !DefaultRoutes.names(reference, optional)
                     && !accompaniesItsRota(reference)
                     && (reference.kind() != Kind.FALLBACK || rulesEscalateTo(reference.name()))) {
                 boolean ofRow = reference.kind() == Kind.ROW || reference.kind() == Kind.FALLBACK;

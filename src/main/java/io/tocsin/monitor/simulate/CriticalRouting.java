@@ -20,6 +20,7 @@ import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -39,7 +40,8 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
      * @param logs the names of the receivers that only write to the log
      */
     public record Receivers(Recipients recipients, Set<String> logs) {
-        private boolean reachSomebody(Set<String> names) {
+        /** Whether one of the names leads to a receiver that is not a log. */
+        public boolean reachSomebody(Set<String> names) {
             return !logs.containsAll(recipients.possibleReceivers(null, names));
         }
     }
@@ -73,6 +75,13 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
                         && samples().anyMatch(sample -> isHeard(sample, rules, receivers));
     }
 
+    /** Whether a critical alert without labels notifies nobody. False if the rules make no alert of the sample. */
+    public boolean leavesPlainAlertToTheLog(RuleSet rules, Receivers receivers) {
+        return notified(plainSample(), rules, receivers)
+                .filter(names -> !receivers.reachSomebody(names))
+                .isPresent();
+    }
+
     private static boolean endsEverySearch(RouteRow row) {
         RowCondition condition = row.condition();
         return !row.continues()
@@ -83,9 +92,13 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
 
     private Stream<ExternalAlert> samples() {
         return Stream.concat(
-                        Stream.of(sample(Head.DEFAULT_CLUSTER, "node", "any", Map.of())),
+                        Stream.of(plainSample()),
                         open.stream().map(one -> sample(one.cluster(), one.node(), one.alertType(), one.labels())))
                 .distinct();
+    }
+
+    private ExternalAlert plainSample() {
+        return sample(Head.DEFAULT_CLUSTER, "node", "any", Map.of());
     }
 
     private ExternalAlert sample(String cluster, String node, String type, Map<String, String> labels) {
@@ -94,6 +107,13 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
     }
 
     private boolean isHeard(ExternalAlert sample, RuleSet rules, Receivers receivers) {
+        return notified(sample, rules, receivers)
+                .filter(receivers::reachSomebody)
+                .isPresent();
+    }
+
+    /** The names that routes and escalations give; empty if no alert opens. */
+    private Optional<Set<String>> notified(ExternalAlert sample, RuleSet rules, Receivers receivers) {
         SessionSettings session = new SessionSettings(sample.cluster(), null, TTL, TTL, new SeriesLimit(100), zone);
         MonitorSettings settings =
                 new MonitorSettings(session, receivers.recipients().receivers());
@@ -108,7 +128,7 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
                 concluded.escalations(alert.id()).forEach(level -> names.addAll(level.to()));
                 monitor.registry().nextEscalations(alert.id(), now).keySet().forEach(level -> names.addAll(level.to()));
             }
-            return receivers.reachSomebody(names);
+            return monitor.openAlerts().isEmpty() ? Optional.empty() : Optional.of(names);
         }
     }
 }
