@@ -122,6 +122,10 @@ public record ConstraintCheck(
         if (operator == null) {
             return describeValues();
         }
+        if (left == null && holds()) {
+            // "is missing" would read like a fault
+            return "has no value";
+        }
         String is = "is " + ValueText.text(left);
         if (difference != null) {
             return is + describeDifference();
@@ -144,7 +148,7 @@ public record ConstraintCheck(
                     : amount + (upperLimit ? " below" : " above") + (limit.isEmpty() ? "" : " " + limit);
         }
         if (difference == 0) {
-            return ", which is not " + (upperLimit ? "below" : "above");
+            return ", exactly at the limit";
         }
         return amount + (upperLimit ? " too high" : " short") + (limit.isEmpty() ? "" : " of " + limit);
     }
