@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Acknowledge alerts, which stops their escalation.",
             "Name them by id, or by a filter: the firing alerts that match are counted, and acknowledged if you confirm.",
-            "Exits with 1 if an alert does not exist or is resolved.",
-            "Example: ./tocsin ack --node web-1 --type disk_usage -m \"on it\""
-        })
+            "Exits with 1 if an alert does not exist or is resolved."
+        },
+        footer = {"", "Examples:", "  ./tocsin ack 3f2a", "  ./tocsin ack --node web-1 --type disk_usage -m \"on it\""})
 final class AckCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", arity = "0..*", description = "Alert id, or its unique beginning.")
     private List<String> ids = List.of();

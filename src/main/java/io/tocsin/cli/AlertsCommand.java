@@ -15,6 +15,13 @@ import picocli.CommandLine.Option;
             "List alerts, newest first.",
             "Lists open alerts unless --state is given. Exits with 1 if there are none.",
             "With --since, lists the problems of a period, each with its consequences."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin alerts",
+            "  ./tocsin alerts --severity critical --node web-1",
+            "  ./tocsin alerts --since 7d --search disk"
         })
 final class AlertsCommand extends RemoteCommand {
     private static final int MAX_LIMIT = 100_000;

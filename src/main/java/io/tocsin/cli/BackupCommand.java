@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
             "Save database, accounts, rules and configuration in one file.",
             "Tocsin may keep running. Use the same options and environment variables as for run. The file contains secrets; only"
                     + " its owner can read it."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin backup tocsin-backup.zip"})
 final class BackupCommand extends Subcommand {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("'tocsin-'yyyyMMdd-HHmmss'.zip'").withZone(ZoneOffset.UTC);

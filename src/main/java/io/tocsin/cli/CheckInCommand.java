@@ -12,16 +12,19 @@ import picocli.CommandLine.Parameters;
         name = "checkin",
         description = {
             "Manage jobs that check in when they finish, such as cron jobs.",
-            "Example: curl -fsS 'http://127.0.0.1:8626/api/v1/checkin/backup-db?every=1d'"
+            "A job checks in with a request such as:",
+            "  curl -fsS 'http://127.0.0.1:8626/api/v1/checkin/backup-db?every=1d'"
         },
-        subcommands = {CheckInCommand.ListCheckIns.class, CheckInCommand.Forget.class, CheckInCommand.NewToken.class})
+        subcommands = {CheckInCommand.ListCheckIns.class, CheckInCommand.Forget.class, CheckInCommand.NewToken.class},
+        footer = {"", "Example:", "  ./tocsin checkin list"})
 final class CheckInCommand extends CommandGroup {
     private static final String PATH = "/api/v1/checkins";
 
     /** The command {@code checkin list}. */
     @Command(
             name = "list",
-            description = {"List jobs with their last run and the next due time.", "Exits with 1 if there are none."})
+            description = {"List jobs with their last run and the next due time.", "Exits with 1 if there are none."},
+            footer = {"", "Example:", "  ./tocsin checkin list"})
     static final class ListCheckIns extends RemoteCommand {
         @Override
         int run() {
@@ -62,7 +65,8 @@ final class CheckInCommand extends CommandGroup {
             description = {
                 "Forget jobs that are gone, and resolve their alerts.",
                 "Exits with 1 if there is no such job."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin checkin forget backup-db"})
     static final class Forget extends RemoteCommand {
         @Parameters(paramLabel = "NAME", arity = "1..*", description = "Name of a job.")
         private List<String> names;
@@ -83,7 +87,8 @@ final class CheckInCommand extends CommandGroup {
             description = {
                 "Create a token that lets one job check in without an account.",
                 "Replaces the previous token of the job. Prints the check-in URL, which contains the token."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin checkin token backup-db"})
     static final class NewToken extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "Name of a job that has checked in or is configured.")
         private String name;

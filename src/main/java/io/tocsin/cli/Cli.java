@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 /** The command line: finds and runs a command, and turns errors into exit codes. */
 public final class Cli {
     private static final String COMPLETION = "completion";
+    private static final String HELP = "help";
 
     /** Bits of a file's mode, see {@code man 7 inode}. */
     private static final int FILE_TYPE = 0xf000;
@@ -57,10 +58,13 @@ public final class Cli {
         }
     }
 
-    private static CommandLine commands(String[] args, Terminal terminal, ProductServices services) {
+    /** The parser for a command line; it has all commands unless the first word names one. */
+    static CommandLine commands(String[] args, Terminal terminal, ProductServices services) {
         Map<String, Supplier<Object>> all = commands(terminal);
         // building all commands takes longer than running most of them; only help and completion need all
-        boolean one = args.length > 0 && all.containsKey(args[0]) && !args[0].equals(COMPLETION);
+        boolean one = args.length > 0
+                && all.containsKey(args[0])
+                && !List.of(COMPLETION, HELP).contains(args[0]);
         CommandLine commands = new CommandLine(new TocsinCommand(terminal, services));
         all.forEach((name, make) -> {
             if (!one || name.equals(args[0])) {
@@ -72,13 +76,14 @@ public final class Cli {
         return commands.setColorScheme(CommandLine.Help.defaultColorScheme(ansi))
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
-                .setParameterExceptionHandler((problem, words) -> usage(problem, terminal))
+                .setParameterExceptionHandler((problem, words) -> usage(problem, words, terminal))
                 .setExecutionExceptionHandler((problem, line, result) -> failed(problem, terminal));
     }
 
-    /** The commands, in the order of {@code --help}. Lambdas, as a constructor reference loads its class at once. */
+    /** The commands; {@link HelpPages} groups them. Lambdas, as a constructor reference loads its class at once. */
     private static Map<String, Supplier<Object>> commands(Terminal terminal) {
         Map<String, Supplier<Object>> all = new LinkedHashMap<>();
+        all.put(HELP, () -> new HelpCommand());
         all.put("run", () -> new RunCommand());
         all.put("check", () -> new CheckCommand());
         all.put("test", () -> new TestCommand());
@@ -129,7 +134,8 @@ public final class Cli {
             description = {
                 "Run benchmarks of this version on this machine.",
                 "Needs tocsin-bench.jar in the folder of tocsin.jar."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin bench engine"})
     private static final class MissingBenchCommand implements Callable<Integer> {
         @Parameters(hidden = true)
         private List<String> words = List.of();
@@ -141,9 +147,9 @@ public final class Cli {
         }
     }
 
-    private static int usage(CommandLine.ParameterException problem, Terminal terminal) {
+    private static int usage(CommandLine.ParameterException problem, String[] words, Terminal terminal) {
         String name = problem.getCommandLine().getCommandSpec().qualifiedName();
-        terminal.err().println("tocsin: " + UsageErrors.text(problem));
+        terminal.err().println("tocsin: " + UsageErrors.text(problem, List.of(words)));
         terminal.err().println("see ./" + name + " --help");
         return Exit.FAILURE;
     }

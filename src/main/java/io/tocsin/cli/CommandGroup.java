@@ -12,6 +12,9 @@ public abstract class CommandGroup implements Callable<Integer> {
 
     @Override
     public final Integer call() {
+        if (spec.parent() == null) {
+            throw new CommandLine.ParameterException(spec.commandLine(), "no command given; start with ./tocsin run");
+        }
         throw new CommandLine.ParameterException(
                 spec.commandLine(),
                 "no command given; expected: "

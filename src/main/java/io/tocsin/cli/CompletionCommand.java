@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
             "       or save it as ~/.local/share/bash-completion/completions/tocsin",
             "zsh:   source <(./tocsin completion zsh)  in ~/.zshrc, after compinit",
             ""
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin completion bash > tocsin.bash"})
 final class CompletionCommand implements Callable<Integer> {
     private static final List<String> SHELLS = List.of("bash", "zsh");
 

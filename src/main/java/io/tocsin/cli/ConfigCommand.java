@@ -10,8 +10,9 @@ import picocli.CommandLine.Option;
 /** The command {@code config}. It prints what this version declares and reads no file. */
 @Command(
         name = "config",
-        description = "Print the reference of all configuration keys, or their JSON schema.",
-        subcommands = {ConfigCommand.Reference.class, ConfigCommand.Schema.class})
+        description = "Print all configuration keys, or their JSON schema.",
+        subcommands = {ConfigCommand.Reference.class, ConfigCommand.Schema.class},
+        footer = {"", "Example:", "  ./tocsin config reference | less"})
 final class ConfigCommand extends CommandGroup {
     /** The command {@code config reference}. */
     @Command(
@@ -19,7 +20,8 @@ final class ConfigCommand extends CommandGroup {
             description = {
                 "Print every key with its meaning, default and example.",
                 "The output is a valid configuration file. ./tocsin check --show prints the values in force."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin config reference | less"})
     static final class Reference extends Subcommand {
         @Option(names = "--markdown", description = "Print them as a page of the manual instead of YAML.")
         private boolean markdown;
@@ -41,7 +43,8 @@ final class ConfigCommand extends CommandGroup {
                 "Print the JSON schema of the configuration, for editors.",
                 "Save it as tocsin.schema.json beside the file, and begin that with the line",
                 "# yaml-language-server: $schema=tocsin.schema.json"
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin config schema > config/tocsin.schema.json"})
     static final class Schema extends Subcommand {
         @Override
         int run() {

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
             "The demo is a monitored cluster of its own, but its alerts go to the configured receivers. If accounts are"
                     + " configured, it needs an admin token.",
             "Exits with 1 if no alert fired or one stays open."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin demo", "  ./tocsin demo --minutes 5"})
 final class DemoCommand extends RemoteCommand {
     private static final String DEFAULT_CLUSTER = "demo";
     private static final double MIN_MINUTES = 0.05;

@@ -11,10 +11,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "escalate",
         description = {
-            "Escalate an alert now, to whoever is next or to a rota or person.",
-            "Exits with 1, and changes nothing, if the alert is not firing or there is no one else to notify.",
-            "Example: ./tocsin escalate 3f2a --to db-oncall"
-        })
+            "Escalate an alert now, to the next level, a rota or a person.",
+            "Exits with 1, and changes nothing, if the alert is not firing or there is no one else to notify."
+        },
+        footer = {"", "Examples:", "  ./tocsin escalate 3f2a", "  ./tocsin escalate 3f2a --to db-oncall"})
 final class EscalateCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;

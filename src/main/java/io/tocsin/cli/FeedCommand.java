@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
         description = {
             "Create a secret address of a rota's calendar, for programs that cannot log in.",
             "The address is shown once. ./tocsin oncall lists the ids of all feeds."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin oncall feed --rota db-oncall"})
 final class FeedCommand extends RemoteCommand {
     private static final String FEEDS = "/api/v1/oncall/feeds";
 

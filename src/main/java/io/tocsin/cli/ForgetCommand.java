@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Forget a node that is gone for good, and resolve its alerts.",
             "If it reports again, it is monitored again. Exits with 1 if there is no such node."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin forget web-3 -m \"replaced by web-7\""})
 final class ForgetCommand extends RemoteCommand {
     @Parameters(paramLabel = "NODE", description = "Name of the node.")
     private String node;

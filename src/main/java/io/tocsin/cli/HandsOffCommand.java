@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Stop recovery actions for an alert or a node.",
             "For a node, this opens an alert recovery_off; resolve it to allow them again."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin hands-off 3f2a", "  ./tocsin hands-off --node db-1 -m \"repairing it\""})
 final class HandsOffCommand extends RemoteCommand {
     @Parameters(arity = "0..1", paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;

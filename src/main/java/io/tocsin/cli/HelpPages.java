@@ -18,7 +18,21 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * a command only names those that it has.
  */
 final class HelpPages {
+    private static final int NAME_WIDTH = 12;
+
+    /** The commands of the top level by task, in the order of {@code tocsin --help} and {@code docs/reference/commands.md}. */
+    private static final List<Group> GROUPS = List.of(
+            new Group("Run Tocsin", "init run demo status check reload config import"),
+            new Group("Alerts", "alerts watch why ack escalate resolve note silence hands-off report"),
+            new Group("On call and notifications", "oncall route notify"),
+            new Group("Sources", "targets checkin forget"),
+            new Group("Rules", "rules new test why-not tune replay"),
+            new Group("Administration", "user token backup restore bench completion help"));
+
     private HelpPages() {}
+
+    /** @param commands their names, separated by blanks */
+    private record Group(String title, String commands) {}
 
     @Command(sortOptions = false)
     private static final class CommonOptions {
@@ -45,6 +59,9 @@ final class HelpPages {
                     .description("Show the version.")
                     .build());
             line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER_HEADING, HelpPages::commonOptions);
+            line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> "");
+            line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+            line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpPages::groupedCommands);
         } else {
             line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpPages::ownOptions);
         }
@@ -58,6 +75,22 @@ final class HelpPages {
                 .map(option -> option.longestName() + "=" + option.paramLabel() + " ")
                 .collect(Collectors.joining());
         return help.synopsis(help.synopsisHeadingLength()).replace("[OPTIONS]", required + "[OPTIONS]");
+    }
+
+    /** A line for each command, with the first line of its description. */
+    private static String groupedCommands(Help help) {
+        StringBuilder text = new StringBuilder();
+        for (Group group : GROUPS) {
+            text.append('\n').append(group.title()).append(":\n");
+            for (String name : group.commands().split(" ")) {
+                CommandSpec command = help.commandSpec().subcommands().get(name).getCommandSpec();
+                text.append("  ")
+                        .append(help.colorScheme().commandText(Columns.pad(name, NAME_WIDTH)))
+                        .append(command.usageMessage().description()[0])
+                        .append('\n');
+            }
+        }
+        return text.toString();
     }
 
     private static String commonOptions(Help help) {

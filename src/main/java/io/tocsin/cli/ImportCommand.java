@@ -33,7 +33,8 @@ import picocli.CommandLine.Parameters;
             "Translate an alertmanager.yml into a new folder.",
             "Names each line that it cannot translate, and compares the routes with the original.",
             "Exits with 1 if a set of labels leads to other receivers."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin import alertmanager.yml imported"})
 final class ImportCommand extends Subcommand {
     private static final int MOST_LABEL_SETS = 100_000;
     private static final int MOST_SHOWN = 10;

@@ -18,9 +18,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "init",
         description = {
-            "Write the shipped rules, runbooks and configuration to edit them.",
+            "Write the default rules, runbooks and configuration as files.",
             "Existing files are not overwritten."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin init", "  ./tocsin init my-site"})
 final class InitCommand extends Subcommand {
     @Parameters(arity = "0..1", paramLabel = "DIR", description = "Folder to write to. Default: the working directory.")
     private Path folder = Path.of("");

@@ -6,5 +6,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "new",
         description = "Create a rule from a template, or a scenario from an alert.",
-        subcommands = {NewRuleCommand.class, NewScenarioCommand.class})
+        subcommands = {NewRuleCommand.class, NewScenarioCommand.class},
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin new rule threshold queue_depth",
+            "  ./tocsin new scenario --from 3f2a --noise"
+        })
 final class NewCommand extends CommandGroup {}

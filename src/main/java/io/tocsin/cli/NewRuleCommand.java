@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
             "Both pass check and test unchanged. The rule is a draft, which running members ignore, until its first line"
                     + " is deleted. Existing files are not overwritten. docs/rules.md#cookbook explains the"
                     + " kinds."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin new rule --list", "  ./tocsin new rule threshold queue_depth"})
 final class NewRuleCommand extends Subcommand {
     @Parameters(
             index = "0",

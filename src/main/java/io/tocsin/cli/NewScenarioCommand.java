@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "It holds the readings behind the alert, and expects only that the alert fires (real) or does not (noise)."
                     + " It is written to the folder guards below the rules. Existing files are not overwritten."
         },
-        footer = {"", "Example: ./tocsin new scenario --from 3f2a --noise"})
+        footer = {"", "Example:", "  ./tocsin new scenario --from 3f2a --noise"})
 final class NewScenarioCommand extends RemoteCommand {
     @Option(names = "--from", required = true, paramLabel = "ALERT", description = "Alert id, or its unique beginning.")
     private String from;

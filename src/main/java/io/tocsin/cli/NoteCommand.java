@@ -12,9 +12,9 @@ import picocli.CommandLine.Parameters;
         name = "note",
         description = {
             "Add a note to an alert, or mark it as real or as noise.",
-            "The alert may have ended. Without an option, its notes are shown.",
-            "Example: ./tocsin note 3f2a --noise -m \"the nightly backup\""
-        })
+            "The alert may have ended. Without an option, its notes are shown."
+        },
+        footer = {"", "Examples:", "  ./tocsin note 3f2a", "  ./tocsin note 3f2a --noise -m \"the nightly backup\""})
 final class NoteCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;

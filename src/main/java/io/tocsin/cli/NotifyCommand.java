@@ -8,7 +8,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "notify",
         description = "Preview notifications, test receivers and show their state.",
-        subcommands = {NotifyCommand.Test.class, NotifyPreviewCommand.class, NotifyStatusCommand.class})
+        subcommands = {NotifyCommand.Test.class, NotifyPreviewCommand.class, NotifyStatusCommand.class},
+        footer = {"", "Examples:", "  ./tocsin notify test slack", "  ./tocsin notify status"})
 final class NotifyCommand extends CommandGroup {
     /** The command {@code notify test}. */
     @Command(
@@ -16,7 +17,8 @@ final class NotifyCommand extends CommandGroup {
             description = {
                 "Send a test message to a receiver, and print its response.",
                 "The running member sends it. Exits with 1 if it was not accepted."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin notify test slack"})
     static final class Test extends RemoteCommand {
         @Parameters(paramLabel = "RECEIVER", description = "Name of the receiver in the configuration, such as slack.")
         private String receiver;

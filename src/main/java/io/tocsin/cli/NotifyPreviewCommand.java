@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
             "Show the messages that receivers would get for an alert, without sending them.",
             "Uses the configuration file, whether or not it is in force.",
             "Without an open alert or a running member, it shows a sample alert."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin notify preview slack", "  ./tocsin notify preview slack --alert 3f2a"})
 final class NotifyPreviewCommand extends RemoteCommand {
     private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
     private static final int MOST_ALERTS = 1000;

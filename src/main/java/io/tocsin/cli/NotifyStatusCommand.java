@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
         description = {
             "Show whether each receiver accepts messages, how many wait, and its last response.",
             "Exits with 1 if a receiver did not accept the last message, or a contact method is marked as failing."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin notify status"})
 final class NotifyStatusCommand extends RemoteCommand {
     @Override
     int run() {

@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
             WaysCommand.class,
             WaysCommand.Phone.class,
             WaysCommand.Ring.class
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin oncall", "  ./tocsin oncall take 6h"})
 final class OnCallCommand extends RemoteCommand {
     private static final String PATH = "/api/v1/oncall";
     private static final String TAKEOVERS = PATH + "/takeovers";
@@ -113,8 +114,14 @@ final class OnCallCommand extends RemoteCommand {
     @Command(
             name = "take",
             description = {
-                "Take over now. Example: ./tocsin oncall take until 18:00",
+                "Take over now.",
                 "Without --person, you take over yourself, under the name of your account or --by."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin oncall take until 18:00",
+                "  ./tocsin oncall take 6h --rota db-oncall --person bob"
             })
     static final class Take extends RemoteCommand {
         @Parameters(
@@ -184,7 +191,8 @@ final class OnCallCommand extends RemoteCommand {
     /** The command {@code oncall end}. */
     @Command(
             name = "end",
-            description = {"End a takeover now; the rota applies again.", "Exits with 1 if there is no such takeover."})
+            description = {"End a takeover now; the rota applies again.", "Exits with 1 if there is no such takeover."},
+            footer = {"", "Example:", "  ./tocsin oncall end 7c1e"})
     static final class End extends RemoteCommand {
         @Parameters(paramLabel = "ID", description = "Id of a takeover, or its unique beginning.")
         private String id;

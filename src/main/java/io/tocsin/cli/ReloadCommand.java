@@ -9,9 +9,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reload",
         description = {
-            "Reload the rules and the configuration of a member now, and show what has changed.",
+            "Reload rules and configuration now, and show what has changed.",
             "Saved files are reloaded by themselves too. Exits with 1 if one of the two is refused, or waits for the other."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin reload"})
 final class ReloadCommand extends RemoteCommand {
     @Option(
             names = "--force",

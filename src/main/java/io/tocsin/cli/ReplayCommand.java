@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
             "  CSV with a header line: timestamp, type, node and other fields",
             "  the JSON response of Prometheus to /api/v1/query_range",
             "",
-            "Example: ./tocsin replay --rules rules.new --against rules data/recordings"
+            "Example:",
+            "  ./tocsin replay --rules rules.new --against rules data/recordings"
         })
 final class ReplayCommand extends Subcommand {
     @Parameters(

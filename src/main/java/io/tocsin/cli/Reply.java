@@ -12,6 +12,9 @@ import java.util.function.Supplier;
  * control characters too, so the caller escapes the parts of a {@link #styled} line.
  */
 record Reply(Terminal terminal, Output output) {
+    private static final int PIPE_WIDTH = 80;
+    private static final int MIN_WIDTH = 40;
+
     /** Prints a result in the selected form; {@code text} prints it for people. */
     void print(JsonNode document, List<String> ids, Runnable text) {
         print(() -> document, ids, text);
@@ -80,6 +83,19 @@ record Reply(Terminal terminal, Output output) {
     /** Prints a line as it is. */
     void styled(String line) {
         terminal.out().println(line);
+    }
+
+    /** Prints a line, which may have colours, in as many lines as {@link #textWidth} requires. */
+    void fitted(String line) {
+        LineBreaks.fit(line, textWidth()).forEach(this::styled);
+    }
+
+    /** The columns for a text that is meant to be read: those of the terminal, and for a pipe {@code COLUMNS} or 80. */
+    int textWidth() {
+        String columns = terminal.env("COLUMNS", "");
+        return terminal.outIsTerminal()
+                ? terminal.width()
+                : columns.matches("\\d{1,5}") ? Math.max(MIN_WIDTH, Integer.parseInt(columns)) : PIPE_WIDTH;
     }
 
     /** Prints a table; only a terminal cuts its last column. */

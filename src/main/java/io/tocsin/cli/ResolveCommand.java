@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
             "Resolve alerts by hand.",
             "Name them by id, or by a filter: the alerts that match are counted, and resolved if you confirm.",
             "Exits with 1 and the reason if a fresh reading still supports an alert."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin resolve 3f2a", "  ./tocsin resolve --node web-1 --dry-run"})
 final class ResolveCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", arity = "0..*", description = "Alert id, or its unique beginning.")
     private List<String> ids = List.of();

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Restore a backup. Stop Tocsin first.",
             "Use the same options and environment variables as for run. Existing files that differ are renamed."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin restore tocsin-backup.zip"})
 final class RestoreCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "The backup.")
     private Path file;

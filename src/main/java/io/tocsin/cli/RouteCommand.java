@@ -30,7 +30,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code route}. */
-@Command(name = "route", description = "Show who would hear of an alert.", subcommands = RouteCommand.Test.class)
+@Command(
+        name = "route",
+        description = "Show who would be notified of an alert.",
+        subcommands = RouteCommand.Test.class,
+        footer = {"", "Example:", "  ./tocsin route test team=db severity=critical"})
 final class RouteCommand extends CommandGroup {
     /** {@code routing/teams.csv:2  alerts with team=db go to db-chat}. */
     static String rule(JsonNode rule) {
@@ -41,8 +45,16 @@ final class RouteCommand extends CommandGroup {
     @Command(
             name = "test",
             description = {
-                "Show who would hear of an alert or a dead node if no one acknowledges, when, and by which row or rule.",
+                "Show who would be notified of an alert or a dead node.",
+                "Shows each step if no one acknowledges, with its time and its row or rule.",
                 "Reads the rules and the configuration as check does, and sends nothing."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin route test team=db severity=critical",
+                "  ./tocsin route test team=shop --at \"sat 03:00\"",
+                "  ./tocsin route test db-1 --live"
             })
     static final class Test extends RemoteCommand {
         @Parameters(
@@ -154,21 +166,46 @@ final class RouteCommand extends CommandGroup {
             String unanswered = "; if no one acknowledges it until " + time(answer, "until", "EEE HH:mm") + ":";
             if (dead.isEmpty()) {
                 describe(alert);
-                reply.line("fires " + when + unanswered);
+                line("fires " + when + unanswered);
             } else {
-                reply.line(String.join(", ", dead) + (dead.size() == 1 ? " dies " : " die ") + when);
+                line(String.join(", ", dead) + (dead.size() == 1 ? " dies " : " die ") + when);
                 describe(alert);
-                reply.line("fires" + unanswered);
+                line("fires" + unanswered);
             }
-            reply.line("");
+            line("");
             Table table = new Table("WHEN", "WHAT", "TO", "RECEIVERS", "ROW OR RULE");
             answer.path("steps").forEach(step -> add(table, step));
-            reply.table(table);
+            List<String> wide = table.lines(0, reply.ansi(), (column, cell) -> cell);
+            if (LineBreaks.allFit(wide, reply.textWidth())) {
+                wide.forEach(reply::styled);
+            } else {
+                answer.path("steps").forEach(this::stacked);
+            }
             List<String> notes = notes();
             if (!notes.isEmpty()) {
-                reply.line("");
-                notes.forEach(reply::line);
+                line("");
+                notes.forEach(this::line);
             }
+        }
+
+        private void line(String text) {
+            reply.fitted(Text.clean(text));
+        }
+
+        /** A step where the table is too wide: a heading, and each name with its row or rule below it. */
+        private void stacked(JsonNode step) {
+            reply.fitted(reply.ansi().bold(time(step, "at", "EEE HH:mm") + "  " + Text.clean(what(step))));
+            for (JsonNode to : step.path("to")) {
+                line("  → " + who(to) + (receivers(to).equals(who(to)) ? "" : ": " + receivers(to)));
+                reply.fitted("      " + reply.ansi().faint(rule(to.path("rule"))));
+            }
+        }
+
+        private static String who(JsonNode to) {
+            String name = Json.text(to, "name");
+            String person = Json.text(to, "person");
+            return (person.isEmpty() || person.equals(name) ? name : name + " (" + person + ")")
+                    + (to.hasNonNull("for") ? " for " + Json.text(to, "for") : "");
         }
 
         /** A line for each set of labels that the alert is routed by. */
@@ -179,8 +216,8 @@ final class RouteCommand extends CommandGroup {
             if (alert.hasNonNull("node")) {
                 about.add("node=" + Json.text(alert, "node"));
             }
-            reply.line(about + words(alert.path("labels")));
-            alert.path("other_labels").forEach(labels -> reply.line("  and with" + words(labels)));
+            line(about + words(alert.path("labels")));
+            alert.path("other_labels").forEach(labels -> line("  and with" + words(labels)));
         }
 
         private static String words(JsonNode labels) {
@@ -195,11 +232,7 @@ final class RouteCommand extends CommandGroup {
             String when = time(step, "at", "EEE HH:mm");
             String what = what(step);
             for (JsonNode to : step.path("to")) {
-                String name = Json.text(to, "name");
-                String person = Json.text(to, "person");
-                String who = person.isEmpty() || person.equals(name) ? name : name + " (" + person + ")";
-                who += to.hasNonNull("for") ? " for " + Json.text(to, "for") : "";
-                table.row(when, what, who, receivers(to), rule(to.path("rule")));
+                table.row(when, what, who(to), receivers(to), rule(to.path("rule")));
                 when = "";
                 what = "";
             }

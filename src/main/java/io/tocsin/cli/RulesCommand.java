@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
             RulesDiffCommand.class,
             RulesPullCommand.class,
             RulesPushCommand.class
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin rules", "  ./tocsin rules show \"memory is above 85\""})
 final class RulesCommand extends RemoteCommand {
     private static final String RULES = "/api/v1/rules";
 
@@ -91,7 +92,10 @@ final class RulesCommand extends RemoteCommand {
     }
 
     /** The command {@code rules list}. */
-    @Command(name = "list", description = "List rules and rows of tables by file and line.")
+    @Command(
+            name = "list",
+            description = "List rules and rows of tables by file and line.",
+            footer = {"", "Example:", "  ./tocsin rules list"})
     static final class ListRules extends RulesSubcommand {
         @Override
         int run() {
@@ -123,7 +127,8 @@ final class RulesCommand extends RemoteCommand {
             description = {
                 "Show the location, comment and text of a rule.",
                 "With --drl, a row of a limit table is shown as the equivalent DRL."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin rules show \"memory is above 85\""})
     static final class Show extends RulesSubcommand {
         @Parameters(
                 paramLabel = "RULE",

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
         description = {
             "Compare your rules with the shipped ones, for example after an upgrade.",
             "Lines with - are shipped, lines with + are yours. Exits with 1 if there is a difference."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin rules diff"})
 final class RulesDiffCommand extends Subcommand {
     private static final int CONTEXT = 3;
 

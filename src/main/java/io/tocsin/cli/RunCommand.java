@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
         description = {
             "Run the appliance until Ctrl-C.",
             "With -o json, the log is JSON. Exits with 2 if it cannot start."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin run", "  ./tocsin run --data /var/lib/tocsin --set http.port=8700"})
 final class RunCommand extends Subcommand {
     @Mixin
     private ConfigOptions config;

@@ -19,7 +19,9 @@ import picocli.CommandLine.Parameters;
             "Silence alerts for a time: receivers are not notified of them.",
             "When a silence ends, they are notified of the alerts that are still open."
         },
-        subcommands = {SilenceCommand.Add.class, SilenceCommand.ListSilences.class, SilenceCommand.Expire.class})
+        subcommands = {SilenceCommand.Add.class, SilenceCommand.ListSilences.class, SilenceCommand.Expire.class},
+        footer = {"", "Examples:", "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"", "  ./tocsin silence list"
+        })
 final class SilenceCommand extends CommandGroup {
     private static final String PATH = "/api/v1/silences";
 
@@ -28,8 +30,13 @@ final class SilenceCommand extends CommandGroup {
             name = "add",
             description = {
                 "Silence the alerts that match all MATCHERs, also those that open later.",
-                "With alert ids or a filter such as --node instead, silence only these open alerts.",
-                "Example: ./tocsin silence add node=n3 --for 2h -m \"new disks\""
+                "With alert ids or a filter such as --node instead, silence only these open alerts."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"",
+                "  ./tocsin silence add 3f2a --for 1d -m \"fix is on its way\""
             })
     static final class Add extends RemoteCommand {
         @Parameters(
@@ -121,7 +128,8 @@ final class SilenceCommand extends CommandGroup {
             description = {
                 "List silences and maintenance windows, with the number of alerts that each suppresses.",
                 "Exits with 1 if there are none."
-            })
+            },
+            footer = {"", "Examples:", "  ./tocsin silence list", "  ./tocsin silence list --expired"})
     static final class ListSilences extends RemoteCommand {
         @Option(names = "--expired", description = "Include those that ended in the last 30 days.")
         private boolean expired;
@@ -171,7 +179,8 @@ final class SilenceCommand extends CommandGroup {
             description = {
                 "Expire silences now. Receivers are notified of their alerts that are still open.",
                 "Exits with 1 if there is no such silence."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin silence expire 9b4d"})
     static final class Expire extends RemoteCommand {
         @Parameters(paramLabel = "ID", arity = "1..*", description = "Id of a silence, or its unique beginning.")
         private List<String> ids;

@@ -22,7 +22,8 @@ import picocli.CommandLine.Command;
         description = {
             "Show members, clusters, rules, scrape targets and open alerts.",
             "Exits with 1 if the member is not ready."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin status", "  ./tocsin status --url https://tocsin.example.org"})
 final class StatusCommand extends RemoteCommand {
 
     @Override

@@ -10,10 +10,8 @@ import picocli.CommandLine.Command;
 /** The command {@code targets}. */
 @Command(
         name = "targets",
-        description = {
-            "List the scrape targets and queries of all members, and why some fail.",
-            "Exits with 1 if there are none."
-        })
+        description = {"List scrape targets and queries, and why some fail.", "Exits with 1 if there are none."},
+        footer = {"", "Example:", "  ./tocsin targets"})
 final class TargetsCommand extends RemoteCommand {
     private static final int STATE = 3;
 

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Run the scenarios of the rules on a simulated clock.",
             "Explains each failure on a timeline. Exits with 1 if a case fails."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin test", "  ./tocsin test rules/threshold/memory.scenario.yaml --watch"})
 final class TestCommand extends Subcommand {
     @Parameters(
             arity = "0..*",

@@ -5,13 +5,18 @@ import picocli.CommandLine.Command;
 /** The command {@code tocsin}, the parent of all others; it holds their terminal and services. */
 @Command(
         name = "tocsin",
-        description = "Monitors clusters, sends alerts, and escalates until a person acknowledges.",
+        description = {
+            "Monitors clusters, sends alerts, and escalates until a person acknowledges.",
+            "",
+            "Start with ./tocsin run, and open http://127.0.0.1:8626 in your browser."
+        },
         footer = {
             "",
-            "Each command has its own --help.",
             "Exit codes: 0 success; 1 a negative result, such as a failed scenario, an unknown alert, or mistakes that check"
                     + " finds; 2 wrong usage, a configuration with which run cannot start, or no connection.",
-            "Start with ./tocsin run, then open http://127.0.0.1:8626 or run ./tocsin alerts."
+            "",
+            "./tocsin help COMMAND shows the options of a command, and examples.",
+            "./tocsin --version shows the version."
         })
 final class TocsinCommand extends CommandGroup {
     final Terminal terminal;

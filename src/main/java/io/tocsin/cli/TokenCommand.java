@@ -19,15 +19,21 @@ import picocli.CommandLine.Parameters;
             "Manage API tokens of programs.",
             "These commands use tokens too. A running Tocsin applies changes within seconds."
         },
-        subcommands = {TokenCommand.Create.class, TokenCommand.ListTokens.class, TokenCommand.Revoke.class})
+        subcommands = {TokenCommand.Create.class, TokenCommand.ListTokens.class, TokenCommand.Revoke.class},
+        footer = {"", "Example:", "  ./tocsin token create shop --role ingest > shop.token"})
 final class TokenCommand extends CommandGroup {
     /** The command {@code token create}. */
     @Command(
             name = "create",
             description = {
                 "Create a token and print it once; only its hash is stored.",
-                "Store it in a file that only the program can read, such as:",
-                "./tocsin token create shop --role ingest > shop.token"
+                "Store it in a file that only the program can read."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin token create shop --role ingest > shop.token",
+                "  ./tocsin token create dashboard --role viewer --expires 90d"
             })
     static final class Create extends AccountSubcommand {
         @Parameters(paramLabel = "NAME", description = "Name of the program.")
@@ -77,7 +83,10 @@ final class TokenCommand extends CommandGroup {
     }
 
     /** The command {@code token list}. */
-    @Command(name = "list", description = "List tokens with their roles and expiry.")
+    @Command(
+            name = "list",
+            description = "List tokens with their roles and expiry.",
+            footer = {"", "Example:", "  ./tocsin token list"})
     static final class ListTokens extends AccountSubcommand {
         @Override
         int runChecked() {
@@ -99,7 +108,8 @@ final class TokenCommand extends CommandGroup {
     /** The command {@code token revoke}. */
     @Command(
             name = "revoke",
-            description = {"Revoke a token.", "Exits with 1 if the token does not exist."})
+            description = {"Revoke a token.", "Exits with 1 if the token does not exist."},
+            footer = {"", "Example:", "  ./tocsin token revoke shop"})
     static final class Revoke extends AccountSubcommand {
         @Parameters(paramLabel = "NAME", description = "Name of the program.")
         private String name;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tune",
         description = {
-            "Find a hold or limit that removes false pages and keeps real ones.",
+            "Find a hold or limit that ends false pages and keeps real ones.",
             "It replays the past alerts of one type, and changes no file. An alert that nobody has marked as noise"
                     + " counts as real. Exits with 1 if there is no advice."
         },

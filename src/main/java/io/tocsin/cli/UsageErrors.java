@@ -20,16 +20,20 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class UsageErrors {
     private UsageErrors() {}
 
-    /** One line, without control characters. */
-    static String text(ParameterException problem) {
-        return Text.clean(describe(problem));
+    /**
+     * One line, without control characters.
+     *
+     * @param words the whole command line
+     */
+    static String text(ParameterException problem, List<String> words) {
+        return Text.clean(describe(problem, words));
     }
 
-    private static String describe(ParameterException problem) {
+    private static String describe(ParameterException problem, List<String> words) {
         if (problem instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
             return unknown(
-                    unmatched.getUnmatched().get(0), problem.getCommandLine().getCommandSpec());
+                    unmatched.getUnmatched().get(0), problem.getCommandLine().getCommandSpec(), words);
         }
         if (problem instanceof OverwrittenOptionException twice) {
             return name(twice.getOverwritten()) + " is given more than once";
@@ -56,10 +60,16 @@ final class UsageErrors {
         return problem.getCause() == null ? message : found + problem.getCause().getMessage();
     }
 
-    private static String unknown(String word, CommandSpec command) {
+    private static String unknown(String word, CommandSpec command, List<String> words) {
         if (word.startsWith("-") && word.length() > 1) {
             // the value can be a secret
             String option = word.replaceFirst("(?s)=.*", "");
+            CommandSpec meant = lastCommand(command.root(), words);
+            OptionSpec later = meant == command ? null : meant.optionsMap().get(option);
+            if (later != null) {
+                return option + " belongs after the command; write ./" + meant.qualifiedName() + " " + option
+                        + (later.arity().max() == 0 ? "" : " " + later.paramLabel());
+            }
             List<String> known = command.options().stream()
                     .sorted(Comparator.comparing(HelpPages::commonRank))
                     .flatMap(each -> Arrays.stream(each.names()))
@@ -71,6 +81,17 @@ final class UsageErrors {
             return "unknown command " + word + meant(word, command.subcommands().keySet());
         }
         return "unexpected argument \"" + Text.cut(word, 60) + "\"; put a text with blanks in quotes";
+    }
+
+    /** The command that the words lead to, whatever stands between its names. */
+    private static CommandSpec lastCommand(CommandSpec root, List<String> words) {
+        CommandSpec command = root;
+        for (String word : words) {
+            if (command.subcommands().containsKey(word)) {
+                command = command.subcommands().get(word).getCommandSpec();
+            }
+        }
+        return command;
     }
 
     /** Suggests the word that differs by a typing error, else one that begins with what was typed. */

@@ -24,13 +24,17 @@ import picocli.CommandLine.Parameters;
             UserCommand.ListUsers.class,
             UserCommand.Password.class,
             UserCommand.Remove.class
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin user add ann --role responder"})
 final class UserCommand extends CommandGroup {
     private static final String NO_MEMBER =
             "no running Tocsin was asked; that needs the token of an admin, see --token-file and --url";
 
     /** The command {@code user add}. */
-    @Command(name = "add", description = "Add a user; asks for the password twice.")
+    @Command(
+            name = "add",
+            description = "Add a user; asks for the password twice.",
+            footer = {"", "Example:", "  ./tocsin user add ann --role responder"})
     static final class Add extends AccountSubcommand {
 
         @Parameters(paramLabel = "NAME", description = "User name.")
@@ -64,7 +68,10 @@ final class UserCommand extends CommandGroup {
     }
 
     /** The command {@code user list}. */
-    @Command(name = "list", description = "List users and their roles.")
+    @Command(
+            name = "list",
+            description = "List users and their roles.",
+            footer = {"", "Example:", "  ./tocsin user list"})
     static final class ListUsers extends AccountSubcommand {
         @Override
         int runChecked() {
@@ -82,7 +89,8 @@ final class UserCommand extends CommandGroup {
                 "Change a user's password, which ends the user's sessions.",
                 "With the token of an admin, lists the user's push devices and offers to remove them.",
                 "Exits with 1 if the user does not exist."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin user password ann"})
     static final class Password extends AccountSubcommand {
         @Parameters(paramLabel = "NAME", description = "User name.")
         private String name;
@@ -171,7 +179,8 @@ final class UserCommand extends CommandGroup {
                 "Remove a user with the user's sessions and push devices.",
                 "Warns if the person is still on call, and names what else remains; with a token, also what a running Tocsin has.",
                 "Exits with 1 if the user does not exist."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin user remove ann"})
     static final class Remove extends AccountSubcommand {
         @Parameters(paramLabel = "NAME", description = "User name.")
         private String name;

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
             "On a terminal, it shows the open alerts, most severe first, until q or Ctrl-C. Otherwise it prints a line"
                     + " for each change.",
             "If the connection is lost, it reports this and reconnects."
-        })
+        },
+        footer = {"", "Examples:", "  ./tocsin watch", "  ./tocsin watch --severity critical"})
 final class WatchCommand extends RemoteCommand {
     private static final int MAX_QUEUED = 10_000;
     private static final long FRAME_MS = 100;

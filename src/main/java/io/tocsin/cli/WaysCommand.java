@@ -14,10 +14,12 @@ import picocli.CommandLine.Parameters;
 /** The command {@code oncall ways}. */
 @Command(
         name = "ways",
-        description = {
-            "Show or change how a person is reached.",
-            "Example: ./tocsin oncall ways ann push, call after 5m every 10m if critical",
-            "Exits with 1 if no way of the person works."
+        description = {"Show or change how a person is reached.", "Exits with 1 if no way of the person works."},
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin oncall ways ann",
+            "  ./tocsin oncall ways ann push, call after 5m every 10m if critical"
         })
 final class WaysCommand extends RemoteCommand {
     private static final Duration POLL = Duration.ofMillis(500);
@@ -125,6 +127,12 @@ final class WaysCommand extends RemoteCommand {
             description = {
                 "Give a person another phone number.",
                 "A code is sent to NUMBER, which counts once --code has confirmed it."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin oncall phone ann \"+43 660 1234567\"",
+                "  ./tocsin oncall phone ann --code 123456"
             })
     static final class Phone extends RemoteCommand {
         @Parameters(index = "0", paramLabel = "PERSON", description = "A name under oncall.people.")
@@ -182,7 +190,8 @@ final class WaysCommand extends RemoteCommand {
             description = {
                 "Test all ways of a person now, and show what became of each.",
                 "Exits with 1 if one of them does not reach the person."
-            })
+            },
+            footer = {"", "Example:", "  ./tocsin oncall ring ann"})
     static final class Ring extends RemoteCommand {
         @Parameters(paramLabel = "PERSON", description = "A name under oncall.people.")
         private String person;

@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code why}. */
-@Command(name = "why", description = "Explain an alert: rule, facts, timeline and notifications.")
+@Command(
+        name = "why",
+        description = "Explain an alert: rule, facts, timeline and notifications.",
+        footer = {"", "Example:", "  ./tocsin why 3f2a"})
 final class WhyCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;

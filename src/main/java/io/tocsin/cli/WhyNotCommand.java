@@ -19,6 +19,12 @@ import picocli.CommandLine.Parameters;
             "Shows which constraints of the rule hold for a node, which fail, and by how much.",
             "With --at, it shows them as they were at that time, from the recording.",
             "Exits with 1 if the rule does not exist, the node has never reported, or the time is not recorded."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin why-not memory_usage --node web-1",
+            "  ./tocsin why-not memory_usage --node web-1 --at \"yesterday 03:10\""
         })
 final class WhyNotCommand extends RemoteCommand {
     @Parameters(paramLabel = "RULE", description = "Rule name, a unique part of it, file:line, or alert type.")

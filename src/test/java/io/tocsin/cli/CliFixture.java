@@ -8,13 +8,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine;
 
 /** Runs command lines as a shell does and captures the output. */
 final class CliFixture {
     static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
     private final CapturedTerminal paper = new CapturedTerminal();
-    final Map<String, String> env = new HashMap<>(Map.of("USER", "alice"));
+    final Map<String, String> env = new HashMap<>(Map.of("USER", "alice", "COLUMNS", "1000"));
     boolean onTerminal;
     int width = 100;
     /** What the user answers; null if the input is no terminal. */
@@ -35,6 +36,12 @@ final class CliFixture {
         Terminal terminal = paper.terminal(env, onTerminal, width, Clock.fixed(NOW, ZoneOffset.UTC), keyboard);
         int code = Cli.run(args, terminal, new ProductServices(appliance, rules, scenarios, replays, previews, rotas));
         return new Result(code, paper.out(), paper.err());
+    }
+
+    /** A new parser for a command line; without one, it has all commands. */
+    CommandLine parser(String... args) {
+        Terminal terminal = paper.terminal(env, false, width, Clock.fixed(NOW, ZoneOffset.UTC), null);
+        return Cli.commands(args, terminal, new ProductServices(appliance, rules, scenarios, replays, previews, rotas));
     }
 
     /** Runs a command against a fake member. */

@@ -448,6 +448,13 @@ class LocalCommandsTest {
             alerts --node --type t   | --node has no value; write --node NAME
             alerts --node a --node b | --node is given more than once
             alerts -o yaml           | --output yaml: allowed: table, json
+            -o json alerts           | '-o belongs after the command; write ./tocsin alerts -o table|json'
+            -q silence list          | -q belongs after the command; write ./tocsin silence list -q
+            silence --for 1h add a=b | --for belongs after the command; write ./tocsin silence add --for DURATION
+            --url=http://a:b@c status | --url belongs after the command; write ./tocsin status --url URL
+            --bogus alerts           | unknown option --bogus
+            help alert               | unknown command alert; did you mean alerts?
+            help silence lst         | unknown command lst; did you mean list?
             why                      | ID is missing
             why ab12 now             | unexpected argument "now"; put a text with blanks in quotes
             replay a.csv             | --rules is missing

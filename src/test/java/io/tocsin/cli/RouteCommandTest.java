@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code route test} on files. It is Friday, 04:04 in Vienna. */
 class RouteCommandTest {
@@ -92,6 +93,32 @@ class RouteCommandTest {
                         "",
                         "applies: routing/teams.csv:2",
                         "applies: routing/teams.csv:3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void fitsEightyColumnsAndKeepsTheNamesOfRules(boolean terminal) {
+        String[] alert = {"team=db", "severity=critical", "--at", "sat 03:00", "--color=never"};
+        List<String> rules = run(alert)
+                .out()
+                .lines()
+                .filter(line -> line.contains("routing/"))
+                .map(line -> line.substring(line.indexOf("routing/")).replaceAll(" +", " "))
+                .toList();
+        cli.env.remove("COLUMNS");
+        cli.onTerminal = terminal;
+        cli.width = 80;
+        String narrow = run(alert).out();
+        assertThat(narrow.lines())
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80))
+                .containsSubsequence(
+                        "Sat 03:00  fired",
+                        "  → db-chat",
+                        "  → db-oncall (ann): ann-phone, ann-mail after 5m",
+                        "Sat 03:15  escalated after 15m, every 15m",
+                        "  → manager: none: not configured");
+        assertThat(rules).hasSizeGreaterThan(5);
+        assertThat(narrow.replaceAll("\\s+", " ")).containsSubsequence(rules);
     }
 
     @Test

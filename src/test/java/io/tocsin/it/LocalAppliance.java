@@ -239,6 +239,8 @@ final class LocalAppliance implements AutoCloseable {
     /** Runs any command of the program in the test's process, in the project's folder. */
     static PackagedJar.Result command(Map<String, String> environment, String... words) {
         Map<String, String> all = new HashMap<>(System.getenv());
+        // tests look for whole sentences
+        all.put("COLUMNS", "1000");
         all.putAll(environment);
         CapturedTerminal paper = new CapturedTerminal();
         int code = ProductCommands.run(paper.terminal(all, false, 120, Clock.systemUTC()), words);

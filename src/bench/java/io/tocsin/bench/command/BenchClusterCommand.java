@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
             "afterwards; other databases are not touched. Exits with 1 if an incident was",
             "lost or doubled.",
             "",
-            "./tocsin bench cluster --store postgresql://tocsin:secret@127.0.0.1:5432/tocsin"
+            "Example:",
+            "  ./tocsin bench cluster --store postgresql://tocsin:secret@127.0.0.1/tocsin"
         })
 final class BenchClusterCommand implements Callable<Integer> {
     private static final int MOST = 1000;

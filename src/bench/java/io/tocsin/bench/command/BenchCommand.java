@@ -4,5 +4,8 @@ import io.tocsin.cli.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code tocsin bench}. */
-@Command(name = "bench", description = "Run benchmarks of this version on this machine.")
+@Command(
+        name = "bench",
+        description = "Run benchmarks of this version on this machine.",
+        footer = {"", "Example:", "  ./tocsin bench engine"})
 final class BenchCommand extends CommandGroup {}

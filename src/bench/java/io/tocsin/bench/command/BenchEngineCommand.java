@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
         description = {
             "Measure readings per second on one lane.",
             "Compares the whole session, the bare rule engine and a plain loop."
-        })
+        },
+        footer = {"", "Example:", "  ./tocsin bench engine"})
 final class BenchEngineCommand implements Callable<Integer> {
     private static final int MAX_SECONDS = 3600;
     private static final int MAX_SERIES = 10_000_000;

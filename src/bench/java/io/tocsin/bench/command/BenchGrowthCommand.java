@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
             "Measure how CPU time and memory grow with the load.",
             "Varies the number of series, windows, rules, open alerts, monitored clusters and lanes. Takes a few minutes."
         },
-        footer = {"", "./tocsin bench growth --svg growth.svg"})
+        footer = {"", "Example:", "  ./tocsin bench growth --svg growth.svg"})
 final class BenchGrowthCommand implements Callable<Integer> {
     private static final int MAX_SECONDS = 600;
 

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
             "Memory, threads and wake-ups are measured on Linux only. Exits with 1 if the",
             "servers were not scraped without failures.",
             "",
-            "./tocsin bench idle --after 100 --seconds 60"
+            "Example:",
+            "  ./tocsin bench idle --after 100 --seconds 60"
         })
 final class BenchIdleCommand implements Callable<Integer> {
     private static final int MAX_SECONDS = 86_400;

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
             "From --seconds 120 on it also compares the last minute with the first:",
             "readings a second, heap, threads and files.",
             "",
-            "./tocsin bench ingest --only ndjson --seconds 600"
+            "Example:",
+            "  ./tocsin bench ingest --only ndjson --seconds 600"
         })
 final class BenchIngestCommand implements Callable<Integer> {
     private static final int MAX_SECONDS = 86_400;

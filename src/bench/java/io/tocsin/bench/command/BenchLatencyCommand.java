@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
                     + " a local PagerDuty stub has the event, including the commit to disk, with 0, 1,000 and 50,000"
                     + " other readings per second. Stops everything that it started."
         },
-        footer = {"", "./tocsin bench latency --alerts 1000"})
+        footer = {"", "Example:", "  ./tocsin bench latency --alerts 1000"})
 final class BenchLatencyCommand implements Callable<Integer> {
     private static final int MAX_ALERTS = 100_000;
 

@@ -26,8 +26,9 @@ import picocli.CommandLine.Option;
             "",
             "Exits with 1 if an alert was lost.",
             "",
-            "./tocsin bench storm --only rate --rounds 1",
-            "./tocsin bench storm --only heap --alerts 100000"
+            "Examples:",
+            "  ./tocsin bench storm --only rate --rounds 1",
+            "  ./tocsin bench storm --only heap --alerts 100000"
         })
 final class BenchStormCommand implements Callable<Integer> {
     private static final int MAX_ALERTS = 500_000;

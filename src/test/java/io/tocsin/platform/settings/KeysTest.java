@@ -76,7 +76,7 @@ class KeysTest {
 
     @Test
     void manualNamesTheKeysThatNeedNoRestart() throws Exception {
-        String row = Files.readAllLines(Path.of("docs/configuration.md")).stream()
+        String row = Files.readAllLines(Path.of("docs/reference/reloading.md")).stream()
                 .filter(line -> line.contains(" | at once; "))
                 .findFirst()
                 .orElseThrow();
