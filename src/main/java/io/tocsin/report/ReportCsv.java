@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Writes reports as CSV (RFC 4180, UTF-8) for spreadsheets. Times are in the zone of the period, with their offset. A text that a
@@ -24,9 +23,6 @@ public final class ReportCsv {
     private static final int MOST_LABELS = 30;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx");
-
-    /** Also after a semicolon or a line break, at which spreadsheets of some countries begin another cell despite the quotes. */
-    private static final Pattern FORMULA = Pattern.compile("(^|[;\\t\\r\\n])(?=[\\s\"]*[=+\\-@])");
 
     /** The tables of a report. */
     public enum Table implements Wire {
@@ -199,7 +195,27 @@ public final class ReportCsv {
         }
         // the other control characters would reach a terminal
         String printable = text.replaceAll("[\\p{Cc}&&[^\\t\\r\\n]]", "\ufffd");
-        return '"' + FORMULA.matcher(printable).replaceAll("$1'").replace("\"", "\"\"") + '"';
+        return '"' + withoutFormulas(printable).replace("\"", "\"\"") + '"';
+    }
+
+    /**
+     * Puts an apostrophe before a formula. It does so also after a semicolon, a tab or a line break, at which spreadsheets of some
+     * countries begin another cell despite the quotes.
+     */
+    private static String withoutFormulas(String text) {
+        StringBuilder reversed = new StringBuilder();
+        boolean formulaFollows = false;
+        for (int i = text.length() - 1; i >= 0; i--) {
+            char c = text.charAt(i);
+            if (formulaFollows && ";\t\r\n".indexOf(c) >= 0) {
+                reversed.append('\'');
+            }
+            reversed.append(c);
+            if (c != '"' && !Character.isWhitespace(c)) {
+                formulaFollows = "=+-@".indexOf(c) >= 0;
+            }
+        }
+        return (formulaFollows ? "'" : "") + reversed.reverse();
     }
 
     private Buffer end() {
