@@ -23,6 +23,11 @@ public final class CodeBlocks {
      */
     public record Block(String language, String text) {}
 
+    /** The README and all pages of the manual, in the order of their paths. */
+    public static List<Path> pages() throws IOException {
+        return LinksTest.pages().stream().sorted().toList();
+    }
+
     /** All blocks of a file, in their order. */
     public static List<Block> of(Path file) {
         List<Block> blocks = new ArrayList<>();

@@ -1,0 +1,65 @@
+package io.tocsin.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tocsin.docs.CodeBlocks.Block;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The configuration, rules, tables and scenarios that a page shows work together in a new installation. */
+class ExamplesTest {
+    @TempDir
+    private Path home;
+
+    static Stream<Path> pages() throws IOException {
+        String only = System.getProperty("tocsin.pages", ".*");
+        return CodeBlocks.pages().stream()
+                .filter(page -> page.toString().matches(".*(" + only + ").*"))
+                .filter(page -> !examples(page).isEmpty());
+    }
+
+    private static List<Block> examples(Path page) {
+        return CodeBlocks.of(page).stream()
+                .filter(ExampleInstallation::belongsInAFile)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void examplesOfAPageCanBePasted(Path page) throws IOException {
+        ExampleInstallation installation = new ExampleInstallation(home);
+        for (Block block : examples(page)) {
+            installation.paste(block);
+        }
+        installation.assertWorks();
+    }
+
+    @Test
+    void aMisspeltKeyIsNoticed() throws IOException {
+        ExampleInstallation installation = new ExampleInstallation(home);
+        installation.paste(new Block("yaml", "# config/tocsin.yaml\nhttp:\n  prot: 8700\n"));
+        assertThatThrownBy(installation::assertWorks).hasMessageContaining("prot");
+    }
+
+    @Test
+    void theRuleInTheReadmeIsADefaultRule() {
+        assertThat(CodeBlocks.read(Path.of("rules/threshold/memory.drl")))
+                .contains(String.join("\n", CodeBlocks.lines(Path.of("README.md"), "drl")));
+    }
+
+    @Test
+    void everyGuideHasAnExample() throws IOException {
+        assertThat(CodeBlocks.pages())
+                .filteredOn(page -> page.startsWith("docs/guides") && !page.endsWith("README.md"))
+                .hasSizeGreaterThan(10)
+                .filteredOn(page -> CodeBlocks.of(page).isEmpty())
+                .isEmpty();
+    }
+}
