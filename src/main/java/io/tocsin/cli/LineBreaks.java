@@ -47,8 +47,9 @@ final class LineBreaks {
     }
 
     private static int indent(String line, int width) {
-        int indent = 0;
-        for (Matcher gap = GAP.matcher(plain(line)); gap.find() && gap.end() <= width / 3; ) {
+        String text = plain(line);
+        int indent = text.length() - text.stripLeading().length();
+        for (Matcher gap = GAP.matcher(text); gap.find() && gap.end() <= width / 3; ) {
             indent = gap.end();
         }
         return indent;

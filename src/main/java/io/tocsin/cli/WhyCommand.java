@@ -6,11 +6,14 @@ import io.tocsin.model.Text;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -32,17 +35,18 @@ final class WhyCommand extends RemoteCommand {
         }
         String path = "/api/v1/alerts/" + ApiClient.encode(full);
         JsonNode why = api().get(path + "/why");
-        WhyText text = new WhyText(reply.ansi(), terminal.clock().instant(), api().times());
+        WhyText text = new WhyText(reply.ansi(), terminal.clock().instant(), api().times(), reply.textWidth());
         // the explanation contains only a summary of the alert
         reply.print(
                 () -> why,
-                () -> text.lines(api().times().inMessages(api().get(path)), why).forEach(reply::styled));
+                () -> text.lines(api().times().inMessages(api().get(path)), why).forEach(reply::fitted));
         return 0;
     }
 
     /** Formats the transitions and notifications of an alert in chronological order. */
     private static final class AlertTimeline {
         private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
+        private static final int AFTER_WIDTH = 6;
 
         private final AnsiStyle ansi;
         private final ServerTimes times;
@@ -55,10 +59,38 @@ final class WhyCommand extends RemoteCommand {
             this.ansi = ansi;
         }
 
-        List<String> lines(JsonNode transitions, JsonNode notifications) {
+        /** A table if that fits the width, or else a list. */
+        List<String> lines(JsonNode transitions, JsonNode notifications, int width) {
             transitions.forEach(this::transition);
             notifications.forEach(this::notification);
             entries.sort(Comparator.comparing(Entry::at));
+            List<String> table = table();
+            return LineBreaks.allFit(table, width) ? table : list(width);
+        }
+
+        /** The date is a heading, and a reason that does not fit its line stands below it. */
+        private List<String> list(int width) {
+            List<String> lines = new ArrayList<>();
+            String day = "";
+            for (Entry entry : entries) {
+                ZonedDateTime at = entry.at().atZone(times.zone());
+                if (!day.equals(at.toLocalDate().toString())) {
+                    day = at.toLocalDate().toString();
+                    lines.add(ansi.bold(day + " (" + times.zone() + ")"));
+                }
+                String when = CLOCK.format(at) + "  " + Columns.pad(after(entry), AFTER_WIDTH) + "  ";
+                String line = when + ansi.by(entry.colour(), entry.what()) + ("  " + entry.who()).stripTrailing();
+                String why = times.in(entry.why(), entry.at());
+                String whole = (line + "  " + why).stripTrailing();
+                lines.addAll(
+                        why.isEmpty() || LineBreaks.allFit(List.of(whole), width)
+                                ? List.of(whole)
+                                : List.of(line, " ".repeat(when.length() + 4) + why));
+            }
+            return lines;
+        }
+
+        private List<String> table() {
             List<String> lines = new ArrayList<>();
             String day = "";
             Table rows = new Table("AT (" + times.zone() + ")", "AFTER", "WHAT", "WHO", "WHY");
@@ -221,12 +253,19 @@ final class WhyCommand extends RemoteCommand {
 
     /** Formats an explanation: summary, rules, facts, suppressions and timeline. */
     private static final class WhyText {
+        /** The kinds in {@code suppressed_by} that describe the state of an alert, and hold no notification back. */
+        private static final Set<String> STATES = Set.of("stale", "quiet");
+
+        private static final int INDENT = 4;
+
         private final AnsiStyle ansi;
+        private final int width;
         private final AlertTable table;
         private final ServerTimes times;
         private final List<String> lines = new ArrayList<>();
 
-        WhyText(AnsiStyle ansi, Instant now, ServerTimes times) {
+        WhyText(AnsiStyle ansi, Instant now, ServerTimes times, int width) {
+            this.width = width;
             this.times = times;
             this.ansi = ansi;
             this.table = new AlertTable(ansi, now, 0);
@@ -237,9 +276,13 @@ final class WhyCommand extends RemoteCommand {
             field("rules", Json.text(why, "rule_hash"));
             why.path("because").forEach(because -> because(alert, because));
             routed(why.path("routed_by"));
-            suppressed(why.path("suppressed_by"), Json.text(alert, "since"));
-            List<String> timeline =
-                    new AlertTimeline(ansi, times).lines(why.path("transitions"), why.path("notifications"));
+            Map<Boolean, List<JsonNode>> states = why.path("suppressed_by")
+                    .valueStream()
+                    .collect(Collectors.partitioningBy(each -> STATES.contains(Json.text(each, "kind"))));
+            remarks("state", states.get(true), Json.text(alert, "since"));
+            remarks("suppressed by", states.get(false), Json.text(alert, "since"));
+            List<String> timeline = new AlertTimeline(ansi, times)
+                    .lines(why.path("transitions"), why.path("notifications"), width - INDENT);
             if (!timeline.isEmpty()) {
                 heading("timeline");
                 timeline.forEach(line -> lines.add("    " + line));
@@ -256,26 +299,29 @@ final class WhyCommand extends RemoteCommand {
             }
             heading("routed at present");
             Table rows = new Table("WHAT", "TO", "ROW OR RULE");
+            List<String> list = new ArrayList<>();
             for (JsonNode reason : reasons) {
                 List<String> to = Json.texts(reason.path("to"));
                 String until = Json.text(reason, "delayed_until");
                 String route = until.isEmpty() ? "route" : "route, delayed until " + times.second(until);
-                rows.row(
-                        Json.text(reason, "kind").equals("route") ? route : "next level",
-                        to.isEmpty() ? "nobody" : String.join(", ", to),
-                        RouteCommand.rule(reason.path("rule")));
+                String what = Json.text(reason, "kind").equals("route") ? route : "next level";
+                String who = to.isEmpty() ? "nobody" : String.join(", ", to);
+                String rule = RouteCommand.rule(reason.path("rule"));
+                rows.row(what, who, rule);
+                list.addAll(List.of(what + " → " + who, "  " + ansi.faint(rule)));
             }
-            rows.lines(0, ansi, (column, cell) -> cell).forEach(line -> lines.add("    " + line));
+            List<String> wide = rows.lines(0, ansi, (column, cell) -> cell);
+            (LineBreaks.allFit(wide, width - INDENT) ? wide : list).forEach(line -> lines.add("    " + line));
         }
 
-        private void suppressed(JsonNode suppressed, String since) {
-            if (suppressed.isEmpty()) {
+        private void remarks(String heading, List<JsonNode> remarks, String since) {
+            if (remarks.isEmpty()) {
                 return;
             }
-            heading("suppressed by");
-            for (JsonNode each : suppressed) {
+            heading(heading);
+            for (JsonNode each : remarks) {
                 String kind = Json.text(each, "kind");
-                lines.add("    " + ansi.amber(Columns.pad(kind.isEmpty() ? "-" : kind, 12)) + " "
+                lines.add("    " + ansi.amber(Columns.pad(kind.isEmpty() ? "-" : kind, 11)) + "  "
                         + (each.isObject() ? times.in(Json.text(each, "text"), since) : Text.clean(each.asText())));
             }
         }

@@ -118,7 +118,8 @@ configuration:
          skippable: true, about: "telemetry requests per second that one client may send, 0 for no limit"}
       trusted_proxies:
         {list: true, example: [10.0.0.5, "fd00::/8"], skippable: true, about: "reverse proxies, addresses or
-         networks: limits and the audit log use the client's address in their X-Forwarded-For"}
+         networks: limits and the audit log use the client's address in their X-Forwarded-For, and the session
+         cookie is Secure if they say that the client uses HTTPS"}
       answer_links:
         {type: duration, default: 24h, min: 0s, max: 30d, about: "how long the link in a notification answers it without a
          log-in, 0s for no such link"}

@@ -456,6 +456,40 @@ class ClientCommandsTest {
     }
 
     @Test
+    void whyFitsEightyColumnsAndLosesNoWord() {
+        String rule = "critical alerts with team=db go to db-oncall, and escalate to the manager after 15m";
+        String detail = "nobody has acknowledged the alert within five minutes, so the next level is notified";
+        String routed = """
+                "routed_by":[{"kind":"route","to":["db-oncall"],
+                 "rule":{"file":"routing/teams.csv","line":3,"name":"%s"}}],"transitions\"""".formatted(rule);
+        api.answer("/api/v1/alerts/ab12cd34", 200, ALERT)
+                .answer(
+                        "/api/v1/alerts/ab12cd34/why",
+                        200,
+                        why().replace("\"transitions\"", routed)
+                                .replace("nobody answered", detail)
+                                .replace("200 ok", "200 \\u001b[2Jok"));
+        cli.env.remove("COLUMNS");
+        String out = cli.ask(api, "why", "ab12cd34").out();
+        assertThat(out.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
+        assertThat(out).doesNotContain("…", "\u001b");
+        assertThat(out.replaceAll("\\s+", " "))
+                .containsSubsequence(
+                        "route → db-oncall routing/teams.csv:3 " + rule,
+                        "2026-01-02 (UTC) 03:00:00.000 +0ms ● escalated (r3) → oncall " + detail,
+                        "+1s slack ← escalated (r3) 12 ms retry: 429");
+    }
+
+    @Test
+    void whyDoesNotCallAStaleAlertSuppressed() {
+        api.answer("/api/v1/alerts/ab12cd34", 200, ALERT)
+                .answer("/api/v1/alerts/ab12cd34/why", 200, why().replace("\"kind\":\"hold\"", "\"kind\":\"stale\""));
+        assertThat(cli.ask(api, "why", "ab12cd34").out())
+                .contains("  state\n    stale  ")
+                .doesNotContain("suppressed");
+    }
+
+    @Test
     void whyShowsRuleFactsTimelineAndNotifications() {
         api.answer("/api/v1/alerts/ab12cd34", 200, ALERT).answer("/api/v1/alerts/ab12cd34/why", 200, why());
         Result result = cli.ask(api, "why", "ab12cd34");
