@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  ./tocsin why-not memory_usage --node web-1",
-            "  ./tocsin why-not memory_usage --node web-1 --at \"yesterday 03:10\""
+            "  ./tocsin why-not \"memory is above 85\" --node web-1",
+            "  ./tocsin why-not \"memory is above 85\" --node web-1 --at \"yesterday 03:10\""
         })
 final class WhyNotCommand extends RemoteCommand {
     @Parameters(paramLabel = "RULE", description = "Rule name, a unique part of it, file:line, or alert type.")
