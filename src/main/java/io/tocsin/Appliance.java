@@ -173,7 +173,7 @@ public final class Appliance implements AutoCloseable {
         store = SqlStore.open(settings.store(), registry, clock, leaseHolder());
         store.beginStart();
         loaded(loading);
-        rules = reload.share(store, onCall.get()::knows, clock::nanos);
+        rules = reload.share(store, numeric(settings.hazelcast().host()), onCall.get()::knows, clock::nanos);
         store.saveRules(rules.hash(), rules.rules(), reload.stored(rules));
         MetricCatalogue.register(registry, rules.rules());
         joinMembers();

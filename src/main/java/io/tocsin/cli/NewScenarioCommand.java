@@ -57,7 +57,7 @@ final class NewScenarioCommand extends RemoteCommand {
         MarkedAlert marked = recorded.alert(AlertIds.complete(terminal, api(), from));
         boolean isNoise = noise || !real && marked.noise();
         GuardCutter.Guard guard;
-        try (RuleSet inFolder = rules.load()) {
+        try (RuleSet inFolder = rules.load(api(), reply)) {
             guard = new GuardCutter(recorded, marked.alert(), isNoise, redact).cut(inFolder);
         } catch (CannotReplay reason) {
             throw Exit.negative("no scenario of alert " + marked.alert().id() + ": " + reason.getMessage());

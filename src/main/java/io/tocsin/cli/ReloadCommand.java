@@ -1,6 +1,7 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tocsin.model.Text;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,6 +42,12 @@ final class ReloadCommand extends RemoteCommand {
 
     private static void printRules(Reply reply, JsonNode rules) {
         result(reply, "rules", rules, "hash " + Json.text(rules, "rule_hash"));
+        List<String> differing = Json.texts(rules.path("differing_files"));
+        if (!differing.isEmpty()) {
+            reply.line("  not in force, as another member has changed them: "
+                    + Text.cut(String.join(", ", differing), 200));
+            reply.line("  \"tocsin rules pull\" updates your files, and \"tocsin rules push\" puts them in force");
+        }
         rules.path("problems")
                 .forEach(one -> reply.line("  " + Json.text(one, "file") + ":" + Json.text(one, "line") + ":"
                         + Json.text(one, "column") + ": " + Json.text(one, "what")));

@@ -66,7 +66,7 @@ final class TuneCommand extends RemoteCommand {
                 limit);
         RuleFileDiff diff = new RuleFileDiff(rules.folder());
         JsonNode report;
-        try (RuleSet inFolder = rules.load()) {
+        try (RuleSet inFolder = rules.load(api(), reply)) {
             RecordedAlerts recorded =
                     new RecordedAlerts(path -> api().getReplayed(path).toString());
             report = Json.parse(new Tuner(recorded, inFolder, request, this::progress)

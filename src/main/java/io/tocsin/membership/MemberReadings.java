@@ -22,8 +22,7 @@ import java.util.Set;
  * <p>A member that takes part is healthy. One that is ailing or draining, or that left in good order although it is
  * configured, is degraded. A lost member is unhealthy: for an hour if it is not configured, otherwise until it is back.
  * A configured member that does not join within a minute is unhealthy too, but only degraded while it is still being set up.
- * A member that is not configured is healthy
- * again once it has left, or an hour after it was lost, as it needs no further attention.
+ * A member that is not configured is healthy again once it has left, or an hour after it was lost, as it needs no further attention.
  */
 final class MemberReadings {
     /** The time that a configured member has to join. */

@@ -76,6 +76,13 @@ public final class Membership {
         this.registry = registry;
     }
 
+    /** Whether settings name a member other than the one with this numeric address and host name. Blocks, as it may resolve a name. */
+    public static boolean namesOthers(HazelcastSettings settings, String address, String name) {
+        return settings.serviceDns() != null
+                || settings.members().size() > 1
+                || settings.members().stream().anyMatch(one -> !ConfiguredMembers.isMe(one, settings, address, name));
+    }
+
     /** Has members that are still being set up reported as degraded, not as unhealthy. Call it before {@link #start}. */
     public Membership remembering(MembersSeen known) {
         seen = known;

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("fault")
 class JoinedApplicationIT {
     private static final String VERTX_4 = "4.5.14";
+    private static final String MEMORY = "threshold/memory.drl";
+    private static final String LOWER_LIMIT = "usagePercent > 60";
     private static final Duration PAUSE = TestDuration.of("tocsin.pause", Duration.ofSeconds(20));
 
     /** So many clusters that each member owns some. */
@@ -69,7 +71,7 @@ class JoinedApplicationIT {
     }
 
     @Test
-    void applicationEndsUpWithTheOpenAlertsAfterAKillARestartOfAllMembersAndItsOwnPause() throws IOException {
+    void editHoldsAndApplicationEndsUpWithTheOpenAlertsAfterAKillARestartOfAllAndItsOwnPause() throws IOException {
         Path jar = ShopProject.build(folder.resolve("shop"));
         List<Path> homes = Stream.of("m0", "m1", "m2").map(folder::resolve).toList();
         List<EditedRules> rules = homes.stream().map(JoinedApplicationIT::rules).toList();
@@ -89,6 +91,8 @@ class JoinedApplicationIT {
             reportInAllClusters(survivor, "lasting", "unhealthy");
             awaitSameAlerts(shop, survivor, 2 * CLUSTERS);
 
+            rules.get(0).edit(MEMORY, "usagePercent > 85", LOWER_LIMIT);
+            awaitLowerLimit(members);
             members.get(0).kill();
             reportInAllClusters(survivor, "failover", "unhealthy");
             awaitSameAlerts(shop, survivor, 3 * CLUSTERS);
@@ -96,6 +100,14 @@ class JoinedApplicationIT {
             members.stream().filter(ProcessAppliance::alive).forEach(ProcessAppliance::terminate);
             awaitOutput(shop, "no member of Tocsin is left");
             group.start();
+            awaitLowerLimit(members);
+            for (int cluster = 0; cluster < CLUSTERS; cluster++) {
+                send(survivor, SampleMessages.memory("busy", 70).put("cluster", "c" + cluster));
+            }
+            await().untilAsserted(() -> assertThat(survivor.http().alerts("&alert_type=memory_usage&state=firing"))
+                    .hasSize(CLUSTERS));
+            assertThat(survivor.http().alerts("&alert_type=member_differs,rules_rejected&state=firing,resolved"))
+                    .isEmpty();
             reportInAllClusters(survivor, "early", "healthy");
             awaitSameAlerts(shop, survivor, 2 * CLUSTERS);
 
@@ -116,8 +128,36 @@ class JoinedApplicationIT {
             reportInAllClusters(survivor, "paused-briefly", "healthy");
             awaitSameAlerts(shop, survivor, CLUSTERS);
             assertThat(lines(shop, "resolved critical db")).hasSize(4 * CLUSTERS);
-            assertThat(lines(shop, "firing critical db")).hasSize(5 * CLUSTERS);
+            assertThat(lines(shop, "firing critical db").size())
+                    .as("each alert, and no more than its history has: a failover can make it stale and fresh again")
+                    .isBetween(5 * CLUSTERS, changesWhileFiring(survivor));
         }
+    }
+
+    private static void awaitLowerLimit(List<ProcessAppliance> members) {
+        long began = System.nanoTime();
+        await().untilAsserted(() -> assertThat(members)
+                .allSatisfy(member -> assertThat(member.http()
+                                .get("/api/v1/rule-files")
+                                .json()
+                                .getJsonObject("files")
+                                .getString(MEMORY))
+                        .contains(LOWER_LIMIT)));
+        System.out.println("JoinedApplicationIT edit in force after ms: " + (System.nanoTime() - began) / 1_000_000);
+    }
+
+    /** How many transitions of the reported alerts have left them firing. */
+    private static int changesWhileFiring(ProcessAppliance member) {
+        List<String> kinds = member.http().alerts("&state=firing,resolved").stream()
+                .filter(alert -> alert.getString("message").equals("db is unhealthy"))
+                .map(alert -> member.http().get("/api/v1/alerts/" + alert.getString("id") + "/history"))
+                .flatMap(history -> history.json().getJsonArray("transitions").stream())
+                .map(transition -> ((JsonObject) transition).getString("kind"))
+                .filter(kind -> !kind.equals("resolved"))
+                .toList();
+        System.out.println("JoinedApplicationIT transitions: "
+                + kinds.stream().collect(Collectors.groupingBy(kind -> kind, Collectors.counting())));
+        return kinds.size();
     }
 
     private static void reportInAllClusters(ProcessAppliance member, String node, String status) {

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,6 +163,12 @@ final class ConfigReloader extends Reloader {
         Routing before = new Routing(rules, target.receivers(inForce));
         Routing after = new Routing(editedRules, sameReceivers ? before.receivers() : target.receivers(next));
         return ReloadDecision.of(before, after, target.criticalRouting(), force);
+    }
+
+    /** Tells the receivers, rotas and people of the files that were read; of those in force if they are null or invalid. */
+    Predicate<String> knownNames(Read read) {
+        boolean valid = read != null && read.valid() != null && !read.isEmptied();
+        return target.receivers(valid ? read.valid().settings() : inForce).recipients()::knows;
     }
 
     /** See {@link ConfigTarget#holdReceivers}. */

@@ -1,6 +1,7 @@
 package io.tocsin.config.reload;
 
 import io.tocsin.config.Settings;
+import io.tocsin.config.share.RuleTree;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFolderListing;
 import io.tocsin.evaluate.rules.RuleProblem;
@@ -69,6 +70,24 @@ final class Guards {
     /** For one edit of shared rules: from the files in force to those in a folder. */
     Guards between(Map<String, String> files, Path merged) {
         return new Guards(this, files, merged);
+    }
+
+    /** Whether an edit of shared rules at a start keeps the guards of both versions. True if the former rules cannot be run. */
+    static boolean allow(RuleTree inForce, RuleTree edited) {
+        Map<String, String> before = GuardCheck.guardsAmong(inForce.texts(), Map.of());
+        Map<String, String> after = GuardCheck.guardsAmong(edited.texts(), before);
+        if (before.isEmpty() && after.isEmpty()) {
+            return true;
+        }
+        try (RuleSet former = RuleSet.of(inForce.rules());
+                RuleSet next = RuleSet.of(edited.rules())) {
+            return new GuardCheck(new CaseThreads(MAX_ACTION_TIME))
+                    .judge(new GuardCheck.Version(former, before), new GuardCheck.Version(next, after)).stream()
+                            .allMatch(RuleProblem::warning);
+        } catch (RuleProblems outdated) {
+            LOG.warn("⚠️ the guards are not checked, as this version cannot run the shared rules");
+            return true;
+        }
     }
 
     private static Map<String, String> texts(JsonObject json) {

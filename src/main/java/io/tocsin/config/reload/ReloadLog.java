@@ -134,7 +134,9 @@ final class ReloadLog {
 
     private static void heldBack(ReloadAttempt attempt) {
         String stays = "rules not reloaded%s, hash " + attempt.inForce().hash() + " stays in force: ";
-        if (attempt.prepared().waits()) {
+        if (attempt.prepared().waits() && attempt.prepared().unshared() != null) {
+            LOG.info(LogFamily.ACTION, "⏳ rules checked: {}", attempt.error());
+        } else if (attempt.prepared().waits()) {
             LOG.warn(LogFamily.ACTION, "⏳ {}{}", stays.formatted(" yet"), attempt.error());
         } else {
             LOG.error(LogFamily.FAILURE, "❌ {}{}", stays.formatted(""), attempt.error());

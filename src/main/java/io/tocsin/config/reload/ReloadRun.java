@@ -124,7 +124,7 @@ final class ReloadRun {
             prepared.discard();
             prepared = null;
             if (rules.shared() != null) {
-                rules.shared().sharing().dropped();
+                rules.shared().sharing().dropped(readFolder);
             }
         }
         read = parts.contains(Part.CONFIGURATION) ? read : null;
@@ -134,7 +134,10 @@ final class ReloadRun {
     private void judgeAndConfigure() {
         judge();
         if (takesRules()) {
-            prepared = rules.store(prepared, force);
+            prepared = rules.store(
+                    prepared,
+                    force,
+                    () -> config.knownNames(decision.against(Part.CONFIGURATION) == null ? read : null));
             if (prepared.rules() == null) {
                 judge();
             }

@@ -207,6 +207,16 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
                 });
     }
 
+    /** Adds the files that a reload has left out, as other members have changed them. */
+    private Future<Result> withDifferences(Result result) {
+        if (sharedRules == null || result.document().containsKey("error")) {
+            return Future.succeededFuture(result);
+        }
+        return vertx.executeBlocking(rules.shared().sharing()::differences, false)
+                .map(files ->
+                        new Result(result.status(), result.document().put("differing_files", new JsonArray(files))));
+    }
+
     @Override
     public Future<JsonObject> sharing() {
         return Future.succeededFuture(
@@ -340,6 +350,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
                     return reloadNow(parts, trigger, force, all, MAX_READS);
                 })
                 .compose(this::onceShared)
+                .compose(this::withDifferences)
                 .recover(failure -> Refusals.failed(Failure.BUSY, "not reloaded: " + failure.getMessage()));
     }
 

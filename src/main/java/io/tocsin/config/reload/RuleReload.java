@@ -5,9 +5,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.RuleReloads;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
+import io.tocsin.config.share.RuleLedgerStore;
 import io.tocsin.config.share.RuleTree;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleProblems;
@@ -85,11 +85,15 @@ public final class RuleReload implements AutoCloseable {
     }
 
     /**
-     * Returns the loaded rules, unless they were edited since the last run and break a guard. Blocks.
+     * Returns the loaded rules, unless they were edited since the last run and break a guard. Shared rules are left to
+     * {@link #share}, which knows their guards. Blocks.
      *
      * @throws RuleProblems with the broken guards, for {@link #fallBack}
      */
     public RuleSet guarded(Store store, RuleSet loaded) throws RuleProblems {
+        if (shares() && RuleLedgerStore.hasRules(store.documents(RuleLedgerStore.DOCUMENTS))) {
+            return loaded;
+        }
         List<RuleProblem> broken = new Guards(settings.rules().path(), settings, store).judgeStart(loaded);
         if (broken.isEmpty()) {
             return loaded;
@@ -125,29 +129,30 @@ public final class RuleReload implements AutoCloseable {
     }
 
     /**
-     * Returns the rules to start with: those that the members share, if they do. An edit of this member's files is judged once it
-     * runs, unless its configuration has only the receivers of that edit. Call it after {@link #load} or {@link #fallBack}. Blocks.
+     * Returns the rules to start with, which are those that the members share, if they do. Call it after {@link #load} or
+     * {@link #fallBack}. Blocks.
      *
+     * @param address the numeric address of this member
      * @param receivers whether a name is that of a receiver, rota or person
      * @param nanos a clock that never jumps
      */
-    public RuleSet share(Store store, Predicate<String> receivers, LongSupplier nanos) {
+    public RuleSet share(Store store, String address, Predicate<String> receivers, LongSupplier nanos) {
         RuleSet own = activeRules.current();
-        if (!settings.rules().share()
-                || !settings.store().shared()
-                || !settings.hazelcast().enabled()) {
+        if (!shares()) {
             return own;
         }
-        members = new SharingMembers(settings, store, nanos);
+        members = new SharingMembers(settings, address, store, nanos);
         sharing = new RuleSharing(store, members, clock);
         RuleTree folder = usableFolder();
         sharing.runs(folder != null && folder.rules().equals(own.texts()) ? folder : new RuleTree(own.texts()));
         try {
-            RuleTree shared = sharing.atStart(folder);
+            RuleLedgerStore.Snapshot shared = sharing.atStart(folder);
             if (shared != null) {
-                RuleTree edited = sharing.editedAtStart();
-                boolean renamed = !edited.equals(shared) && !knowsAll(shared, receivers) && knowsAll(edited, receivers);
-                startWith(renamed ? edited : shared);
+                SharedStart start = new SharedStart(shared, members.name(), receivers, Guards::allow);
+                startWith(
+                        folder != null && members.isSingle()
+                                ? start.single(folder)
+                                : start.among(sharing.running(), sharing.editedAtStart()));
             }
         } catch (RuleProblems | StoreException unusable) {
             LOG.error(
@@ -166,8 +171,10 @@ public final class RuleReload implements AutoCloseable {
         sharing.runs(files);
     }
 
-    private static boolean knowsAll(RuleTree files, Predicate<String> receivers) {
-        return new RuleFiles(files.rules()).routedReceivers().stream().allMatch(receivers);
+    private boolean shares() {
+        return settings.rules().share()
+                && settings.store().shared()
+                && settings.hazelcast().enabled();
     }
 
     /** Null if it has errors. */
@@ -184,7 +191,10 @@ public final class RuleReload implements AutoCloseable {
 
     /** The shipped rules with their scenarios. */
     static RuleTree shippedTree() {
-        return new RuleTree(shippedFiles(name -> RuleFolder.isRules(name) || RuleTree.isScenario(name)));
+        Map<String, String> texts =
+                new TreeMap<>(shippedFiles(name -> RuleFolder.isRules(name) || RuleTree.isScenario(name)));
+        texts.replaceAll((name, text) -> RuleFolder.normal(text));
+        return new RuleTree(texts);
     }
 
     /** Tells it of the members that share the rules. */
@@ -215,7 +225,13 @@ public final class RuleReload implements AutoCloseable {
 
     /** What {@link Store#saveRules} keeps of the rules of this start. */
     public Map<String, String> stored(RuleSet rules) {
-        return shipped ? Map.of(SHIPPED, "") : rules.texts();
+        return stored(rules, shipped);
+    }
+
+    /** A member without a folder may run the edits of others, which an upgrade must not replace. */
+    static Map<String, String> stored(RuleSet rules, boolean withoutFolder) {
+        boolean asShipped = withoutFolder && rules.texts().equals(shippedTree().rules());
+        return asShipped ? Map.of(SHIPPED, "") : rules.texts();
     }
 
     /** Where the rules in force were read, for people. */

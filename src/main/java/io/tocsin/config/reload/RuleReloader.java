@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -149,12 +150,13 @@ final class RuleReloader extends Reloader {
     JsonObject files() {
         Map<String, String> texts =
                 shared == null ? inForce().texts() : shared.sharing().running().texts();
-        return JsonObject.of("shared", shared != null, "files", new JsonObject(new TreeMap<>(texts)));
+        return JsonObject.of("shared", shared != null, "watched", settings.watch())
+                .put("files", new JsonObject(new TreeMap<>(texts)));
     }
 
     /** See {@link RuleSetPreparation#save}. Blocks. */
-    PreparedRuleSet store(PreparedRuleSet prepared, boolean force) {
-        return shared == null ? preparation.save(prepared) : shared.accept(prepared, force);
+    PreparedRuleSet store(PreparedRuleSet prepared, boolean force, Supplier<Predicate<String>> known) {
+        return shared == null ? preparation.save(prepared) : shared.accept(prepared, force, known.get());
     }
 
     /** Gives rules to the lanes, unless they have errors or are held back. */
@@ -193,7 +195,7 @@ final class RuleReloader extends Reloader {
                 attempt.prepared().unshared() != null && attempt.prepared().waits();
         if (!aboutFolder
                 && attempt.outcome() == Outcome.UNCHANGED
-                && (last == null || !last.prepared().waits())) {
+                && (last == null || last == ofFolder || last.succeeded())) {
             return attempt.json(settings.folder());
         }
         boolean afterFailure =

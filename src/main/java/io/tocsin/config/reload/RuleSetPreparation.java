@@ -62,7 +62,7 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
 
     /** What a start falls back on. */
     Map<String, String> stored(RuleSet rules) {
-        return keepsShippedRules() ? Map.of(RuleReload.SHIPPED, "") : rules.texts();
+        return RuleReload.stored(rules, keepsShippedRules());
     }
 
     boolean keepsShippedRules() {
