@@ -33,12 +33,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/rule-reference.md} lists every fact with its fields and their types, every conclusion and every helper. */
+/** The pages in {@code docs/reference/rules} list every fact with its fields and their types, every conclusion and every helper. */
 class RuleReferenceTest {
-    private static final Path DOC = Path.of("docs/rule-reference.md");
-    /** A heading, or the row in bold with which a type begins within a table. */
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$|^\\| \\*\\*(\\w+)\\*\\* \\|.*$");
-
+    private static final Path FOLDER = Path.of("docs/reference/rules");
+    private static final List<String> PAGES =
+            List.of("readings.md", "windows.md", "nodes-and-alerts.md", "conclusions.md");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| ([^|]+) \\| ([^|]+) \\|$");
     private static final Pattern CALL = Pattern.compile("(?m)(?<=^\\| |` )`(\\w+)\\(([^)]*)\\)`(?=.*\\|)");
     private static final Map<String, String> SECTIONS = new LinkedHashMap<>();
@@ -46,14 +46,17 @@ class RuleReferenceTest {
 
     @BeforeAll
     static void read() throws Exception {
-        reference = Files.readString(DOC);
+        reference = "";
+        for (String page : PAGES) {
+            reference += Files.readString(FOLDER.resolve(page));
+        }
         Matcher heading = HEADING.matcher(reference.replaceAll("(?s)```.*?```", ""));
         String text = reference.replaceAll("(?s)```.*?```", "");
         String name = null;
         int from = 0;
         while (heading.find()) {
             SECTIONS.put(String.valueOf(name), text.substring(from, heading.start()));
-            name = heading.group(1) == null ? heading.group(2) : heading.group(1);
+            name = heading.group(1);
             from = heading.end();
         }
         SECTIONS.put(name, text.substring(from));
@@ -126,6 +129,13 @@ class RuleReferenceTest {
     }
 
     @Test
+    void entryPageNamesEveryFact() throws Exception {
+        assertThat(Files.readString(Path.of("docs/rule-reference.md")))
+                .contains(
+                        FactTypes.names().stream().map(name -> "`" + name + "`").toList());
+    }
+
+    @Test
     void numbersThatMayBeNullAreMarked() throws Exception {
         for (String name : FactTypes.names()) {
             Class<?> type = FactTypes.type(name);
@@ -158,10 +168,10 @@ class RuleReferenceTest {
         }
     }
 
-    /** The calls in the tables of a section, as {@code name(parameters)}. */
-    private static Set<String> calls(String section) {
+    /** The calls in the tables of a text, as {@code name(parameters)}. */
+    private static Set<String> calls(String text) {
         Set<String> calls = new TreeSet<>();
-        SECTIONS.get(section).lines().filter(line -> line.startsWith("|")).forEach(line -> {
+        text.lines().filter(line -> line.startsWith("|")).forEach(line -> {
             Matcher call = CALL.matcher(line.substring(0, line.indexOf('|', 1) + 1));
             while (call.find()) {
                 calls.add(call.group(1) + "(" + call.group(2) + ")");
@@ -189,13 +199,13 @@ class RuleReferenceTest {
     }
 
     @Test
-    void everyHelperIsListedWithItsParameters() {
-        assertThat(calls("Helpers")).isEqualTo(calls(Rules.class, method -> true));
+    void everyHelperIsListedWithItsParameters() throws Exception {
+        assertThat(calls(Files.readString(FOLDER.resolve("helpers.md")))).isEqualTo(calls(Rules.class, method -> true));
     }
 
     @Test
     void everyMethodOfFindingIsListedWithItsParameters() {
-        assertThat(calls("Finding"))
+        assertThat(calls(SECTIONS.get("Finding")))
                 .isEqualTo(calls(
                         Finding.class, method -> method.getReturnType() == Finding.class && !method.isSynthetic()));
     }

@@ -198,7 +198,7 @@ class AggregateRulesTest {
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());
-        try (RuleSet written = MonitorFixture.rules(examples);
+        try (RuleSet written = RuleSet.of(Map.of("sums.drl", examples));
                 MonitorFixture fixture = new MonitorFixture(written)) {
             assertThat(written.reviewProblems()).isEmpty();
             Head mail = SampleTelemetry.head("n1", 1).labelled(Map.of("topic", "mail"));

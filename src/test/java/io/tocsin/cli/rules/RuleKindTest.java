@@ -154,13 +154,13 @@ class RuleKindTest {
 
     @Test
     void cookbookPageNamesEveryKindAndLinksEveryExample() throws Exception {
-        String page = Files.readString(Path.of("docs/rules.md"));
+        String page = Files.readString(Path.of("docs/guides/cookbook.md"));
         for (RuleKind kind : RuleKind.values()) {
             assertThat(page).contains("| `" + kind.word() + "` |");
         }
         try (Stream<Path> files = Files.list(COOKBOOK)) {
             assertThat(files.filter(file -> file.toString().endsWith(".drl")))
-                    .allSatisfy(file -> assertThat(page).contains("(cookbook/" + file.getFileName() + ")"));
+                    .allSatisfy(file -> assertThat(page).contains("(../cookbook/" + file.getFileName() + ")"));
         }
     }
 
