@@ -387,6 +387,20 @@ class WindowRulesTest {
     }
 
     @Test
+    void alertOnARatioEndsOnceTheReadingsOfARemovedTargetHaveLeftThePeriod() {
+        report(
+                300,
+                () -> List.of(requests("p1", "200", 50), requests("p1", "500", 50), metric("p1", "other", second, 1)));
+        assertThat(monitor.isOpen("errors")).isTrue();
+        monitor.put(
+                second,
+                new SystemState(
+                        head("p1", second).labelled(Map.of("service", "api")), SystemState.SERIES_GONE, Map.of()));
+        report(345, () -> List.of(metric("p1", "other", second, 1)));
+        assertThat(monitor.isOpen("errors")).isFalse();
+    }
+
+    @Test
     void nodeDiffersFromItsPeers() {
         monitor.put(1, metric("n1", "lag", 1, 1), metric("n2", "lag", 1, 1), metric("n3", "lag", 1, 9));
         assertThat(monitor.alert("peers").node()).isEqualTo("n3");
