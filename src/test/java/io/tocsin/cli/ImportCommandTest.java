@@ -226,7 +226,7 @@ class ImportCommandTest {
                 .filter(text -> text.startsWith("route:"))
                 .findFirst()
                 .orElseThrow();
-        importText(routes + RECEIVERS);
+        importText(routes);
         assertThat(written(TABLE).lines().filter(line -> !line.startsWith("#")))
                 .containsExactlyElementsOf(CodeBlocks.lines(page, "csv"));
     }

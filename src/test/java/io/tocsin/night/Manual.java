@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What docs/alerts.md says about the alerts of a night: their labels, routes, silences and possible causes, and who is on
- * call. It takes from the product only which alerts fired and how severe they were, never their labels or relations.
+ * What docs/alerts.md and the pages behind it say about the alerts of a night: their labels, routes, silences and possible causes, and
+ * who is on call. It takes from the product only which alerts fired and how severe they were, never their labels or relations.
  */
 final class Manual {
     /** The person after the one on call. */

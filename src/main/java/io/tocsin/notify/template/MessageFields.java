@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /**
  * What templates can write: the message as a whole, its alerts, and at the top the fields of its most important alert too.
- * {@code docs/notifications.md#template-fields} lists the names.
+ * {@code docs/reference/templates.md#fields} lists the names.
  */
 public final class MessageFields {
     @Limit("repetitions of the sections of a message's template")

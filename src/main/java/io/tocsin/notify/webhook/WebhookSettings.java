@@ -153,7 +153,7 @@ public record WebhookSettings(
                 mistakes.add(new Mistake(
                         "headers." + header,
                         1,
-                        "is not a valid template; docs/notifications.md#template-fields lists the fields"));
+                        "is not a valid template; docs/reference/templates.md#fields lists the fields"));
             }
         });
         if ("matrix".equals(preset)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PresetLimitsTest {
     @Test
     void eachLimitHasASourceAndIsInTheManual() throws Exception {
-        String manual = Files.readString(Path.of("docs/notifications.md"));
+        String manual = Files.readString(Path.of("docs/reference/receivers.md"));
         for (String name : Preset.NAMES) {
             Preset.Limits limits = Preset.of(name).limits();
             assertThat(limits.source()).as(name).isNotBlank();

@@ -204,9 +204,9 @@ class WebhookReceiverTest {
     @Test
     void everyFieldIsDocumented() throws Exception {
         var documented = new TreeSet<String>();
-        String doc = Files.readString(Path.of("docs/notifications.md"));
+        String doc = Files.readString(Path.of("docs/reference/templates.md"));
         Pattern.compile("(?m)^\\| (`[a-z_]+`(?:, `[a-z_]+`)*) \\|")
-                .matcher(doc.substring(doc.indexOf("### Template fields"), doc.indexOf("### Signature")))
+                .matcher(doc.substring(doc.indexOf("## Fields"), doc.indexOf("## Templates in a storm")))
                 .results()
                 .forEach(row -> documented.addAll(
                         java.util.List.of(row.group(1).replace("`", "").split(", "))));
