@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tries the nginx settings of docs/accounts.md before a running Tocsin: at the root and below a path.
+# Tries the nginx settings of docs/operations/reverse-proxy.md before a running Tocsin: at the root and below a path.
 # usage: check.sh [TOCSIN_PORT [PROXY_PORT]]
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -8,7 +8,7 @@ folder=$(mktemp -d)
 chmod 755 "$folder"
 trap 'kill "$(cat "$folder/pid")" 2>/dev/null || true; rm -rf "$folder"' EXIT
 
-root=$(sed -n '/^```nginx/,/^```/p' docs/accounts.md | sed '1d;$d' | sed "s/8626/$tocsin/")
+root=$(sed -n '/^```nginx/,/^```/p' docs/operations/reverse-proxy.md | sed '1d;$d' | sed "s/8626/$tocsin/")
 below=$(sed "s#location / {#location /tocsin/ {#; s#\(proxy_pass http://[^;]*\);#\1/;#" <<<"$root")
 cat >"$folder/nginx.conf" <<END
 pid $folder/pid;

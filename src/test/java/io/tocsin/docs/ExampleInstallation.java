@@ -154,7 +154,7 @@ final class ExampleInstallation {
         }
         Path file = Files.createTempFile(home, key, "");
         if (key.equals("users_file")) {
-            return Files.writeString(file, "ann:admin:$2b$10$" + "a".repeat(53) + "\n");
+            return Files.writeString(file, "ann admin $2b$10$" + "a".repeat(53) + "\n");
         }
         return Files.writeString(
                 file,

@@ -136,7 +136,7 @@ class LinksTest {
         String unit = Files.readString(Path.of("src/package/tocsin.service"));
         String data = unit.replaceFirst("(?s).*\\nExecStart=tocsin run (--data \\S+)\\n.*", "$1");
         assertThat(pages())
-                .filteredOn(page -> CodeBlocks.read(page).contains("```\n./tocsin restore "))
+                .filteredOn(page -> CodeBlocks.read(page).contains("\n./tocsin restore "))
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(CodeBlocks.read(page))
                         .containsPattern("cd /etc/tocsin && sudo tocsin restore \\S+ " + data + "\\b"));

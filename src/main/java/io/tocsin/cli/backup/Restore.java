@@ -62,7 +62,8 @@ public final class Restore implements AutoCloseable {
                 .filter(entry -> !databaseOnly || entry.name().equals(FileLocations.DATABASE))
                 .toList();
         if (entries.isEmpty()) {
-            throw new BackupException(backup + " contains no database: see docs/install.md#back-up-postgresql", null);
+            throw new BackupException(
+                    backup + " contains no database: see docs/operations/backup.md#back-up-postgresql", null);
         }
         entries.forEach(entry -> refuseUnplaced(backup, locations, entry.name()));
         try (StoreFiles store = lock(locations);
