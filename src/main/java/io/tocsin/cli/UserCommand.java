@@ -128,7 +128,7 @@ final class UserCommand extends CommandGroup {
             } catch (Exit unknown) {
                 if (unknown.code() == Exit.NEGATIVE) {
                     // the member knows no push for this user
-                    reply.note(name + " gets no push: " + unknown.getMessage());
+                    reply.note(unknown.getMessage());
                     return 0;
                 }
                 reply.warn("push devices of " + name + " still get notifications, and cannot be listed: "
