@@ -131,7 +131,7 @@ final class ClusterSnapshotJson {
                     .put(
                             "alerts",
                             new JsonArray(resume.alerts().stream()
-                                    .map(one -> lifeJson.alert(one))
+                                    .map(one -> Redaction.alert(one, lifeJson.alert(one)))
                                     .toList()));
         }
         return json.encode();
@@ -168,9 +168,9 @@ final class ClusterSnapshotJson {
     private JsonArray encodeLives(List<Life> lives) {
         JsonArray json = new JsonArray();
         lives.forEach(life -> json.add(new JsonObject()
-                .put("alert", lifeJson.alert(life.alert()))
-                .put("tracking", lifeJson.tracking(life.tracking()))
-                .put("because", lifeJson.because(life.because()))));
+                .put("alert", Redaction.alertOrReasons(life, lifeJson.alert(life.alert())))
+                .put("tracking", Redaction.tracking(life, lifeJson.tracking(life.tracking())))
+                .put("because", Redaction.alertOrReasons(life, lifeJson.because(life.because())))));
         return json;
     }
 

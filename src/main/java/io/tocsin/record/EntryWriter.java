@@ -43,7 +43,7 @@ final class EntryWriter {
             strings.write(out, put.cluster());
             out.writeVarint(put.batch().size());
             for (Telemetry one : put.batch()) {
-                telemetry.write(one, put.at());
+                telemetry.write(Redaction.telemetry(one), put.at());
             }
         } else if (entry instanceof RecordingEntry.Tick) {
             begin(TICK, entry);
@@ -56,7 +56,7 @@ final class EntryWriter {
         } else if (entry instanceof RecordingEntry.Command command) {
             begin(COMMAND, command);
             strings.write(out, command.cluster());
-            out.writeText(command.body());
+            out.writeText(Redaction.command(command.body()));
             strings.write(out, command.key() == null ? null : command.key().alertType());
             strings.write(out, command.key() == null ? null : command.key().subject());
         } else if (entry instanceof RecordingEntry.Reconfigured reconfigured) {
@@ -87,7 +87,7 @@ final class EntryWriter {
         out.writeText(settings.write(opened.detail().settings()));
         out.writeText(json.write(opened.detail()));
         out.writeVarint(opened.readings().size());
-        opened.readings().forEach(reading -> telemetry.write(reading, opened.at()));
+        opened.readings().forEach(reading -> telemetry.write(Redaction.telemetry(reading), opened.at()));
     }
 
     private void begin(int kind, RecordingEntry entry) {

@@ -7,6 +7,7 @@
  * <ul>
  *   <li>{@link Recorder} decides when a file begins, and {@link RecordingFolder} which files are deleted.
  *   <li>{@link FrameFormat} is the format of a file, and {@link EntryWriter} that of its entries.
+ *       {@link Redaction} leaves out the errors that may quote an address.
  *   <li>{@link ClusterScan} reads one cluster and finds the gaps. An {@link Excerpt} is a part of what it reads, and
  *       {@link KeptExcerpts} has those that outlast the recording.
  * </ul>

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
+import io.tocsin.fake.FakeSmtp;
+import io.tocsin.platform.clock.ManualClock;
+import io.tocsin.platform.clock.RunningClock;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingFileReader;
 import io.tocsin.record.RecordingFolder;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,8 +20,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.zip.InflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,6 +179,60 @@ class LookBackIT {
                     .anyMatch(entry -> entry instanceof RecordingEntry.Reconfigured change
                             && change.settings().recipients().takeovers().stream()
                                     .anyMatch(one -> one.person().equals("bob")));
+        }
+    }
+
+    @Test
+    void errorsThatQuoteAnAddressAreLeftOut() throws Exception {
+        Vertx vertx = Vertx.vertx();
+        FakeSmtp smtp = FakeSmtp.start(vertx).answer("RCPT", "550 5.1.1 <private@example.org>: no such mailbox");
+        EditedRules rules = EditedRules.only(
+                        folder.resolve("rules"),
+                        "threshold/component",
+                        "threshold/health_check",
+                        "routing/slack",
+                        "recovery/restart_component")
+                .withTimes("0s", "1h")
+                .edit("recovery/restart_component.drl", "after(\"30s\")", "after(\"0s\")");
+        String config = """
+                telemetry: {record: true}
+                receivers:
+                  slack: {type: mail, server: "127.0.0.1:%d", encryption: none, from: t@example.org, to: [private@example.org]}
+                recovery:
+                  restart-component: {command: [/bin/sh, -c, "echo private-key; exit 1"]}
+                """.formatted(smtp.port());
+        try (RunningClock time = new RunningClock();
+                LocalAppliance tocsin = new LocalAppliance(folder, rules.folder())
+                .config(config)
+                .withClock(time.clock())
+                .start()) {
+            tocsin.http().telemetry(SampleMessages.component("n1", "store", "unhealthy").put("ttl", "1h"));
+            String id = tocsin.http().alerts("&node=n1").get(0).getString("id");
+            await().untilAsserted(() -> assertThat(tocsin.http().get("/api/v1/alerts/" + id + "/why").body())
+                    .contains("private-key"));
+            tocsin.config(config.replace("to: [private@example.org]", "to: [private-typo]"));
+            assertThat(tocsin.run("reload").code()).isNotZero();
+            await().untilAsserted(() -> assertThat(tocsin.http().get("/api/v1/alerts").body())
+                    .contains("private@example.org", "private-typo"));
+
+            // the next file begins with the open alerts and the newest readings
+            Path recordings = tocsin.data().resolve("recordings");
+            int files = RecordingFolder.files(recordings).size();
+            ((ManualClock) time.clock()).advance(Duration.ofMinutes(15));
+            await().until(() -> RecordingFolder.files(recordings).size() > files);
+            await().untilAsserted(() -> assertThat(inflated(RecordingFolder.files(recordings).get(files)))
+                    .contains("receiver:slack", "/configuration", "\\\"outcome\\\":\\\"failed"));
+            tocsin.stop();
+
+            for (Path file : RecordingFolder.files(recordings)) {
+                assertThat(Pattern.compile(".{0,80}private.{0,20}").matcher(inflated(file)).results())
+                        .extracting(MatchResult::group)
+                        .isEmpty();
+            }
+            PackagedJar.Result replay = tocsin.run("replay", "--rules", rules.folder().toString(), "-o", "json", recordings.toString());
+            assertThat(replay.out()).containsPattern("the check receiver:slack of \\S+ fails: the reason is not recorded");
+        } finally {
+            vertx.close().await();
         }
     }
 
