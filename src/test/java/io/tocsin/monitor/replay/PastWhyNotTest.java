@@ -341,7 +341,7 @@ class PastWhyNotTest {
         assertThatThrownBy(() -> ask(question, settings(), rules, 0)).hasMessageContaining("had more than 0 series");
     }
 
-    /** All releases so far wrote version 1 of the format. The values are those of the release's own replay.json. */
+    /** The values are those of the release's own replay.json. */
     @Test
     void recordingOfAReleaseIsExplainedByTheRulesInForce() throws IOException {
         Path released = Path.of("src/test/resources/upgrade/0.1.0/data/recordings");
