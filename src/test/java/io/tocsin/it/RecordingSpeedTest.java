@@ -1,7 +1,6 @@
 package io.tocsin.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Head;
@@ -10,12 +9,15 @@ import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.lane.RecordedCluster;
+import io.tocsin.record.RecordingEntry;
+import io.tocsin.record.RecordingFileReader;
 import io.tocsin.record.RecordingFolder;
 import io.tocsin.record.RecordingSettings;
 import io.tocsin.store.Store;
 import io.tocsin.store.TestStores;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
@@ -28,13 +30,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * What recording costs the intake, and how long {@code why-not --at} takes for 30 servers, in CPU time. With
- * {@code -Dtocsin.figures=true} it has the size that the benchmarks name, and prints the figures.
+ * {@code -Dtocsin.figures=true} it has the size that docs/reference/recordings.md names, and prints the figures.
  */
 @Isolated
 class RecordingSpeedTest {
@@ -42,6 +45,8 @@ class RecordingSpeedTest {
     private static final Path RULES = PackagedJar.PROJECT.resolve("rules");
     private static final int SERVERS = 30;
     private static final int SERIES = FIGURES ? 100 : 5;
+    private static final int BATCH = FIGURES ? 500 : 5;
+    private static final Predicate<String> RECORDER = "recorder"::equals;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     @TempDir
@@ -62,14 +67,13 @@ class RecordingSpeedTest {
     }
 
     @Test
-    void everyReadingOfTheIntakeIsRecorded() {
+    void everyReadingOfTheIntakeIsRecorded() throws IOException {
         List<byte[]> bodies = new ArrayList<>();
-        for (int i = 0; i < 10 * SERVERS; i++) {
+        for (int i = 0; i < 4 * SERVERS; i++) {
             bodies.add(body("server-" + i % SERVERS));
         }
-        int warmUp = FIGURES ? 8 : 0;
-        int pairs = FIGURES ? 15 : 1;
-        int times = FIGURES ? 3 : 1;
+        int warmUp = FIGURES ? 5 : 0;
+        int pairs = FIGURES ? 9 : 1;
         try (LocalAppliance off = new LocalAppliance(folder.resolve("off"), RULES).start();
                 LocalAppliance on = new LocalAppliance(folder.resolve("on"), RULES)
                         .set("telemetry.record=true")
@@ -77,19 +81,22 @@ class RecordingSpeedTest {
             List<Double> ratios = new ArrayList<>();
             long[] sums = new long[3];
             for (int pair = -warmUp; pair < pairs; pair++) {
-                long recorder = cpuNanos("recorder"::equals);
-                long first = round(pair % 2 == 0 ? off : on, bodies, times);
-                long second = round(pair % 2 == 0 ? on : off, bodies, times);
+                boolean offFirst = pair % 2 == 0;
+                long recorderBefore = cpuNanos(RECORDER);
+                long first = round(offFirst ? off : on, bodies);
+                long second = round(offFirst ? on : off, bodies);
+                // the recorder lags behind, so its time counts for recording in whichever round it falls
+                long recorder = cpuNanos(RECORDER) - recorderBefore;
+                long without = offFirst ? first : second;
+                long with = (offFirst ? second : first) + recorder;
                 if (pair >= 0) {
-                    ratios.add(pair % 2 == 0 ? (double) second / first : (double) first / second);
-                    sums[0] += pair % 2 == 0 ? first : second;
-                    sums[1] += pair % 2 == 0 ? second : first;
-                    sums[2] += cpuNanos("recorder"::equals) - recorder;
+                    ratios.add((double) with / without);
+                    sums[0] += without;
+                    sums[1] += with;
+                    sums[2] += recorder;
                 }
             }
-            long readings = (long) bodies.size() * SERIES * times;
-            await().until(() -> on.http().metric("tocsin_recording_readings_total") == readings * (warmUp + pairs));
-            assertThat(on.http().metric("tocsin_recording_dropped_total")).isZero();
+            long readings = (long) bodies.size() * BATCH;
             if (FIGURES) {
                 ratios.sort(null);
                 System.out.printf(
@@ -100,12 +107,30 @@ class RecordingSpeedTest {
                         ratios.get(pairs / 2),
                         ratios.stream().map("%.2f"::formatted).toList());
             }
+            on.stop();
+            assertThat(recordedMetrics(on.data().resolve("recordings"))).isEqualTo(readings * (warmUp + pairs));
         }
+    }
+
+    /** Those that the test has sent; Tocsin also records the health of its collectors. */
+    private static long recordedMetrics(Path recordings) throws IOException {
+        long count = 0;
+        for (Path file : RecordingFolder.files(recordings)) {
+            try (RecordingFileReader reader = new RecordingFileReader(file)) {
+                for (List<RecordingEntry> some = reader.next(); some != null; some = reader.next()) {
+                    count += some.stream()
+                            .flatMap(entry -> entry instanceof RecordingEntry.Put put ? put.batch().stream() : Stream.empty())
+                            .filter(one -> one instanceof Metric metric && metric.name().startsWith("figure_"))
+                            .count();
+                }
+            }
+        }
+        return count;
     }
 
     private byte[] body(String node) {
         JsonArray batch = new JsonArray();
-        for (int i = 0; i < SERIES; i++) {
+        for (int i = 0; i < BATCH; i++) {
             batch.add(JsonObject.of("type", "metric", "node", node, "name", "figure_" + i)
                     .put("labels", JsonObject.of("job", "node", "team", "db"))
                     .put("value", random.nextInt(100_000) / 10.0));
@@ -113,18 +138,16 @@ class RecordingSpeedTest {
         return batch.encode().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static long round(LocalAppliance tocsin, List<byte[]> bodies, int times) {
-        Predicate<String> ofTheAppliance = name -> !name.startsWith("HttpClient") && !name.startsWith("awaitility");
-        long before = cpuNanos(ofTheAppliance);
-        for (int i = 0; i < times; i++) {
-            for (byte[] body : bodies) {
-                assertThat(tocsin.http()
-                                .post("/api/v1/telemetry", "application/json", body)
-                                .status())
-                        .isEqualTo(202);
-            }
+    /** The CPU time that some requests take, without that of the client and of the recorder. */
+    private static long round(LocalAppliance tocsin, List<byte[]> bodies) {
+        Predicate<String> counted =
+                RECORDER.negate().and(name -> !name.startsWith("HttpClient") && !name.startsWith("awaitility"));
+        long before = cpuNanos(counted);
+        for (byte[] body : bodies) {
+            assertThat(tocsin.http().post("/api/v1/telemetry", "application/json", body).status())
+                    .isEqualTo(202);
         }
-        return cpuNanos(ofTheAppliance) - before;
+        return cpuNanos(counted) - before;
     }
 
     /** The time that is asked for is the worst: almost two minutes into a file, so that the one before is replayed too. */
