@@ -86,6 +86,7 @@ function user() {
 
 async function endSession() {
   failedLogOut = null;
+  menuOpen = false;
   try {
     await logOut();
   } catch (error) {

@@ -203,34 +203,43 @@ class LookBackIT {
                 """.formatted(smtp.port());
         try (RunningClock time = new RunningClock();
                 LocalAppliance tocsin = new LocalAppliance(folder, rules.folder())
-                .config(config)
-                .withClock(time.clock())
-                .start()) {
-            tocsin.http().telemetry(SampleMessages.component("n1", "store", "unhealthy").put("ttl", "1h"));
+                        .config(config)
+                        .withClock(time.clock())
+                        .start()) {
+            tocsin.http()
+                    .telemetry(
+                            SampleMessages.component("n1", "store", "unhealthy").put("ttl", "1h"));
             String id = tocsin.http().alerts("&node=n1").get(0).getString("id");
-            await().untilAsserted(() -> assertThat(tocsin.http().get("/api/v1/alerts/" + id + "/why").body())
+            await().untilAsserted(() -> assertThat(
+                            tocsin.http().get("/api/v1/alerts/" + id + "/why").body())
                     .contains("private-key"));
             tocsin.config(config.replace("to: [private@example.org]", "to: [private-typo]"));
             assertThat(tocsin.run("reload").code()).isNotZero();
-            await().untilAsserted(() -> assertThat(tocsin.http().get("/api/v1/alerts").body())
-                    .contains("private@example.org", "private-typo"));
+            await().untilAsserted(
+                            () -> assertThat(tocsin.http().get("/api/v1/alerts").body())
+                                    .contains("private@example.org", "private-typo"));
 
             // the next file begins with the open alerts and the newest readings
             Path recordings = tocsin.data().resolve("recordings");
             int files = RecordingFolder.files(recordings).size();
             ((ManualClock) time.clock()).advance(Duration.ofMinutes(15));
             await().until(() -> RecordingFolder.files(recordings).size() > files);
-            await().untilAsserted(() -> assertThat(inflated(RecordingFolder.files(recordings).get(files)))
+            await().untilAsserted(() -> assertThat(
+                            inflated(RecordingFolder.files(recordings).get(files)))
                     .contains("receiver:slack", "/configuration", "\\\"outcome\\\":\\\"failed"));
             tocsin.stop();
 
             for (Path file : RecordingFolder.files(recordings)) {
-                assertThat(Pattern.compile(".{0,80}private.{0,20}").matcher(inflated(file)).results())
+                assertThat(Pattern.compile(".{0,80}private.{0,20}")
+                                .matcher(inflated(file))
+                                .results())
                         .extracting(MatchResult::group)
                         .isEmpty();
             }
-            PackagedJar.Result replay = tocsin.run("replay", "--rules", rules.folder().toString(), "-o", "json", recordings.toString());
-            assertThat(replay.out()).containsPattern("the check receiver:slack of \\S+ fails: the reason is not recorded");
+            PackagedJar.Result replay =
+                    tocsin.run("replay", "--rules", rules.folder().toString(), "-o", "json", recordings.toString());
+            assertThat(replay.out())
+                    .containsPattern("the check receiver:slack of \\S+ fails: the reason is not recorded");
         } finally {
             vertx.close().await();
         }

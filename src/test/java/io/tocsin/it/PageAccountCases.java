@@ -196,7 +196,7 @@ class PageAccountCases {
                     .pollInSameThread()
                     .until(() -> phone.notifications().isEmpty());
 
-            page.getByText("Log out").click();
+            logOutOnAPhone(page);
             logIn(page, "ann");
             Awaitility.await()
                     .pollInSameThread()
@@ -227,7 +227,7 @@ class PageAccountCases {
                     .containsText(Pattern.compile("refuses messages since .*: HTTP 403"));
             assertThat(Browser.barriers(page)).isEmpty();
 
-            page.getByText("Log out").click();
+            logOutOnAPhone(page);
             assertThat(page.locator(".device")).hasCount(0);
             phone.changeSubscription();
             testPushOfEve("ok");
@@ -237,6 +237,7 @@ class PageAccountCases {
             phone.changeSubscription();
             phone.answersFail(false);
             logIn(page, "eve");
+            assertThat(page.locator(".menu-button")).hasAttribute("aria-expanded", "false");
             awaitDeviceOfEve("untested");
             testPushOfEve("ok");
             assertThat(phone.device().received()).hasSize(1);
@@ -244,6 +245,11 @@ class PageAccountCases {
             assertThat(page.getByRole(AriaRole.SWITCH)).isChecked();
             assertThat(tocsin.output()).doesNotContain("SECRETMARK");
         }
+    }
+
+    private static void logOutOnAPhone(Page page) {
+        page.locator(".menu-button").click();
+        page.getByText("Log out").click();
     }
 
     private static void testPushOfEve(String state) {

@@ -119,8 +119,10 @@ class RecordingSpeedTest {
             try (RecordingFileReader reader = new RecordingFileReader(file)) {
                 for (List<RecordingEntry> some = reader.next(); some != null; some = reader.next()) {
                     count += some.stream()
-                            .flatMap(entry -> entry instanceof RecordingEntry.Put put ? put.batch().stream() : Stream.empty())
-                            .filter(one -> one instanceof Metric metric && metric.name().startsWith("figure_"))
+                            .flatMap(entry ->
+                                    entry instanceof RecordingEntry.Put put ? put.batch().stream() : Stream.empty())
+                            .filter(one -> one instanceof Metric metric
+                                    && metric.name().startsWith("figure_"))
                             .count();
                 }
             }
@@ -144,7 +146,9 @@ class RecordingSpeedTest {
                 RECORDER.negate().and(name -> !name.startsWith("HttpClient") && !name.startsWith("awaitility"));
         long before = cpuNanos(counted);
         for (byte[] body : bodies) {
-            assertThat(tocsin.http().post("/api/v1/telemetry", "application/json", body).status())
+            assertThat(tocsin.http()
+                            .post("/api/v1/telemetry", "application/json", body)
+                            .status())
                     .isEqualTo(202);
         }
         return cpuNanos(counted) - before;

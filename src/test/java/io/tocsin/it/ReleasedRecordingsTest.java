@@ -53,14 +53,15 @@ class ReleasedRecordingsTest {
         assertThat(alerts(now)).hasSize(3).isEqualTo(alerts(then));
 
         Instant end = Instant.parse(then.getJsonObject("past").getString("end"));
-        Clock anHourLater = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), end).plusHours(1));
+        Clock anHourLater = Clock.offset(
+                Clock.systemUTC(), Duration.between(Instant.now(), end).plusHours(1));
         try (LocalAppliance tocsin = new LocalAppliance(folder, rules).withClock(anHourLater)) {
             for (Path file : RecordingFolder.files(released.resolve("recordings"))) {
                 copy(file, tocsin.data().resolve("recordings").resolve(file.getFileName()));
             }
             String at = end.minusSeconds(1).toString();
-            PackagedJar.Result answer =
-                    tocsin.start().run("why-not", "memory is above", "--cluster", "main", "--node", "web-1", "--at", at);
+            PackagedJar.Result answer = tocsin.start()
+                    .run("why-not", "memory is above", "--cluster", "main", "--node", "web-1", "--at", at);
 
             assertThat(answer.all()).contains("is 40, 45 short", "an earlier version wrote this recording");
             assertThat(tocsin.run("status").out()).containsPattern("recording +off.*reaches back");
@@ -75,7 +76,8 @@ class ReleasedRecordingsTest {
                     JsonObject life = alert.getJsonObject("rules");
                     List<Object> notifications = life.getJsonArray("notifications").stream()
                             .map(JsonObject.class::cast)
-                            .<Object>map(one -> List.of(one.getString("receiver"), one.getString("change"), one.getString("created_at")))
+                            .<Object>map(one -> List.of(
+                                    one.getString("receiver"), one.getString("change"), one.getString("created_at")))
                             .toList();
                     return String.join(
                             " ",
