@@ -104,7 +104,7 @@ configuration:
      oncall.shift_notices"}
 
   http:
-    about: The API and the page.
+    about: The API and the web UI.
     keys:
       host: {default: 127.0.0.1, about: address to bind}
       port: {type: number, default: 8626, min: 0, max: 65535, about: 0 for any free port}
@@ -121,7 +121,7 @@ configuration:
          networks: limits and the audit log use the client's address in their X-Forwarded-For, and the session
          cookie is Secure if they say that the client uses HTTPS"}
       answer_links:
-        {type: duration, default: 24h, min: 0s, max: 30d, about: "how long the link in a notification answers it without a
+        {type: duration, default: 24h, min: 0s, max: 30d, about: "how long people can respond by the link in a notification without a
          log-in, 0s for no such link"}
       tls:
         about: with cert and key the API uses https; changed files are reloaded
@@ -150,7 +150,7 @@ configuration:
             {example: tocsin, required: write the id that the provider has for Tocsin,
              about: how the provider knows Tocsin}
           client_secret: {secret: true, otherwise: "none, a public client", about: Tocsin's password there}
-          label: {example: Example, otherwise: the issuer's host, about: 'the page shows "Log in with …"'}
+          label: {example: Example, otherwise: the issuer's host, about: 'the log-in page shows "Log in with …"'}
           redirect:
             {example: "https://tocsin.example.org/login/oidc/callback", otherwise: the address that the browser uses,
              about: where the provider sends the browser back}
@@ -172,7 +172,7 @@ configuration:
     keys:
       path: {type: path, default: rules, about: "folder, also --rules DIR"}
       stale_after:
-        {type: duration, default: 24h, min: 1m, skippable: true, about: a source that is silent for this long is removed and
+        {type: duration, default: 24h, min: 1m, skippable: true, about: a source without data for this long is removed and
          its alerts resolve}
       watch:
         {type: flag, default: true, skippable: true, about: "reload saved rules and configuration; false: on SIGHUP and ./tocsin reload only"}
@@ -230,7 +230,7 @@ configuration:
       members:
         {type: host_port, list: true, distinct: true, default: ["127.0.0.1:5701"],
          invalid: "{value} is not a host and port; write host:port, port 1 to 65535",
-         about: "host:port of all members, the same list on each. Without an answer this member starts alone. Two or more are
+         about: "host:port of all members, the same list on each. If none responds, this member starts alone. Two or more are
          also the expected nodes of the monitored cluster tocsin"}
       kubernetes:
         about: instead of members; set host to the pod's own address (status.podIP)
@@ -302,7 +302,7 @@ configuration:
             {list: true, example: [kind=pod], pattern: '[^=]+=[\s\S]*', about: labels that a reading of the node must have,
              invalid: '"{value}" is not a label; allowed: name=value, such as kind=pod'}
           after:
-            {type: duration, default: 0s, min: 0s, about: "how long it must be silent to count as gone; 0s: it never counts as down"}
+            {type: duration, default: 0s, min: 0s, about: "how long its data must be missing to count as gone; 0s: it never counts as down"}
 
   collect:
     about: Sources of telemetry. The files in the folder exporters/ beside this file map the metrics of known exporters.
@@ -403,7 +403,7 @@ configuration:
             {one_of: [PrometheusText0.0.4, PrometheusText1.0.0, OpenMetricsText0.0.1, OpenMetricsText1.0.0],
              example: PrometheusText0.0.4, field: fallbackProtocol,
              invalid: '"{value}" is not a format that Tocsin reads; allowed: {allowed}',
-             about: the format of an answer with a wrong Content-Type}
+             about: the format of a response with a wrong Content-Type}
           drop: {list: true, example: [go_*], about: names of metrics that are not wanted}
           body_size_limit: {type: number, default: 16777216, min: 1024, max: 268435456, field: body, about: bytes}
           sample_limit: {type: number, default: 50000, min: 1, max: 1000000, about: samples of a target}
@@ -429,7 +429,7 @@ configuration:
           labels:
             {type: map, example: {team: shop}, pattern: '[a-zA-Z_]\w*', about: of all results and of its own alerts,
              invalid: "is not a label name; allowed: letters, digits and _"}
-          result_limit: {type: number, default: 1000, min: 1, max: 10000, about: results of an answer}
+          result_limit: {type: number, default: 1000, min: 1, max: 10000, about: results of a response}
           body_size_limit: {type: number, default: 4194304, min: 1024, max: 67108864, about: bytes}
 
   receivers:
@@ -445,7 +445,7 @@ configuration:
       like: {example: mail, about: "takes the keys that are not set here from this receiver, except routed_like"}
 
   oncall:
-    about: Who is on call when; see docs/alerts.md. Rules name rotas and people as they name receivers; the shipped ones escalate
+    about: Who is on call when; see docs/alerts.md. Rules name rotas and people as they name receivers; the default ones escalate
       to oncall and manager.
     skippable: true
     reload: true
@@ -456,7 +456,7 @@ configuration:
          way has \"if SEVERITY\""}
       quiet_hours:
         {initial: "22:00-07:00", example: "22:00-07:00", otherwise: none, about: "warnings wait then, by the clock of each person;
-         not those about silent monitoring, or without a known severity"}
+         not those about monitoring that has stopped, or without a known severity"}
       shift_notices: {type: flag, default: false, initial: true, about: whether people are told of their shifts and of changes to them}
       country_codes:
         {list: true, example: ["+43", "+49"], otherwise: all, about: with which the numbers that people enter themselves may begin}

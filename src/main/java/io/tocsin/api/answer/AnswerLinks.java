@@ -25,7 +25,7 @@ public final class AnswerLinks {
     /** The id of the alert in a test message begins with this. */
     private static final String TEST = "test-";
 
-    @Limit("characters of the token in a link to answer a notification")
+    @Limit("characters of the token in a link to respond to a notification")
     private static final int MAX_LENGTH = 512;
 
     /** 128 bits, so that the link stays short. */

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
  * then put in force on all members, then answered. Also serves the ports about the ways of people.
  */
 final class OnCallVerticle extends VerticleBase implements OnCallRequests {
-    @Limit("takeovers that have not ended")
+    @Limit("overrides that have not ended")
     private static final int MAX_TAKEOVERS = 1000;
 
     /** How far a change of the person is looked for. */

@@ -22,7 +22,7 @@ import java.util.UUID;
 record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients recipients, TimeParser times) {
     private static final int MAX_NAME = 256;
 
-    @Limit("days of a takeover")
+    @Limit("days of an override")
     private static final int LONGEST_DAYS = 366;
 
     /** The rota that the shipped rules name. */

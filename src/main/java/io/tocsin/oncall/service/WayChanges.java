@@ -43,7 +43,7 @@ final class WayChanges implements WayRequests {
     @Limit("codes that are sent to confirm the phone number of a person, in 24 hours")
     private static final int MAX_CODES = 10;
 
-    @Limit("tests of the ways of a person, in an hour")
+    @Limit("tests of a person's contact methods, in an hour")
     private static final int MAX_TESTS = 6;
 
     /** A test whose results are missing for longer, perhaps as its member has stopped, does not prevent the next one. */

@@ -35,7 +35,7 @@ public final class MetricCatalogue {
             tocsin_members_ignored_total | Invalid announcements of members that were ignored | reason=clock,unreadable
             tocsin_members_reports_dropped_total | Reports of members' health that did not become readings | reason=no_handlers,recipient_failure,timeout
             tocsin_publish_dropped_total | Messages for event bus subscribers that were not published | reason=more than 10000 waited
-            tocsin_queries_total | Runs of queries; refused: the server refuses the expression, or Tocsin the answer | outcome=ok,refused,unanswered
+            tocsin_queries_total | Runs of queries; refused: the server refuses the expression, or Tocsin the response | outcome=ok,refused,unanswered
             tocsin_query_results_rejected_total | Results of queries that became no reading | reason=duplicate,invalid,not_finite
             tocsin_receiver_health_dropped_total | Reports of a receiver's health that did not become readings | reason=no_handlers,recipient_failure,timeout
             tocsin_recording_alerts_not_kept_total | Alerts that paged and whose readings are not kept as long as they are | reason=no room beside newer ones,the disk failed
@@ -61,7 +61,7 @@ public final class MetricCatalogue {
             tocsin_stream_dropped | Readings not sent on streams, by reason | reason=more came within a second than are told
             tocsin_stream_refused | Streams refused, by reason | reason=too many,too many of one client
             tocsin_tls_refused_total | Changed certificates with mistakes; the previous one stays in use |
-            tocsin_watch_claims_failed_total | Failed attempts to take over a cluster; they are repeated |
+            tocsin_watch_claims_failed_total | Failed attempts to become the owner of a cluster; they are repeated |
             tocsin_watch_failures_total | Failed evaluation steps; the cluster restarts from the store |
             tocsin_watchdog_total | Heartbeats of the watchdog; stuck: a reading did not pass through Tocsin; elsewhere: another member sends | outcome=elsewhere,failed,sent,stuck
             tocsin_why_not_refused_total | Refused why-not requests | reason=too many wait

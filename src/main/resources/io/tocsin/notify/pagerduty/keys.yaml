@@ -10,7 +10,7 @@ kinds:
         {secret: true, pattern: '[\s\S]{32}', required: write the integration's key, about: "the integration's key, 32 characters",
          invalid: "has {length} characters; allowed: exactly 32"}
       url: {type: receiver_url, default: "https://events.pagerduty.com/v2/enqueue", about: takes the events}
-      webhook_secret: {secret: true, about: "with it, answers in PagerDuty count here"}
+      webhook_secret: {secret: true, about: "with it, responses in PagerDuty count here"}
       api_key: {secret: true, about: "a read-only REST key, to find the alerts of any incident"}
       api: {type: receiver_url, default: "https://api.pagerduty.com", about: "the REST API; by default that of the EU if url is"}
       accounts:

@@ -17,7 +17,7 @@ kinds:
          invalid: "is not a channel; write \"#name\", or the id that Slack shows in the details of the channel, such as C0123456789"}
       api: {type: receiver_url, default: "https://slack.com/api", about: "with token: Slack's Web API"}
       app_token:
-        {secret: true, example: xapp-…, pattern: 'xapp-[\s\S]*', about: "with token: buttons to answer, by Socket Mode",
+        {secret: true, example: xapp-…, pattern: 'xapp-[\s\S]*', about: "with token: buttons to respond, by Socket Mode",
          invalid: "is not an app-level token; those begin with xapp-, bot tokens with xoxb-"}
       signing_secret: {secret: true, about: "the same, if Slack reaches POST /api/v1/slack/actions"}
       accounts:

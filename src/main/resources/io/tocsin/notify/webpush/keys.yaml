@@ -8,7 +8,7 @@ keys:
     keys:
       enabled: {type: flag, default: true, about: whether people can switch them on and get them}
       contact:
-        {example: "mailto:ops@example.org", otherwise: the https address of the page, pattern: 'mailto:[^\s@]+@\S+|https://\S+',
+        {example: "mailto:ops@example.org", otherwise: the https address of the web UI, pattern: 'mailto:[^\s@]+@\S+|https://\S+',
          invalid: "{value} is not a contact; write mailto:ops@example.org or https://example.org",
          about: at which the operators of push services reach you}
       services:
