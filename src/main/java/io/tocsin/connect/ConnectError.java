@@ -3,16 +3,26 @@ package io.tocsin.connect;
 import io.tocsin.model.Connection;
 import io.tocsin.model.Text;
 import io.vertx.core.http.HttpClosedException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /** Describes connection errors in words that do not depend on the run. */
 public final class ConnectError {
+    /** By the words of the operating system, which Java and Netty pass on in exceptions of various classes. */
+    private static final Map<String, String> OF_THE_SYSTEM = Map.of(
+            "No route to host", "there is no route to the host",
+            "Host is unreachable", "there is no route to the host",
+            "Network is unreachable", "the network is unreachable",
+            "Connection reset", "the connection was reset",
+            "Broken pipe", "the connection was closed before a response");
+
     private ConnectError() {}
 
     /** Whether the time limit was exceeded, whichever layer noticed it. */
@@ -59,6 +69,13 @@ public final class ConnectError {
         }
         if (cause instanceof NoRouteToHostException) {
             return "there is no route to the host";
+        }
+        if (cause instanceof IOException && !(cause instanceof SSLException)) {
+            for (Map.Entry<String, String> known : OF_THE_SYSTEM.entrySet()) {
+                if (message.contains(known.getKey())) {
+                    return known.getValue();
+                }
+            }
         }
         return TlsError.words(cause).orElseGet(() -> cause.getClass().getSimpleName() + ": " + Text.cut(message, 200));
     }

@@ -3,6 +3,7 @@ package io.tocsin.model;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,25 @@ import java.util.regex.Pattern;
 public final class Headline {
     /** The most characters of what the alert says. */
     private static final int MOST = 150;
+
+    /** A line of more characters is split, as a locked phone shows little more of a title. */
+    private static final int TITLE = 60;
+
+    /** The beginning of a message, of two words at least: up to the colon before its reason, or up to a question. */
+    private static final Pattern CLAUSE = Pattern.compile("(\\S++ \\S.*?)(: |, (?=does |is ))");
+
+    /** The verbs of the shipped rules besides is and are. */
+    private static final Map<String, String> PAST = Map.of(
+            " may be down", " may have been down",
+            " cannot ", " could not ",
+            " has not ", " had not ",
+            " has never ", " had never ",
+            " answers, ", " answered, ",
+            " fails", " failed",
+            " times out", " timed out");
+
+    private static final Pattern VERB =
+            Pattern.compile(" may be down| cannot | has not | has never | answers, | fails(?=:|$)| times out$");
 
     /** The most characters of a summary; the name of the alert stands for a longer one. */
     private static final int LONGEST_SUMMARY = 100;
@@ -26,31 +46,132 @@ public final class Headline {
 
     private Headline() {}
 
+    /**
+     * What an alert says, for a message that has a title and a text.
+     *
+     * @param title what is wrong, and where: {@code web-1.example.org is down}
+     * @param rest what it says beyond that, such as {@code port 9100 cannot be reached}; empty if the title has it all. Not cleaned
+     * @param line the title with as much of the rest as one line holds, for a medium without a text, such as an SMS
+     */
+    public record Parts(String title, String rest, String line) {}
+
     /** What is wrong, and where. */
     public static String of(Alert alert) {
-        return of(alert, alert.message());
+        return parts(alert).line();
     }
 
     /** The same as long as the alert lives, with the figures of the moment when it fired. */
     public static String lasting(Alert alert) {
-        return of(alert, alert.firedMessage() == null ? alert.message() : alert.firedMessage());
+        return lastingParts(alert).line();
     }
 
     /** What was wrong, and where: {@code n1: db was unhealthy}. */
     public static String past(Alert alert) {
-        return of(alert).replaceFirst(" is ", " was ").replaceFirst(" are ", " were ");
+        return pastParts(alert).line();
     }
 
-    private static String of(Alert alert, String message) {
+    /** {@link #of} in parts. */
+    public static Parts parts(Alert alert) {
+        return parts(alert, alert.message());
+    }
+
+    /** {@link #lasting} in parts. */
+    public static Parts lastingParts(Alert alert) {
+        return parts(alert, alert.firedMessage() == null ? alert.message() : alert.firedMessage());
+    }
+
+    /** {@link #past} in parts. What people have written as the description of an alert stays as it is. */
+    public static Parts pastParts(Alert alert) {
+        Parts now = parts(alert);
+        if (isNamed(alert)) {
+            return new Parts(was(now.title), now.rest, was(now.line));
+        }
+        // a question is advice on what to look at, which nobody needs any more
+        boolean asks = now.rest.endsWith("?") && !now.line.startsWith(now.title + ": ");
+        return asks
+                ? new Parts(inThePast(now.title), "", inThePast(now.title))
+                : new Parts(inThePast(now.title), inThePast(now.rest), inThePast(now.line));
+    }
+
+    private static String was(String text) {
+        return text.replaceFirst(" is ", " was ").replaceFirst(" are ", " were ");
+    }
+
+    private static String inThePast(String text) {
+        return VERB.matcher(was(text)).replaceAll(verb -> PAST.get(verb.group()));
+    }
+
+    private static Parts parts(Alert alert, String message) {
         if (isNamed(alert) || message.isBlank()) {
             String what = summary(message).orElse(alert.alertType());
             String where = LabelledPlace.of(alert, what);
-            return where.isEmpty() ? what : what + ": " + where;
+            String title = where.isEmpty() ? what : what + ": " + where;
+            return new Parts(title, message.equals(alert.alertType()) ? "" : description(message.strip()), title);
         }
+        String text = portsWithoutHost(ofMonitoringSystem(alert, message).orElse(message), alert.node());
+        Matcher split = CLAUSE.matcher(text).region(0, Math.min(text.length(), MOST));
+        boolean fits = placed(alert, text).length() <= TITLE && !text.contains("://");
+        if (fits || !split.lookingAt() || split.group(2).startsWith(",") && !text.endsWith("?")) {
+            String line = placed(alert, text);
+            return new Parts(line, text.length() <= MOST ? "" : text.strip(), line);
+        }
+        String title = placed(alert, split.group(1));
+        String rest = text.substring(split.end()).strip();
+        String end = Text.cut(Text.clean(withoutOwnAddress(rest, alert.node())), Math.max(2, MOST - split.end()));
+        return new Parts(title, rest, end.isEmpty() ? title : title + split.group(2) + end);
+    }
+
+    /** The text in one line, behind the place of the alert unless it names that itself. */
+    private static String placed(Alert alert, String message) {
         String place = place(alert);
         String text = Text.cut(Text.clean(message), MOST);
         String name = alert.node() == null ? place : alert.node();
         return place.isEmpty() || mentions(text, name) ? text : place + ": " + text;
+    }
+
+    /**
+     * What the silence of a system that sends alerts means, which its address does not tell. The rule words it as that of any node,
+     * and scenarios compare those words; other words, of a rule that was edited, stay.
+     */
+    private static Optional<String> ofMonitoringSystem(Alert alert, String message) {
+        String silent = alert.node() + " has not reported since ";
+        return Boolean.TRUE.equals(alert.symptom().context().get(UnknownImpact.MONITORING_SYSTEM))
+                        && message.startsWith(silent)
+                ? Optional.of("monitoring system " + alert.node() + " is silent: its alerts are missing since "
+                        + message.substring(silent.length()) + ", and Prometheus may be down")
+                : Optional.empty();
+    }
+
+    /** {@code n1 is down: n1:9100 cannot be reached} becomes {@code n1 is down: port 9100 cannot be reached}. */
+    private static String portsWithoutHost(String text, String node) {
+        if (node == null || !text.startsWith(node + " ")) {
+            return text;
+        }
+        return text.replaceAll(" " + Pattern.quote(node) + ":(\\d{1,5})(?![\\w/])", " port $1");
+    }
+
+    /** Of a URL of the node itself, only the path. */
+    private static String withoutOwnAddress(String text, String node) {
+        if (node == null || !text.contains("://")) {
+            return text;
+        }
+        String address = "https?://" + Pattern.quote(node) + "(?::\\d{1,5})?";
+        return text.replaceAll(address + "/?:?(?: |$)", "").replaceAll(address + "(?=/)", "");
+    }
+
+    /** What a message says behind its {@link #summary}; all of it if it has none. */
+    private static String description(String message) {
+        if (summary(message).isEmpty()) {
+            return message;
+        }
+        String text = Text.clean(Text.cut(message, 3 * LONGEST_SUMMARY));
+        Matcher first = SUMMARY.matcher(text);
+        String summary = first.lookingAt() ? first.group() : text;
+        return message.startsWith(summary)
+                ? message.substring(summary.length())
+                        .replaceFirst("^[.!]?:?", "")
+                        .strip()
+                : message;
     }
 
     /** The first sentence of a message; empty if there is none that is short enough. */

@@ -1,7 +1,9 @@
 package io.tocsin.model;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,6 +60,9 @@ final class LabelledPlace {
             "alertgroup",
             "grafana_folder");
 
+    /** Labels that say where a node stands. They are no news about a node, unless the alert is about such a place. */
+    private static final Set<String> LOCATIONS = Set.of("switch", "rack", "zone", "datacenter");
+
     /** Of more labels that are not known, none can be told to be the one that matters. */
     private static final int MOST_UNKNOWN = 2;
 
@@ -111,6 +116,15 @@ final class LabelledPlace {
         return String.join(" ", words).strip();
     }
 
+    /** The one label that says best what an alert is about, apart from its node; empty if there is no such label. */
+    static Optional<String> thing(Map<String, String> labels) {
+        return labels.size() == 1 && Collections.disjoint(labels.keySet(), COMMON)
+                ? labels.values().stream().findFirst()
+                : Stream.concat(values(OBJECTS, labels), values(PARTS, labels))
+                        .filter(value -> !EXPORTER.matcher(value).find())
+                        .findFirst();
+    }
+
     /** An exporter can crash as any other pod; kube-state-metrics then names it with its {@code uid}. */
     private static boolean isAboutPod(Alert alert) {
         return alert.labels().containsKey("uid");
@@ -137,8 +151,15 @@ final class LabelledPlace {
                 .toList();
         return others.stream()
                 .filter(label -> others.size() <= MOST_UNKNOWN && !Headline.mentions(said, label.getValue()))
+                .filter(label -> !isOnlyALocation(label.getKey(), alert, said))
                 .map(label -> shown(label.getKey() + " " + label.getValue()))
                 .toList();
+    }
+
+    private static boolean isOnlyALocation(String label, Alert alert, String said) {
+        return LOCATIONS.contains(label)
+                && alert.node() != null
+                && !(alert.alertType() + " " + said).toLowerCase(Locale.ROOT).contains(label);
     }
 
     private static String shown(String value) {

@@ -6,6 +6,7 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
+import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
 import io.tocsin.store.outbox.DeliveryPlan;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
 final class DeliveryAttempts {
     /** Notifications are sent as a digest if one would otherwise wait behind another that is this much younger. */
     private static final Duration MAX_OVERTAKEN_BY = Duration.ofSeconds(30);
+
+    /** The changes of one command for several alerts are committed one after the other, within this time. */
+    private static final Duration ONE_COMMAND = Duration.ofSeconds(2);
 
     /** Notifications that were refused twice are split into about this many messages. */
     private static final int PARTS = 16;
@@ -125,6 +129,31 @@ final class DeliveryAttempts {
         return callsAboutContact
                 ? Optional.of(new DeliveryResult.Skip("nobody is called about a contact method that fails"))
                 : receiver.skips(one);
+    }
+
+    /**
+     * Until when the notifications that are due wait for further answers; see {@link Receiver#gathersAnswers}. Empty if they are to be
+     * sent now: the oldest has waited long enough, or one of them is no answer.
+     */
+    Optional<Instant> gatherUntil(List<Notification> due, Instant at) {
+        if (!receiver.gathersAnswers()) {
+            return Optional.empty();
+        }
+        List<Notification> needed =
+                due.stream().filter(one -> skips(one).isEmpty()).toList();
+        return needed.stream().allMatch(one -> isAnswer(one) && !one.createdAt().isAfter(at))
+                ? needed.stream()
+                        .map(one -> one.createdAt().plus(ONE_COMMAND))
+                        .min(Instant::compareTo)
+                        .filter(at::isBefore)
+                : Optional.empty();
+    }
+
+    private static boolean isAnswer(Notification one) {
+        Resolution end = one.alert().resolution();
+        return !one.first()
+                && (one.change() == ChangeKind.ACKNOWLEDGED
+                        || one.change() == ChangeKind.RESOLVED && end != null && end.by() != null);
     }
 
     /**

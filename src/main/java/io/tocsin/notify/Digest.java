@@ -21,6 +21,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -38,6 +39,12 @@ public record Digest(List<Notification> notifications, Instant at) {
 
     private static final int HEADLINE = 200;
     private static final int SHORTEST_SUMMARY = 20;
+    private static final int NAMED_BRIEFLY = 3;
+    private static final int BRIEF = 80;
+
+    /** The changes whose word can follow "3 warnings". */
+    private static final Set<ChangeKind> PARTICIPLES =
+            Set.of(ChangeKind.FIRED, ChangeKind.ESCALATED, ChangeKind.ACKNOWLEDGED, ChangeKind.RESOLVED);
 
     private static final Comparator<Alert> MOST_IMPORTANT_FIRST = Comparator.comparing(
                     (Alert alert) -> alert.state() == AlertState.RESOLVED)
@@ -61,13 +68,70 @@ public record Digest(List<Notification> notifications, Instant at) {
         return UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /** The title of the message: {@code 3 alerts, first n1: db is unhealthy}. */
+    /** The title of the message: {@code 3 alerts, first n1: db is unhealthy}, or {@code 3 alerts resolved}. */
     public String title(ZoneId zone) {
-        Notification first = notifications.get(0);
+        Alert first = notifications.get(0).alert();
         String all = number(notifications.size()) + " alerts";
-        return first.alert().open()
-                ? all + ", first " + NotificationText.headline(first.alert(), zone)
-                : all + " resolved";
+        if (!first.open()) {
+            return all + " resolved";
+        }
+        return isOneAnswer()
+                ? all + " acknowledged" + byWhom()
+                : all + ", first " + NotificationText.brief(first, zone);
+    }
+
+    /** {@code " by ann"}; empty unless one person has acknowledged all. */
+    private String byWhom() {
+        List<String> people = notifications.stream()
+                .map(one -> one.alert().ack() == null
+                        ? ""
+                        : " by " + one.alert().ack().by())
+                .distinct()
+                .toList();
+        return people.size() == 1 ? people.get(0) : "";
+    }
+
+    private boolean areAll(ChangeKind change) {
+        return notifications.stream().allMatch(one -> one.change() == change);
+    }
+
+    /** Whether all alerts have fired, with the same severity. */
+    public boolean isOneBeginning() {
+        return areAll(ChangeKind.FIRED)
+                && notifications.stream()
+                                .map(one -> one.alert().severity())
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    /** Whether all are acknowledgements, or all are ends. The {@link #title} then only counts them, and names none. */
+    public boolean isOneAnswer() {
+        return notifications.get(0).alert().open() ? areAll(ChangeKind.ACKNOWLEDGED) : areAll(ChangeKind.RESOLVED);
+    }
+
+    /** The {@link #counts} for a message that has the {@link #title}; none if they would repeat it. */
+    public List<String> countsBelowTitle() {
+        return isOneAnswer() ? List.of() : counts();
+    }
+
+    /** The most important alerts in one line, {@code n1: db is unhealthy; n2 is down; n3 is down; and 4 more}. */
+    public String briefly(ZoneId zone) {
+        // alerts that would read the same are counted
+        List<String> named = notifications.stream()
+                .limit(NAMED)
+                .map(one -> Text.cut(NotificationText.brief(one.alert(), zone), BRIEF))
+                .distinct()
+                .limit(NAMED_BRIEFLY)
+                .toList();
+        int more = notifications.size() - named.size();
+        return String.join("; ", named) + (more == 0 ? "" : "; and " + number(more) + " more");
+    }
+
+    /** {@code 1 warning}, {@code 4,968 critical alerts}. */
+    public static String counted(int count, Severity severity) {
+        return number(count) + " " + (severity == Severity.WARNING ? "warning" : severity.wire() + " alert")
+                + (count == 1 ? "" : "s");
     }
 
     /**
@@ -108,7 +172,7 @@ public record Digest(List<Notification> notifications, Instant at) {
         for (Notification one : named) {
             Alert alert = one.alert();
             String headline = headlines.get(alert);
-            String title = NotificationText.title(one, zone);
+            String title = NotificationText.oneLine(one, zone);
             int change = Math.max(0, title.length() - headline.length());
             lines.add(new Line(
                     one,
@@ -127,7 +191,7 @@ public record Digest(List<Notification> notifications, Instant at) {
                 : " (" + Text.clean(Text.cut(alert.message().strip(), room)) + ")";
     }
 
-    /** The number of each change by severity, such as {@code 4,980 fired: 12 critical, 4,968 warning}. */
+    /** The number of each change by severity, such as {@code 4,980 fired: 12 critical, 4,968 warning} or {@code 2 warnings resolved}. */
     public List<String> counts() {
         Map<ChangeKind, Map<Severity, Integer>> counts = new EnumMap<>(ChangeKind.class);
         for (Notification one : notifications) {
@@ -140,11 +204,14 @@ public record Digest(List<Notification> notifications, Instant at) {
     }
 
     private static String count(ChangeKind change, Map<Severity, Integer> severities) {
+        int all = severities.values().stream().mapToInt(Integer::intValue).sum();
+        if (severities.size() == 1 && PARTICIPLES.contains(change)) {
+            return counted(all, severities.keySet().iterator().next()) + " " + change.wire();
+        }
         String each = severities.keySet().stream()
                 .sorted(Collections.reverseOrder())
                 .map(severity -> number(severities.get(severity)) + " " + severity.wire())
                 .collect(Collectors.joining(", "));
-        int all = severities.values().stream().mapToInt(Integer::intValue).sum();
         return number(all) + " " + NotificationText.happened(change) + ": " + each;
     }
 

@@ -397,6 +397,17 @@ public final class DispatchVerticle extends VerticleBase {
         // deliveries may have ended, or the receiver may have asked for a pause, since the outbox was queried
         int free = attempts.room(clock.instant(), busy.size());
         List<DeliveryDecision> skipped = attempts.skipped(due); // what is sent now must not change that
+        Instant now = clock.instant();
+        Optional<Instant> gathered = attempts.gatherUntil(due, now);
+        if (gathered.isPresent()) {
+            record(skipped);
+            if (queryAgain) {
+                sendDueSoon();
+            } else {
+                wakeAt(lease.earlier(gathered.get(), now), now);
+            }
+            return;
+        }
         List<List<Notification>> messages = attempts.messages(due, free);
         messages.forEach(this::send);
         handover.keepOnly(busy);

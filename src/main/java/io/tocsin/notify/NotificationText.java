@@ -3,8 +3,10 @@ package io.tocsin.notify;
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
+import io.tocsin.model.AlertNames;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Headline;
+import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Notification;
@@ -18,10 +20,15 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Wording that all receivers share. The texts are not yet escaped for any medium. */
 public final class NotificationText {
@@ -30,7 +37,14 @@ public final class NotificationText {
     private static final int MESSAGE = 600;
 
     private static final int FIRED_MESSAGE = 300;
-    private static final int CONSEQUENCES = 700;
+    private static final int CONSEQUENCES = 400;
+
+    /** A first word that can be capitalized: no name such as {@code web-1} or {@code node_silent}, and no address. */
+    private static final Pattern PLAIN_WORD = Pattern.compile("(\\p{L}++)[,:;]?(?: |$)");
+
+    /** How the detail of a notification says that the cause of its alert, whose name comes before, suppresses it no longer. */
+    private static final List<String> CAUSE_ENDS = List.of(" is over; the alert ", " no longer explains the alert");
+
     private static final String TEST = "Test message from Tocsin";
 
     private NotificationText() {}
@@ -67,10 +81,15 @@ public final class NotificationText {
 
     /**
      * The title of a message, short enough for the screen of a locked phone: {@code n1: db is unhealthy}, {@code Resolved after 1 min
-     * 24 s: n1: db was unhealthy}.
+     * 24 s: n1: db was unhealthy}. The {@link #lines} begin with what it leaves out.
      */
     public static String title(Notification notification, ZoneId zone) {
-        return TimeText.in(titleAsStored(notification), zone, notification.createdAt());
+        return TimeText.in(withChange(notification, Headline.Parts::title), zone, notification.createdAt());
+    }
+
+    /** The same with the reason that the alert gives, for a message that has no text below it, such as an SMS. */
+    public static String oneLine(Notification notification, ZoneId zone) {
+        return TimeText.in(withChange(notification, Headline.Parts::line), zone, notification.createdAt());
     }
 
     /** The same with times in UTC. */
@@ -78,21 +97,27 @@ public final class NotificationText {
         return title(notification, ZoneOffset.UTC);
     }
 
-    private static String titleAsStored(Notification notification) {
+    private static String withChange(Notification notification, Function<Headline.Parts, String> part) {
         Alert alert = notification.alert();
         if (isTest(alert)) {
             return plainTitle(alert);
         }
-        String headline = Headline.of(alert);
+        String headline = part.apply(parts(notification));
         return switch (notification.change()) {
             case RAISED, FELL -> "Now " + alert.severity().wire() + ": " + headline;
             case ESCALATED -> "Escalated: " + headline;
             case ACKNOWLEDGED ->
                 (alert.ack() == null ? "Acknowledged" : answered(alert.ack(), false)) + ": " + headline;
             case ACK_EXPIRED -> "No longer acknowledged: " + headline;
-            case RESOLVED -> "Resolved" + when(notification) + ": " + Headline.past(alert);
+            case RESOLVED -> "Resolved" + when(notification) + ": " + headline;
             default -> headline;
         };
+    }
+
+    private static Headline.Parts parts(Notification notification) {
+        return notification.change() == ChangeKind.RESOLVED
+                ? Headline.pastParts(notification.alert())
+                : Headline.parts(notification.alert());
     }
 
     /** What is wrong, and where, whatever has changed: {@code n1: db is unhealthy}. */
@@ -100,10 +125,18 @@ public final class NotificationText {
         return isTest(alert) ? plainTitle(alert) : TimeText.in(Headline.of(alert), zone, alert.updatedAt());
     }
 
+    /** The same as short as a {@link #title}, and in the past tense once the alert is over. */
+    public static String brief(Alert alert, ZoneId zone) {
+        Headline.Parts parts = alert.open() ? Headline.parts(alert) : Headline.pastParts(alert);
+        return isTest(alert) ? plainTitle(alert) : TimeText.in(parts.title(), zone, alert.updatedAt());
+    }
+
     /** The same as long as the alert lives, for the subject of a thread. */
     public static String subject(Alert alert, ZoneId zone) {
         Instant fired = alert.firedAt() == null ? alert.since() : alert.firedAt();
-        return isTest(alert) ? plainTitle(alert) : TimeText.in(Headline.lasting(alert), zone, fired);
+        return isTest(alert)
+                ? plainTitle(alert)
+                : TimeText.in(Headline.lastingParts(alert).title(), zone, fired);
     }
 
     private static String plainTitle(Alert alert) {
@@ -137,14 +170,12 @@ public final class NotificationText {
             return alert.message().lines().toList();
         }
         List<String> lines = new ArrayList<>();
-        if (!Headline.saysAll(alert)) {
-            lines.add(Text.cut(alert.message().strip(), MESSAGE));
-        }
+        lines.add(Text.cut(rest(parts(notification), alert), MESSAGE));
         boolean over = notification.change() == ChangeKind.RESOLVED && alert.resolution() != null;
         if (over) {
             lines.add(sentence(ended(alert)));
         } else if (notification.change() != ChangeKind.ACKNOWLEDGED) {
-            lines.add(sentence(Text.cut(detail(notification), MESSAGE)));
+            lines.add(sentence(Text.cut(readableDetail(notification), MESSAGE)));
         }
         if (alert.ack() != null && !over) {
             boolean told = notification.change() == ChangeKind.ACKNOWLEDGED;
@@ -156,7 +187,7 @@ public final class NotificationText {
         }
         whenFired(alert).ifPresent(then -> lines.add(sentence(Text.cut(then, FIRED_MESSAGE))));
         if (alert.incident() != null && alert.incident().count() > 0) {
-            lines.add("Consequences: " + Text.cut(alert.incident().text(), CONSEQUENCES));
+            lines.add("Consequences: " + Text.cut(AlertNames.consequences(alert), CONSEQUENCES));
         }
         Headline.replacedName(alert).ifPresent(name -> lines.add("Alert: " + name));
         String severity = alert.severity().wire();
@@ -190,7 +221,43 @@ public final class NotificationText {
     }
 
     private static String sentence(String text) {
-        return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+        return PLAIN_WORD.matcher(text).lookingAt()
+                ? text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1)
+                : text;
+    }
+
+    /** What an alert says beyond its title, as a sentence unless it begins with the name of a node; empty if there is nothing. */
+    public static String rest(Headline.Parts parts, Alert alert) {
+        Matcher first = PLAIN_WORD.matcher(parts.rest());
+        boolean name = first.lookingAt()
+                && (first.group(1).equals(alert.node()) || nodes(alert).contains(first.group(1)));
+        return name ? parts.rest() : sentence(parts.rest());
+    }
+
+    /** The nodes that an alert about several of them lists. */
+    private static Collection<?> nodes(Alert alert) {
+        return alert.symptom().context().get("nodes") instanceof Collection<?> nodes ? nodes : List.of();
+    }
+
+    /** The {@link #detail} without the stored names of other alerts, which have all their labels. */
+    private static String readableDetail(Notification notification) {
+        String detail = detail(notification);
+        Alert alert = notification.alert();
+        if (notification.reason() == Reason.CONSEQUENCES && Incident.of(alert).count() > 0) {
+            // the line of the consequences names them
+            return Incident.GREW + Text.counted(alert.incident().count(), "alert");
+        }
+        if (notification.reason() != Reason.RELEASED
+                || Stream.of("silence by ", "maintenance ", "flapping ").anyMatch(detail::startsWith)) {
+            return detail;
+        }
+        return CAUSE_ENDS.stream()
+                .map(detail::indexOf)
+                .filter(end -> end > 0)
+                .findFirst()
+                .map(end ->
+                        "its cause, " + AlertNames.of(detail.substring(0, end), alert) + "," + detail.substring(end))
+                .orElse(detail);
     }
 
     /** The {@link #lines} in one. */
@@ -208,7 +275,7 @@ public final class NotificationText {
         return "Acknowledged by " + ack.by() + (ack.auto() ? " (automatic)" : "") + note;
     }
 
-    /** The present value and its limit, {@code 96 (max 85)}; empty without a value. */
+    /** The present value and its limit, {@code 96 (max 85)}; empty without a value, or if it only counts the alert's nodes. */
     public static String value(Alert alert) {
         Symptom symptom = alert.symptom();
         Double present = alert.resolution() == null
@@ -219,7 +286,9 @@ public final class NotificationText {
         }
         String value = Text.number(present);
         if (symptom.limit() == null) {
-            return value;
+            boolean counts = !nodes(alert).isEmpty() && present == nodes(alert).size()
+                    || alert.message().startsWith(value + " of ");
+            return counts ? "" : value;
         }
         String word = symptom.limitType() == null ? "limit" : symptom.limitType() == LimitType.MIN ? "min" : "max";
         return value + " (" + word + " " + Text.number(symptom.limit()) + ")";

@@ -91,6 +91,14 @@ public interface Receiver {
                 : Optional.empty();
     }
 
+    /**
+     * Whether acknowledgements and resolutions by people wait a moment for one another, so that a command for several alerts is one
+     * message. For a receiver whose messages cost money or make a noise, and whose {@link #digest} is more than 1.
+     */
+    default boolean gathersAnswers() {
+        return false;
+    }
+
     /** How many alerts may have a delivery under way at once; never two notifications of one alert. */
     default int concurrency() {
         return 1;

@@ -123,7 +123,7 @@ class CallsIT {
                     .isEqualTo(202);
         }
         FakeCall ringing = twilio.awaitCall(2);
-        assertThat(twilio.awaitCall(1).pickUp()).contains("20,000 alerts, 20,000 critical.");
+        assertThat(twilio.awaitCall(1).pickUp()).contains("20,000 critical alerts.");
         assertThat(twilio.awaitCall(1).press("1")).isEqualTo("Acknowledged: 20,000 alerts. Goodbye.");
         await().until(() -> ringing.status().equals("canceled"));
         assertThat(tocsin.http().alerts("&state=firing")).isEmpty();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A receiver that refuses everything is an alert, which the others deliver. */
 class RefusingReceiverTest {
-    private static final String FAILS = "receiver:slack fails: HTTP 403";
+    private static final String[] FAILS = {"receiver:slack fails", "HTTP 403"};
 
     @Test
     void mailAndWebhookReportThatSlackRefuses(@TempDir Path folder) throws Exception {
@@ -52,8 +52,10 @@ class RefusingReceiverTest {
             HttpCaller http = new HttpCaller(tocsin.address());
             http.telemetry(SampleMessages.component("n1", "disk", "unhealthy"));
             await().untilAsserted(() -> {
-                assertThat(smtp.messages()).anyMatch(message -> message.contains(FAILS));
-                assertThat(chat.received()).anyMatch(message -> message.body().contains(FAILS));
+                assertThat(smtp.messages())
+                        .anySatisfy(message -> assertThat(message).contains(FAILS));
+                assertThat(chat.received())
+                        .anySatisfy(message -> assertThat(message.body()).contains(FAILS));
             });
             await().untilAsserted(() -> {
                 JsonObject refusing = http.get("/api/v1/receivers").json().getJsonArray("receivers").stream()

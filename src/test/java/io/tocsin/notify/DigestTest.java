@@ -35,7 +35,28 @@ class DigestTest {
     void changesAreCountedBySeverity() {
         assertThat(digest.counts())
                 .containsExactly(
-                        "2 fired: 1 critical, 1 warning", "1 acknowledged: 1 critical", "1 resolved: 1 critical");
+                        "2 fired: 1 critical, 1 warning", "1 critical alert acknowledged", "1 critical alert resolved");
+        assertThat(digest.countsBelowTitle()).isEqualTo(digest.counts());
+    }
+
+    @Test
+    void countsDoNotRepeatATitleThatOnlyCounts() {
+        Digest fired = ofTwo(AlertState.FIRING, ChangeKind.FIRED);
+        Digest resolved = ofTwo(AlertState.RESOLVED, ChangeKind.RESOLVED);
+        assertThat(fired.title(ZoneOffset.UTC)).startsWith("2 alerts, first n");
+        assertThat(resolved.title(ZoneOffset.UTC)).isEqualTo("2 alerts resolved");
+        assertThat(fired.countsBelowTitle()).containsExactly("2 warnings fired");
+        assertThat(resolved.countsBelowTitle()).isEmpty();
+        assertThat(ofTwo(AlertState.FIRING, ChangeKind.ESCALATED).countsBelowTitle())
+                .containsExactly("2 warnings escalated");
+    }
+
+    private static Digest ofTwo(AlertState state, ChangeKind change) {
+        return new Digest(
+                Stream.of("n1", "n2")
+                        .map(node -> notification(node, Severity.WARNING, state, change))
+                        .toList(),
+                SampleNotifications.T0);
     }
 
     private static List<String> titles(String message, String... labels) {

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each receiver says what the files in {@code messages/} say. Change a file first, then the product. */
@@ -211,6 +212,21 @@ class MessageTextsTest {
                         .preview(of(down, ChangeKind.FIRED, down.message())))
                 .contains("n1 is down: nothing heard since 14:28 CET", "Critical since 14:30 CET")
                 .doesNotContain("UTC");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"other | body: '{{title}}'", "other | text: Call ann", "slack | text: Call ann"})
+    void titleKeepsTheReasonWhereTheBuiltInTextIsNotSent(String receiver, String key, Vertx vertx) throws Exception {
+        Alert down = alert(
+                        "node_failure",
+                        "n1",
+                        "n1",
+                        "n1 is down: nothing heard since 13:28 UTC, n1:9100 cannot be reached")
+                .alert();
+        assertThat(configured(receiver, key, vertx).preview(of(down, ChangeKind.FIRED, down.message())))
+                .contains("n1 is down: nothing heard since 13:28 UTC, port 9100 cannot be reached");
     }
 
     /** A receiver from a configuration file, with one further key. */

@@ -343,7 +343,7 @@ class StormTest {
         happens(ChangeKind.RESOLVED, Severity.WARNING, 0, 100);
         passes();
         assertThat(slack.messages()).hasSize(2);
-        assertThat(slack.messages().get(1).encode()).contains("100 resolved: 100 warning", "\"color\":\"good\"");
+        assertThat(slack.messages().get(1).encode()).contains("100 alerts resolved", "\"color\":\"good\"");
     }
 
     @Test

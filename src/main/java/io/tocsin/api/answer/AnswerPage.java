@@ -2,16 +2,16 @@ package io.tocsin.api.answer;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
+import io.tocsin.model.AlertNames;
 import io.tocsin.model.Headline;
 import io.tocsin.model.JobOutput;
-import io.tocsin.model.LimitType;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
 import io.tocsin.notify.Answer;
+import io.tocsin.notify.NotificationText;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,19 +109,20 @@ public final class AnswerPage {
     }
 
     private void alert(Alert alert) {
+        Headline.Parts says = alert.open() ? Headline.parts(alert) : Headline.pastParts(alert);
         html.append("<p class=\"severity\">")
                 .append(Text.html(
                         alert.open() ? alert.severity().wire() : alert.state().wire()))
                 .append("</p>\n<h1>")
-                .append(timed(alert.open() ? Headline.of(alert) : Headline.past(alert)))
+                .append(timed(says.title()))
                 .append("</h1>\n");
-        if (!Headline.saysAll(alert)) {
+        if (!says.rest().isEmpty()) {
             html.append("<p class=\"message\">")
-                    .append(timed(Text.cut(alert.message(), FIRST_CHARACTERS)))
+                    .append(timed(Text.cut(NotificationText.rest(says, alert), FIRST_CHARACTERS)))
                     .append("</p>\n");
         }
         html.append("<dl>\n");
-        fact("Value", alert.open() ? value(alert.symptom()) : "");
+        fact("Value", alert.open() ? NotificationText.value(alert) : "");
         fact("Since", time(alert.since()));
         fact("Cluster", alert.cluster().equals("default") ? "" : alert.cluster());
         if (alert.ack() != null) {
@@ -135,7 +136,7 @@ public final class AnswerPage {
         }
         suppression(alert.suppression());
         if (alert.incident() != null && alert.incident().count() > 0) {
-            fact("Consequences", Text.cut(alert.incident().text(), FIRST_CHARACTERS));
+            fact("Consequences", Text.cut(AlertNames.consequences(alert), FIRST_CHARACTERS));
         }
         if (alert.resolution() != null) {
             fact(
@@ -200,16 +201,6 @@ public final class AnswerPage {
                     .append(timed(value))
                     .append("</dd>\n");
         }
-    }
-
-    private static String value(Symptom symptom) {
-        if (symptom.value() == null) {
-            return "";
-        }
-        String limit = symptom.limit() == null
-                ? ""
-                : " (" + (symptom.limitType() == LimitType.MIN ? "min " : "max ") + Text.number(symptom.limit()) + ")";
-        return Text.number(symptom.value()) + limit;
     }
 
     /** Posts to the page's own path; without the fragment, so that the result is in view. */

@@ -60,7 +60,7 @@ record MailContent(String subject, String text, String html) {
         String title = digest.title(wording.zone());
         int all = digest.notifications().size();
         MailBody body = new MailBody(digest.notifications().get(0).alert()).title(title);
-        digest.counts().forEach(body::paragraph);
+        digest.countsBelowTitle().forEach(body::paragraph);
         digest.lines(wording.zone()).forEach(line -> {
             Notification one = line.notification();
             body.paragraph(line.text());

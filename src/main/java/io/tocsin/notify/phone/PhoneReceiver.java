@@ -71,6 +71,11 @@ final class PhoneReceiver implements Receiver {
         return DIGEST;
     }
 
+    @Override
+    public boolean gathersAnswers() {
+        return !calls;
+    }
+
     /** That of an earlier attempt may have to end first. */
     @Override
     public Duration longestAttempt() {

@@ -31,8 +31,8 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
         Alert alert = one.alert();
         int consequences = alert.incident() == null ? 0 : alert.incident().count();
         String title = one.change() == ChangeKind.RAISED || one.change() == ChangeKind.FELL
-                ? NotificationText.title(one, zone)
-                : NotificationText.upperCase(alert.severity()) + " " + NotificationText.title(one, zone);
+                ? NotificationText.oneLine(one, zone)
+                : NotificationText.upperCase(alert.severity()) + " " + NotificationText.oneLine(one, zone);
         return SmsCoding.fit(
                 SENDER + title + (consequences == 0 ? "" : ", the cause of " + Summary.alerts(consequences)),
                 ending("Reply ACK", links.answer(one)));
@@ -57,7 +57,12 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
     /** About changes that need no answer. */
     String ofNotices(List<Notification> notices, Instant now) {
         Digest all = new Digest(notices, now);
-        String first = NotificationText.title(all.notifications().get(0), zone);
+        if (notices.size() > 1 && all.isOneAnswer()) {
+            return SmsCoding.fit(SENDER + all.title(zone) + ": " + all.briefly(zone), "");
+        }
+        Notification one = all.notifications().get(0);
+        // a person who knows the alert has read its reason already
+        String first = one.first() ? NotificationText.oneLine(one, zone) : NotificationText.title(one, zone);
         return SmsCoding.fit(
                 SENDER + (notices.size() == 1 ? first : String.join("; ", all.counts()) + ". " + first), "");
     }

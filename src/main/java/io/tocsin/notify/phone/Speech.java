@@ -33,6 +33,10 @@ final class Speech {
             new Rewrite("(\\p{L}[\\w.-]*|\\b\\d{1,3}(?:\\.\\d{1,3}){3}):\\d{2,5}\\b(?!:\\d)", "$1"),
             // the domain of an internal host
             new Rewrite("(?<![\\w.-])([\\w-]+)(?:\\.[\\w-]+)*\\.(?:internal|local|localdomain|lan|svc)\\b", "$1"),
+            // the registered domain of a numbered host; what stands before it may tell two sites apart
+            new Rewrite(
+                    "(?<![\\w.-])([a-z][a-z-]*+\\d[\\w-]*+(?:\\.[a-z][\\w-]*+)??)\\.[a-z][\\w-]*+\\.[a-z]{2,}+(?![\\w-]|\\.\\w)",
+                    "$1"),
             // joined words, but not PostgreSQL, GiB or iPhone
             new Rewrite("(?<=\\p{L}[\\p{L}\\d])(?=\\p{Lu}\\p{Ll}{2})|(?<=\\p{Ll}{2})(?=\\p{Lu}\\p{Ll}\\b)", " "),
             // slashes in paths, but not those in 2/3, MB/s or I/O, nor the root directory

@@ -53,8 +53,11 @@ record Summary(int count, int critical, List<Alert> first) {
                 });
     }
 
-    /** {@code 20,000 alerts, 12 critical}. */
+    /** {@code 20,000 alerts, 12 critical}, or {@code 2 critical alerts}. */
     String counts() {
+        if (critical == count && count > 0) {
+            return Digest.counted(count, Severity.CRITICAL);
+        }
         return alerts(count) + (critical == 0 ? "" : ", " + Digest.number(critical) + " critical");
     }
 

@@ -29,9 +29,11 @@ final class SlackDigest {
     /** The message. */
     static JsonObject of(Digest digest, Wording wording) {
         List<String> named = named(digest, wording);
-        JsonArray blocks = new JsonArray()
-                .add(SlackMessage.header(digest.title(wording.zone())))
-                .add(SlackMessage.section(SlackMessage.marked(String.join("\n", digest.counts()))));
+        List<String> counts = digest.countsBelowTitle();
+        JsonArray blocks = new JsonArray().add(SlackMessage.header(digest.title(wording.zone())));
+        if (!counts.isEmpty()) {
+            blocks.add(SlackMessage.section(SlackMessage.marked(String.join("\n", counts))));
+        }
         named.forEach(line -> blocks.add(SlackMessage.section(SlackMessage.marked(line))));
         String page = wording.links()
                 .page()
@@ -40,11 +42,18 @@ final class SlackDigest {
         blocks.add(SlackMessage.context(rest(digest.notifications().size() - named.size(), page)));
         Notification first = digest.notifications().get(0);
         return SlackMessage.framed(
-                SlackText.escape(
-                        digest.title(wording.zone()) + " (" + String.join("; ", digest.counts()) + ")",
-                        SlackMessage.LINE),
+                SlackText.escape(summary(digest, wording), SlackMessage.LINE),
                 SlackMessage.colour(first.alert()),
                 blocks);
+    }
+
+    /** The line that a notification of Slack's app shows. */
+    private static String summary(Digest digest, Wording wording) {
+        String title = digest.title(wording.zone());
+        if (digest.isOneAnswer()) {
+            return title + ": " + digest.briefly(wording.zone());
+        }
+        return digest.isOneBeginning() ? title : title + " (" + String.join("; ", digest.counts()) + ")";
     }
 
     /** The same as plain text, for a webhook that rejects blocks. */
@@ -55,7 +64,8 @@ final class SlackDigest {
                 .map(line -> SlackText.escape(line.text(), SlackMessage.LINE))
                 .collect(Collectors.joining("\n"));
         return SlackMessage.plain(SlackText.escape(digest.title(wording.zone()), SlackMessage.LINE) + "\n"
-                + String.join("\n", digest.counts()) + "\n" + named + "\n"
+                + digest.countsBelowTitle().stream().map(count -> count + "\n").collect(Collectors.joining()) + named
+                + "\n"
                 + rest(all.size() - Math.min(NAMED_AS_TEXT, all.size()), "Tocsin's page"));
     }
 

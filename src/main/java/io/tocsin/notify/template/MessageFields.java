@@ -113,7 +113,10 @@ public final class MessageFields {
         MessageFields fields = new MessageFields(links, constants, wording);
         return fields.message(
                 List.of(notification),
-                NotificationText.title(notification, wording.zone()),
+                // a text of the configuration need not say what a short title leaves out
+                wording.text() == null
+                        ? NotificationText.title(notification, wording.zone())
+                        : NotificationText.oneLine(notification, wording.zone()),
                 lines(NotificationText.lines(notification, wording.zone())));
     }
 
@@ -132,8 +135,9 @@ public final class MessageFields {
             int textBytes) {
         MessageFields fields = new MessageFields(links, constants, wording);
         List<Notification> all = digest.notifications();
-        Line counts = new Line(String.join("; ", digest.counts()), NOTE);
-        List<Line> lines = new ArrayList<>(List.of(counts));
+        Line counts = new Line(String.join("; ", digest.countsBelowTitle()), NOTE);
+        List<Line> lines = new ArrayList<>(counts.text().isEmpty() ? List.of() : List.of(counts));
+        int unnamed = all.size();
         int room = textBytes - counts.bytes(format) - more(all.size()).bytes(format);
         for (Digest.Line named : digest.lines(wording.zone())) {
             Line line = new Line(named.text(), NAMED_LINE);
@@ -142,8 +146,8 @@ public final class MessageFields {
                 break;
             }
             lines.add(line);
+            unnamed--;
         }
-        int unnamed = all.size() - (lines.size() - 1);
         if (unnamed > 0) {
             lines.add(more(unnamed));
         }

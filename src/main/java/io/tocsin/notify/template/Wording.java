@@ -76,7 +76,10 @@ public final class Wording {
 
     /** The title, the built-in one too, behind the symbol of the alert: {@code 🚨 n1: db is unhealthy}. */
     public String headline(Notification notification) {
-        String line = title(notification).orElseGet(() -> NotificationText.title(notification, zone()));
+        String line = title(notification)
+                .orElseGet(() -> settings.text() == null
+                        ? NotificationText.title(notification, zone())
+                        : NotificationText.oneLine(notification, zone()));
         String symbol = NotificationText.symbol(notification.alert());
         return line.startsWith(symbol) ? line : symbol + " " + line;
     }
@@ -125,6 +128,15 @@ public final class Wording {
                 title(notification).orElse(null),
                 text(notification).orElse(null));
         MessageFields.appendJobOutput(message);
+        return message;
+    }
+
+    /** The same for a message that has no text, so that the built-in title has to give the reason too. */
+    public Map<String, Object> fieldsWithoutText(Notification notification) {
+        Map<String, Object> message = fields(notification);
+        if (title(notification).isEmpty()) {
+            MessageFields.reword(message, notification, NotificationText.oneLine(notification, zone()), null);
+        }
         return message;
     }
 

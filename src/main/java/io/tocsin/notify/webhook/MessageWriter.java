@@ -1,5 +1,6 @@
 package io.tocsin.notify.webhook;
 
+import io.tocsin.model.Notification;
 import io.tocsin.model.Secret;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.EncodedWords;
@@ -14,7 +15,6 @@ import io.vertx.core.json.Json;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -68,6 +68,18 @@ final class MessageWriter {
         return medium;
     }
 
+    /** The fields of a message about one alert. */
+    Map<String, Object> fields(Notification notification, Wording wording) {
+        return hasText() ? wording.fields(notification) : wording.fieldsWithoutText(notification);
+    }
+
+    /** Whether messages have the text below the title, as the fallback does. */
+    private boolean hasText() {
+        return template == null
+                || template.names().contains("text")
+                || template.names().contains("lines");
+    }
+
     /** The fields of a message about several alerts, within the service's limit. */
     Map<String, Object> fields(Digest digest, Wording wording) {
         return wording.fields(digest, format, textBytes);
@@ -83,11 +95,10 @@ final class MessageWriter {
 
     /** How many alerts a message can tell of; 1 if the template names fields of a single one only. */
     int maxDigestSize() {
-        Set<String> names = template == null ? Set.of("text") : template.names();
-        if (names.contains("alerts")) {
+        if (template != null && template.names().contains("alerts")) {
             return MessageFields.MOST_LISTED;
         }
-        return names.contains("text") || names.contains("lines") ? MOST_COUNTED : 1;
+        return hasText() ? MOST_COUNTED : 1;
     }
 
     /** @throws RuntimeException if the template has a mistake */

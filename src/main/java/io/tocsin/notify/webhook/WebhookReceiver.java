@@ -100,7 +100,7 @@ final class WebhookReceiver implements Receiver {
     public Future<DeliveryResult> deliver(Notification notification) {
         return send(
                 List.of(notification),
-                wording.fields(notification),
+                writer.fields(notification, wording),
                 notification.alertId() + "." + notification.revision() + "." + settings.name());
     }
 
@@ -131,7 +131,7 @@ final class WebhookReceiver implements Receiver {
         Map<String, Secret> hidden = new HashMap<>(settings.fields());
         hidden.replaceAll((name, secret) -> Secret.of("***"));
         Map<String, Object> fields =
-                new Wording(settings.name(), settings.wording(), links, hidden).fields(notification);
+                writer.fields(notification, new Wording(settings.name(), settings.wording(), links, hidden));
         Message message;
         try {
             message = writer.write(fields);

@@ -148,7 +148,9 @@ final class PushComposer {
                 0,
                 othersOpen ? Show.QUIET : show,
                 Text.clean(NotificationText.symbol(all.get(0).alert()) + " " + digest.title(wording.zone())),
-                Stream.concat(digest.counts().stream(), lines).map(Text::clean).collect(Collectors.joining("\n")),
+                Stream.concat(digest.countsBelowTitle().stream(), lines)
+                        .map(Text::clean)
+                        .collect(Collectors.joining("\n")),
                 ALERT_LIST,
                 null,
                 removes);

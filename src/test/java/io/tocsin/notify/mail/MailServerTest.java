@@ -208,6 +208,6 @@ class MailServerTest {
                 .toCompletableFuture()
                 .get(2, TimeUnit.MINUTES));
         assertThat(message.getSubject()).startsWith("3,000 alerts, first n");
-        assertThat(part(message, 0)).contains("3,000 fired: 3,000 critical", "2,980 more: tocsin alerts");
+        assertThat(part(message, 0)).contains("3,000 critical alerts fired", "2,980 more: tocsin alerts");
     }
 }

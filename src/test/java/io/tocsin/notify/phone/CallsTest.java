@@ -153,7 +153,7 @@ class CallsTest {
         phone.change("n2", ChangeKind.RAISED);
         phone.fire("n3");
         assertThat(call.press("1"))
-                .startsWith("Acknowledged. There is more. 2 alerts, 2 critical.")
+                .startsWith("Acknowledged. There is more. 2 critical alerts.")
                 .contains("n2", "n3");
         assertThat(phone.acknowledged()).containsExactly("n1");
         call.hangUp();
@@ -205,7 +205,7 @@ class CallsTest {
         // some wait for their group
         phone.fire(Duration.ZERO, storm(1, 500));
         phone.fire(Duration.ofSeconds(30), storm(500, 600));
-        assertThat(call.pickUp()).contains("600 alerts, 600 critical. Critical: first:", "And 597 more.");
+        assertThat(call.pickUp()).contains("600 critical alerts. Critical: first:", "And 597 more.");
         assertThat(call.press("1")).isEqualTo("Acknowledged: 600 alerts. Goodbye.");
         await().until(() -> phone.answers.size() == 600);
         phone.awaitEmptyOutbox();
@@ -228,7 +228,7 @@ class CallsTest {
         assertThat(lastDetail(phone.awaitAttempts("n2", 1))).isEqualTo("nobody took the call");
         assertThat(twilio.calls()).hasSize(1);
         phone.pass(MINUTE);
-        assertThat(listenTo(2)).contains("2 alerts");
+        assertThat(listenTo(2)).contains("2 critical alerts");
         assertThat(phone.awaitResult("n2", 1).state()).isEqualTo(NotificationState.SENT);
     }
 

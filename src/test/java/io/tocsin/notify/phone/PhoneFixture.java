@@ -314,6 +314,13 @@ final class PhoneFixture implements AutoCloseable {
         await().until(() -> clock.next().equals(Optional.of(clock.instant().plus(POLL))));
     }
 
+    /** Waits until the dispatcher has nothing to do for exactly so long. */
+    void awaitDispatcherSleep(Duration time) {
+        await().until(() -> dispatcherClock
+                .next()
+                .equals(Optional.of(dispatcherClock.instant().plus(time))));
+    }
+
     /** Lets five seconds pass so often while the receiver waits for a report. */
     void poll(int times) {
         for (int i = 0; i < times; i++) {

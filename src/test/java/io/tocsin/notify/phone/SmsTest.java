@@ -40,6 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SmsTest {
     private static final String ENDING = "\nReply ACK or open " + LINK + "/answer/" + "t".repeat(85);
 
+    /** How long an acknowledgement waits for further ones. */
+    private static final Duration ONE_COMMAND = Duration.ofSeconds(2);
+
     private PhoneFixture phone;
     private FakeTwilio twilio;
 
@@ -153,10 +156,35 @@ class SmsTest {
     }
 
     @Test
+    void acknowledgementsOfOneCommandAreOneSms() {
+        phone.fire("n1", "n2");
+        arrives(1);
+        phone.acknowledge("n1", "bob");
+        phone.awaitDispatcherSleep(ONE_COMMAND);
+        phone.acknowledge("n2", "bob");
+        phone.pass(ONE_COMMAND);
+        assertThat(arrives(2).body())
+                .startsWith("Tocsin: 2 alerts acknowledged by bob: n")
+                .contains("n1: memory at 96 %", "n2: memory at 96 %");
+        assertThat(twilio.messages()).hasSize(2);
+    }
+
+    @Test
+    void newAlertDoesNotWaitWithAnAcknowledgement() {
+        phone.fire("n1");
+        arrives(1);
+        phone.acknowledge("n1", "bob");
+        phone.awaitDispatcherSleep(ONE_COMMAND);
+        phone.fire("n2");
+        assertThat(arrives(2).body()).contains("n2: memory at 96 %", "Also 1 critical alert acknowledged");
+    }
+
+    @Test
     void personSeesWhoTookIt() {
         phone.fire("n1");
         arrives(1);
         phone.acknowledge("n1", "bob");
+        phone.pass(ONE_COMMAND);
         assertThat(arrives(2).body()).isEqualTo("Tocsin: Acknowledged by bob: n1: memory at 96 %");
         assertThat(reply("ack")).isEqualTo("Tocsin: Already acknowledged by bob.");
     }
@@ -169,7 +197,7 @@ class SmsTest {
                         .mapToObj(i -> alert("n" + i, Severity.CRITICAL))
                         .toList());
         assertThat(arrives(1).body())
-                .startsWith("Tocsin: 1,200 alerts, 1,200 critical: n")
+                .startsWith("Tocsin: 1,200 critical alerts: n")
                 .endsWith("; and 1,197 more\nReply ACK for all or open " + LINK);
         assertThat(twilio.messages()).hasSize(1);
     }
@@ -263,6 +291,7 @@ class SmsTest {
         phone.fire("n1");
         arrives(1);
         phone.acknowledge("n1", "bob");
+        phone.pass(ONE_COMMAND);
         twilio.awaitSms(2);
         phone.poll(4);
         phone.awaitResult("n1", 2);

@@ -107,6 +107,6 @@ class SpokenAlertsTest {
         assertThat(spoken(
                         alert("Oom", null, "pod=cart-7d9f8b6c5-x2x4z", "Out of memory"),
                         alert("Oom", null, "pod=cart-7d9f8b6c5-bq7wk", "Out of memory")))
-                .isEqualTo("2 alerts, 2 critical. Critical: Out of memory: cart. And 1 more.");
+                .isEqualTo("2 critical alerts. Critical: Out of memory: cart. And 1 more.");
     }
 }

@@ -228,10 +228,10 @@ class SlackReceiverTest {
         String id = together.get(300).alertId();
         assertThat(slack.messages().get(0).getString("text"))
                 .startsWith("301 alerts, first worst: memory at 96 %")
-                .contains("300 fired");
+                .contains("300 warnings fired");
         assertThat(blocks(0))
                 .contains(
-                        "300 fired: 300 warning\\n1 escalated: 1 critical",
+                        "300 warnings fired\\n1 critical alert escalated",
                         "🚨 `Escalated: worst: memory at 96 %`, for 1s",
                         "<http://127.0.0.1:8626/#/alerts/" + id + "|Open>",
                         "281 more: <http://127.0.0.1:8626|Tocsin's page>");

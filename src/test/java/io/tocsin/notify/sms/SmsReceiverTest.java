@@ -56,6 +56,6 @@ class SmsReceiverTest {
     void stormIsOneMessage() throws Exception {
         Notification other = SampleNotifications.notification("sms", "n2", 1, ChangeKind.FIRED);
         Digest digest = new Digest(List.of(FIRED, other), SampleNotifications.T0);
-        assertThat(sent(receiver.deliver(digest)).getString("text")).isEqualTo("Tocsin: 2 fired: 2 critical");
+        assertThat(sent(receiver.deliver(digest)).getString("text")).isEqualTo("Tocsin: 2 critical alerts fired");
     }
 }

@@ -108,7 +108,7 @@ class PresetTest {
             }
             assertThat(await(receiver.deliver(new Digest(storm, now)))).isInstanceOf(DeliveryResult.Delivered.class);
             assertThat(chat.last().body() + chat.last().headers().get("Title"))
-                    .contains("300 fired: 300 warning")
+                    .contains("300 warnings fired")
                     .containsPattern("2[89]\\d more");
         }
         refusedLayoutIsSentAsPlainText(receiver, chat);
@@ -148,7 +148,7 @@ class PresetTest {
                 .toList();
         await(receiver.deliver(new Digest(hostile, now)));
         assertThat(chat.violations()).isEmpty();
-        assertThat(chat.last().body()).contains("30 fired", ", container ", " more: see");
+        assertThat(chat.last().body()).contains("30 warnings fired", ", container ", " more: see");
     }
 
     private WebhookReceiver receiver(FakeChat chat, ChatContract contract, Vertx vertx) {

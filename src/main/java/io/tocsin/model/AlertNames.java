@@ -1,0 +1,148 @@
+package io.tocsin.model;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Words the {@linkplain Incident#name names} of related alerts for people who read about one alert. Those names are stored and
+ * published with all their labels; here they have none, and each node is named once.
+ */
+public final class AlertNames {
+    /** Further nodes are only counted once a line is this long. */
+    private static final int LINE = 200;
+
+    private static final int LONGEST_NAME = 100;
+    private static final Pattern WORD = Pattern.compile("[\\w.-]++");
+
+    private AlertNames() {}
+
+    /**
+     * A name, taken apart.
+     *
+     * @param what the type with the part of the node, {@code disk usage (/var)}
+     * @param where the node; empty for that of the alert that the reader knows, and for its cluster
+     */
+    private record Name(String what, String where) {}
+
+    /**
+     * The consequences of an alert by node: {@code node silent, disk usage (/var) on web-1 and web-2; checkin (backup) on db-1}.
+     * Empty if it has none.
+     */
+    public static String consequences(Alert cause) {
+        Incident incident = Incident.of(cause);
+        Map<String, Map<String, Integer>> byNode = new TreeMap<>();
+        for (String stored : incident.consequences()) {
+            Name name = parse(stored, cause);
+            byNode.computeIfAbsent(name.where, any -> new TreeMap<>()).merge(name.what, 1, Integer::sum);
+        }
+        Map<Map<String, Integer>, List<String>> alike = new LinkedHashMap<>();
+        List<String> groups = new ArrayList<>();
+        int more = incident.more();
+        int length = 0;
+        String domain = domainIn(Headline.of(cause));
+        for (Map.Entry<String, Map<String, Integer>> node : byNode.entrySet()) {
+            Map<String, Integer> types = node.getValue();
+            if (length > LINE) {
+                more += types.values().stream().mapToInt(Integer::intValue).sum();
+                continue;
+            }
+            String where = withoutDomain(node.getKey(), domain);
+            length += where.length()
+                    + (alike.containsKey(types) ? 0 : listed(types).length());
+            if (where.isEmpty()) {
+                groups.add(listed(types));
+            } else {
+                alike.computeIfAbsent(types, any -> new ArrayList<>()).add(where);
+            }
+        }
+        alike.forEach((types, nodes) -> groups.add(listed(types) + " on " + joined(nodes)));
+        return String.join("; ", groups) + (more == 0 ? "" : " and " + more + " more");
+    }
+
+    /** One name for a reader of another alert: {@code node failure on n3}, or {@code node failure} on the same node. */
+    public static String of(String stored, Alert reading) {
+        Name name = parse(stored, reading);
+        return name.where.isEmpty() ? name.what : name.what + " on " + name.where;
+    }
+
+    private static Name parse(String stored, Alert known) {
+        int brace = stored.indexOf('{');
+        boolean labelled = brace > 0 && stored.indexOf('=', brace) > 0;
+        String plain = labelled ? stored.substring(0, brace) : stored;
+        int space = endOfType(plain);
+        if (space < 0) {
+            return new Name(shown(plain), "");
+        }
+        String type = plain.substring(0, space);
+        String[] subject = plain.substring(space + 1).split("/", 2);
+        Optional<String> part = subject.length > 1
+                ? Optional.of(subject[1])
+                : labelled ? LabelledPlace.thing(labels(stored.substring(brace + 1))) : Optional.empty();
+        String what = type.equals(type.toLowerCase(Locale.ROOT)) ? type.replace('_', ' ') : type;
+        boolean here = subject[0].equals(known.node()) || subject[0].equals(known.cluster());
+        return new Name(
+                shown(what) + part.map(one -> " (" + shown(one) + ")").orElse(""), here ? "" : shown(subject[0]));
+    }
+
+    /** Both can have spaces: a type of Grafana, as in {@code High load n1}, and a subject, as in {@code nodes_silent rack r1}. */
+    private static int endOfType(String name) {
+        int first = name.indexOf(' ');
+        if (first < 0 || name.lastIndexOf('_', first) >= 0) {
+            return first;
+        }
+        int slash = name.indexOf('/', first);
+        return slash < 0 ? name.lastIndexOf(' ') : name.lastIndexOf(' ', slash);
+    }
+
+    private static Map<String, String> labels(String listed) {
+        Map<String, String> labels = new HashMap<>();
+        String inner = listed.endsWith("}") ? listed.substring(0, listed.length() - 1) : listed;
+        for (String label : inner.split(", ")) {
+            String[] pair = label.split("=", 2);
+            if (pair.length == 2) {
+                labels.put(pair[0], pair[1]);
+            }
+        }
+        return labels;
+    }
+
+    /** The domain of the first host in a text, with its leading dot; empty if there is none. */
+    private static String domainIn(String text) {
+        return WORD.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> word.indexOf('.') > 0 && Character.isLetter(word.charAt(word.length() - 1)))
+                .map(host -> host.substring(host.indexOf('.')))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String withoutDomain(String node, String domain) {
+        int dot = node.indexOf('.');
+        return dot > 0 && node.substring(dot).equals(domain) ? node.substring(0, dot) : node;
+    }
+
+    private static String listed(Map<String, Integer> types) {
+        return types.entrySet().stream()
+                .map(type -> (type.getValue() == 1 ? "" : type.getValue() + " × ") + type.getKey())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String joined(List<String> nodes) {
+        int last = nodes.size() - 1;
+        return last == 0 ? nodes.get(0) : String.join(", ", nodes.subList(0, last)) + " and " + nodes.get(last);
+    }
+
+    private static String shown(String text) {
+        return Text.cut(text, LONGEST_NAME);
+    }
+}

@@ -1,0 +1,210 @@
+package io.tocsin.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertBuilder;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Notification;
+import io.tocsin.model.NotificationState;
+import io.tocsin.model.Reason;
+import io.tocsin.model.Resolution;
+import io.tocsin.model.Severity;
+import io.tocsin.model.UnknownImpact;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How a message words hosts with long names, other alerts and the alerts of Prometheus. */
+class NotificationTextTest {
+    private static final Instant AT = Instant.parse("2026-11-23T13:30:00Z");
+    private static final String HOST = "web-1.vie.example.org";
+
+    private static AlertBuilder alert(String type, String node, String message) {
+        return AlertBuilder.of(new AlertKey("default", type, node == null ? "switch sw1" : node), AT)
+                .node(node)
+                .says(Severity.CRITICAL, message.replace("HOST", HOST))
+                .state(AlertState.FIRING)
+                .firedAt(AT)
+                .revision(1, AT);
+    }
+
+    private static Notification notification(Alert alert, ChangeKind change, Reason reason, String detail) {
+        return new Notification(
+                alert,
+                "team",
+                change,
+                reason,
+                detail,
+                false,
+                false,
+                true,
+                false,
+                AT,
+                NotificationState.PENDING,
+                null,
+                AT,
+                List.of());
+    }
+
+    private static Notification fired(Alert alert) {
+        return notification(alert, ChangeKind.FIRED, null, alert.message());
+    }
+
+    /** The title and the lines, without the last one, which says since when. */
+    private static String shown(Notification one) {
+        List<String> lines = NotificationText.lines(one);
+        String text = String.join("\n", lines.subList(0, lines.size() - 1));
+        return (NotificationText.title(one) + "\n" + text).strip().replace(HOST, "HOST");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            HOST is down: nothing heard since 13:28 UTC, HOST:9100 cannot be reached | HOST is down \
+                | Nothing heard since 13:28 UTC, port 9100 cannot be reached \
+                | HOST is down: nothing heard since 13:28 UTC, port 9100 cannot be reached
+            HOST answers, but nothing was heard, does its exporter run? | HOST answers, but nothing was heard \
+                | Does its exporter run? | HOST answers, but nothing was heard, does its exporter run?
+            page is unhealthy: https://HOST/cart returned status 503 | HOST: page is unhealthy \
+                | https://HOST/cart returned status 503 | HOST: page is unhealthy: /cart returned status 503
+            page is unhealthy: https://HOST:8443/: the connection was refused | HOST: page is unhealthy \
+                | https://HOST:8443/: the connection was refused | HOST: page is unhealthy: the connection was refused
+            queue is full: 900 jobs | HOST: queue is full: 900 jobs | '' | HOST: queue is full: 900 jobs
+            ERROR: the nightly export has written no file at all | HOST: ERROR: the nightly export has written no file at all \
+                | '' | HOST: ERROR: the nightly export has written no file at all
+            """)
+    void titleNamesTheHostOnceAndLeavesTheReasonToTheText(String message, String title, String text, String line) {
+        Notification one = fired(alert("broken", HOST, message).alert());
+        assertThat(shown(one)).isEqualTo((title + "\n" + text).strip());
+        assertThat(NotificationText.oneLine(one, ZoneOffset.UTC)).isEqualTo(line.replace("HOST", HOST));
+    }
+
+    @Test
+    void nodeIsNamedAlthoughAUrlBeginsWithIt() {
+        Notification one =
+                fired(alert("component_unhealthy", "shop", "page is unhealthy: https://shop.example.org/ returned 500")
+                        .alert());
+        assertThat(NotificationText.oneLine(one, ZoneOffset.UTC))
+                .isEqualTo("shop: page is unhealthy: https://shop.example.org/ returned 500");
+    }
+
+    @Test
+    void silentPrometheusSaysWhatIsMissingUnlessItsRuleHasOtherWords() {
+        AlertBuilder silent = alert("node_silent", "vm:9090", "vm:9090 has not reported since 2026-11-23T13:25:00Z");
+        assertThat(shown(fired(silent.alert()))).isEqualTo("vm:9090 has not reported since 13:25 UTC");
+        silent.context(Map.of(UnknownImpact.MONITORING_SYSTEM, true));
+        assertThat(shown(fired(silent.alert())))
+                .isEqualTo("monitoring system vm:9090 is silent\n"
+                        + "Its alerts are missing since 13:25 UTC, and Prometheus may be down");
+        assertThat(shown(fired(silent.says(Severity.WARNING, "vm:9090 is gone").alert())))
+                .isEqualTo("vm:9090 is gone");
+    }
+
+    private static AlertBuilder deadSwitch() {
+        return alert(
+                        "nodes_unreachable",
+                        null,
+                        "switch sw1 may be down: HOST and web-2.vie.example.org cannot be reached")
+                .value(2, null, null)
+                .context(Map.of("nodes", List.of(HOST, "web-2.vie.example.org")));
+    }
+
+    @Test
+    void valueIsLeftOutOnlyIfItCountsTheNodes() {
+        assertThat(shown(fired(deadSwitch().alert())))
+                .isEqualTo("switch sw1 may be down\nHOST and web-2.vie.example.org cannot be reached");
+        assertThat(shown(fired(alert("queue", "n1", "the queue grows")
+                        .value(2, null, null)
+                        .alert())))
+                .isEqualTo("n1: the queue grows\nValue: 2");
+    }
+
+    @Test
+    void endIsToldInThePastTense() {
+        Alert over = deadSwitch()
+                .state(AlertState.RESOLVED)
+                .resolution(new Resolution(AT.plusSeconds(60), "back to normal", null))
+                .alert();
+        assertThat(shown(notification(over, ChangeKind.RESOLVED, null, "back to normal")))
+                .isEqualTo("Resolved after 1 min: switch sw1 may have been down\n"
+                        + "HOST and web-2.vie.example.org could not be reached\nBack to normal");
+    }
+
+    private static String consequences(AlertBuilder cause, int more, List<String> names) {
+        Alert alert = cause.alert()
+                .in(new Incident(
+                        "1",
+                        names.stream().map(one -> one.replace("HOST", HOST)).toList(),
+                        more));
+        return shown(fired(alert))
+                .lines()
+                .filter(line -> line.startsWith("Consequences: "))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void consequencesAreListedByNodeWithoutLabels() {
+        assertThat(consequences(
+                        deadSwitch(),
+                        2,
+                        List.of(
+                                "node_failure HOST",
+                                "InstanceDown HOST{env=prod, instance=HOST:9100, job=node}",
+                                "InstanceDown web-2.vie.example.org{env=prod, job=node}",
+                                "node_failure web-2.vie.example.org",
+                                "checkin web-2.fra.example.org{checkin=backup}",
+                                "nodes_silent rack r1",
+                                "High load db-1{job=node, mountpoint=/var}")))
+                .isEqualTo(
+                        "Consequences: High load (/var) on db-1; nodes silent on rack r1;"
+                                + " InstanceDown, node failure on web-1 and web-2; checkin (backup) on web-2.fra.example.org and 2 more");
+        assertThat(consequences(
+                        alert("node_failure", HOST, "HOST is down"),
+                        0,
+                        List.of("disk_usage HOST//var", "Slow HOST{a=1, b=1}", "Slow HOST{a=2, b=1}")))
+                .isEqualTo("Consequences: 2 × Slow, disk usage (/var)");
+    }
+
+    @Test
+    void consequencesThatFindNoRoomAreCounted() {
+        List<String> names = IntStream.range(0, 10)
+                .mapToObj(i -> "node_failure " + "n".repeat(60) + i)
+                .toList();
+        assertThat(consequences(deadSwitch(), 90, names)).hasSizeLessThan(320).endsWith("n3 and 96 more");
+    }
+
+    @Test
+    void causeThatHasEndedIsNamedWithoutItsLabels() {
+        Alert disk = alert("disk_usage", "n1", "/var is full").alert();
+        String stands = " is over; the alert still stands";
+        assertThat(shown(notification(
+                        disk, ChangeKind.FIRED, Reason.RELEASED, "InstanceDown n2{job=node, team=db}" + stands)))
+                .endsWith("\nIts cause, InstanceDown on n2," + stands);
+        assertThat(shown(notification(disk, ChangeKind.FIRED, Reason.RELEASED, "node_silent n1" + stands)))
+                .endsWith("\nIts cause, node silent," + stands);
+        assertThat(shown(notification(disk, ChangeKind.FIRED, Reason.RELEASED, "silence by ann" + stands)))
+                .endsWith("\nSilence by ann" + stands);
+    }
+
+    @Test
+    void alertOfPrometheusSaysItsSummaryOnceAndASwitchOnlyIfItIsAboutThat() {
+        Map<String, String> labels = Map.of("job", "node", "switch", "sw2");
+        assertThat(shown(fired(alert("HighErrorRate", HOST, "Many HTTP 5xx on HOST: 7 % of the requests fail.")
+                        .labels(labels)
+                        .alert())))
+                .isEqualTo("Many HTTP 5xx on HOST\n7 % of the requests fail.\nAlert: HighErrorRate");
+        assertThat(NotificationText.title(fired(alert("SwitchPortErrors", "snmp", "Many errors")
+                        .labels(labels)
+                        .alert())))
+                .isEqualTo("Many errors: snmp switch sw2");
+    }
+}
