@@ -34,6 +34,7 @@ final class AlertCatchUp {
 
     private static final int DEFAULT_PAGE = 500;
     private static final int LONGEST_TEXT = 256;
+    private static final JsonObject HEARTBEAT = JsonObject.of("ids", new JsonArray());
     private static final CommandKeys KEYS = CommandKeys.of("limit", "cursor", "ids");
     private static final Set<AlertState> OPEN = Set.of(AlertState.PENDING, AlertState.FIRING, AlertState.ACKNOWLEDGED);
 
@@ -58,6 +59,10 @@ final class AlertCatchUp {
 
     /** The reply to a request; fails with {@link Failure#INVALID}, or for the moment, as while the store is unavailable. */
     Future<JsonObject> answer(Object body) {
+        if (HEARTBEAT.equals(body)) {
+            // also while a store that hangs holds up all other queries, or clients would give up their connections
+            return Future.succeededFuture(decide(List.of(), new OpenAtOwners(Set.of(), true)));
+        }
         if (running >= MAX_RUNNING) {
             return Refusals.failed(
                     Failure.BUSY, MAX_RUNNING + " queries are being answered already; try again in a second");

@@ -78,12 +78,15 @@ class AlertCatchUpTest {
     }
 
     @Test
-    void ninthQueryAtATimeIsRefused() {
+    void ninthQueryAtATimeIsRefusedUnlessItAsksForNothing() {
         Promise<AlertCatchUp.OpenAtOwners> owners = Promise.promise();
         AlertCatchUp catchUp = new AlertCatchUp(vertx, history(Optional::empty), ids -> owners.future());
         List<Future<JsonObject>> running =
                 Stream.generate(() -> catchUp.answer(REQUEST)).limit(8).toList();
         assertThat(catchUp.answer(REQUEST).cause()).hasMessageContaining("try again in a second");
+        // the heartbeat of a client, which would give up a working connection
+        assertThat(catchUp.answer(JsonObject.of("ids", new JsonArray())).succeeded())
+                .isTrue();
         owners.complete(new AlertCatchUp.OpenAtOwners(Set.of(), true));
         Future.all(running).await();
         assertThat(catchUp.answer(REQUEST).await().getJsonArray("unknown")).containsExactly("a-1");
