@@ -7,6 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.LogBlock;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.model.Loopback;
 import io.tocsin.model.Text;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -80,7 +81,10 @@ public final class Membership {
     public static boolean namesOthers(HazelcastSettings settings, String address, String name) {
         return settings.serviceDns() != null
                 || settings.members().size() > 1
-                || settings.members().stream().anyMatch(one -> !ConfiguredMembers.isMe(one, settings, address, name));
+                || settings.members().stream()
+                        // the default entry is no other member once this one is bound to a network
+                        .filter(one -> Loopback.is(address) || !one.startsWith("127."))
+                        .anyMatch(one -> !ConfiguredMembers.isMe(one, settings, address, name));
     }
 
     /** Has members that are still being set up reported as degraded, not as unhealthy. Call it before {@link #start}. */
