@@ -91,7 +91,7 @@ function worstFirst(a, b) {
 /** The table; `withNodes` adds the column of nodes. */
 export function checkTable(checks, withNodes) {
   return html`<table class="inventory check-table responsive" aria-label="Checks">
-    <thead><tr><th>Check</th><th>State</th>${withNodes ? html`<th>Node</th>` : nothing}<th>Kind</th><th class="right">Took</th><th class="right">Certificate</th><th class="right">Last run</th></tr></thead>
+    <thead><tr><th>Check</th><th>State</th>${withNodes ? html`<th>Node</th>` : nothing}<th>Kind</th><th class="right">Response time</th><th class="right">Certificate</th><th class="right">Last run</th></tr></thead>
     <tbody>${shownRows(checks).map((check) => row(check, withNodes))}</tbody></table>${moreButton(checks, 'check')}`;
 }
 

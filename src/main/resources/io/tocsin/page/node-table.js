@@ -4,7 +4,7 @@
  */
 import { html, nothing } from './lib/lit-html.js';
 import { SEVERITIES } from './alert-filter.js';
-import { formatDuration, pluralize } from './format.js';
+import { capitalize, formatDuration, pluralize } from './format.js';
 import { iconLabel } from './icons.js';
 import { labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
 import { live } from './live-state.js';
@@ -16,6 +16,7 @@ const RANKS = { unhealthy: 0, degraded: 1, healthy: 3 };
 /** Bars are marked from these shares on. Alerts have their own limits, in the rules. */
 const HIGH_PERCENT = 75;
 const FULL_PERCENT = 90;
+const NO_ALERTS = { count: 0, severity: SEVERITIES.length };
 const names = new Intl.Collator('en', { numeric: true });
 
 const byUsage = (resource) => (a, b) => (b.usage?.[`${resource}_percent`] ?? -1) - (a.usage?.[`${resource}_percent`] ?? -1);
@@ -31,9 +32,21 @@ const ORDERS = {
 /** The rows as last computed, as the page renders every second. */
 let computed = { nodes: null, key: '', rows: [] };
 
+/** The open alerts by node, and the version of the live state that they were counted in. */
+let counted = { version: null, alerts: null };
+
+/** The state of a node as `{word, text}`; the word names its icon. One with an open warning or critical alert is never called healthy. */
+export function stateOf(node) {
+  if (node.silent) return { word: 'unhealthy', text: 'Silent' };
+  const severity = SEVERITIES[alertsOf(node).severity];
+  const word = node.status ?? 'unknown';
+  return word === 'healthy' && ['critical', 'warning'].includes(severity) ? { word: severity, text: 'Alerting' } : { word, text: capitalize(word) };
+}
+
 /** The state of a node, with an icon. */
-export function nodeState({ status, silent }) {
-  return silent ? iconLabel('unhealthy', 'Silent') : iconLabel(status ?? 'unknown');
+export function nodeState(node) {
+  const { word, text } = stateOf(node);
+  return iconLabel(word, text);
 }
 
 /** A share as a number and a bar; a dash if there is no current reading. */
@@ -64,14 +77,19 @@ export function nodeTable(nodes, cluster) {
 function rowsOf(nodes, cluster, search, sort) {
   const key = JSON.stringify([live.version, search, sort]);
   if (computed.nodes !== nodes || computed.key !== key) {
-    const alerts = alertsByNode();
     const several = nodes.some((node) => node.cluster !== nodes[0].cluster && node.cluster !== 'tocsin' && nodes[0].cluster !== 'tocsin');
-    const rows = nodes.map((node) => rowOf({ cluster, ...node }, alerts, several))
-      .filter(matchesSearch(search, (node) => [node.node, node.cluster, node.status, node.silent && 'silent']))
+    const rows = nodes.map((node) => rowOf({ cluster, ...node }, several))
+      .filter(matchesSearch(search, (node) => [node.node, node.cluster, stateOf(node).text]))
       .sort((a, b) => ORDERS[sort](a, b) || names.compare(a.node, b.node));
     computed = { nodes, key, rows };
   }
   return computed.rows;
+}
+
+/** How many open alerts a node has, and the index of their highest severity. */
+function alertsOf({ cluster, node }) {
+  if (counted.version !== live.version) counted = { version: live.version, alerts: alertsByNode() };
+  return counted.alerts.get(`${cluster}\n${node}`) ?? NO_ALERTS;
 }
 
 function alertsByNode() {
@@ -79,14 +97,14 @@ function alertsByNode() {
   for (const alert of live.alerts.values()) {
     if (!alert.node || alert.state === 'pending') continue;
     const key = `${alert.cluster}\n${alert.node}`;
-    const { count, severity } = alerts.get(key) ?? { count: 0, severity: SEVERITIES.length };
+    const { count, severity } = alerts.get(key) ?? NO_ALERTS;
     alerts.set(key, { count: count + 1, severity: Math.min(severity, SEVERITIES.indexOf(alert.severity)) });
   }
   return alerts;
 }
 
-function rowOf(node, alerts, several) {
-  const { count, severity } = alerts.get(`${node.cluster}\n${node.node}`) ?? { count: 0, severity: SEVERITIES.length };
+function rowOf(node, several) {
+  const { count, severity } = alertsOf(node);
   const { cpu_percent: cpu, memory_percent: memory, disk_percent: disk } = node.usage ?? {};
   const rank = Math.min(RANKS[node.status] ?? 2, severity === 0 ? RANKS.unhealthy : count ? RANKS.degraded : RANKS.healthy);
   return { ...node, count, severity, rank, peak: Math.max(cpu ?? -1, memory ?? -1, disk ?? -1), namesCluster: several || node.cluster === 'tocsin' };

@@ -11,7 +11,7 @@ import { capitalize, formatDuration, formatTime } from './format.js';
 import { iconLabel, toneClass } from './icons.js';
 import { incompleteNotice, labelChips } from './inventory.js';
 import { live } from './live-state.js';
-import { nodeState, usageBar } from './node-table.js';
+import { nodeState, stateOf, usageBar } from './node-table.js';
 import { cachedGet, invalidate } from './query-cache.js';
 import { requestRender } from './render.js';
 import { linkTo, navigate, route, updateQuery } from './router.js';
@@ -36,7 +36,7 @@ export function view() {
   const metrics = route.query.has('metrics');
   const { checks, notices } = loadChecks(which);
   return html`<div class="stack">
-    <header class="panel pad view-header ${toneClass(node?.status)}">
+    <header class="panel pad view-header ${toneClass(node && stateOf(node).word)}">
       <p class="breadcrumbs"><a href="#/nodes">Nodes</a> › <a href=${linkTo('cluster', cluster)}><bdi>${cluster}</bdi></a></p>
       <div class="title-line"><h1><bdi>${name}</bdi></h1>${node ? nodeState(node) : nothing}
         <span>${labelChips(node?.labels, (q) => navigate('nodes', '', { q }))}</span></div>

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import io.vertx.core.json.JsonArray;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,8 @@ class FleetNodeCases extends FleetCases {
             assertThat(rows).containsText(new String[] {"db-primary-01", "web-1", "web-2", "app-1", "web-3"});
             assertThat(rows.first()).containsText(Pattern.compile("db-primary-01[\\s\\S]*Silent[\\s\\S]*4 alerts"));
             assertThat(rows.first()).not().containsText("%");
+            assertThat(rows.nth(4)).containsText(Pattern.compile("Alerting[\\s\\S]*1 alert"));
+            assertThat(page.locator(".title-line")).containsText("29 of 34 nodes healthy");
             FleetBrowser.inspect(tab, "nodes");
 
             page.locator("thead [data-sort=disk]").press("Enter");
@@ -172,7 +176,36 @@ class FleetNodeCases extends FleetCases {
                 assertThat(page.locator(".more-rows")).containsText("100 of 2,000 nodes");
                 page.getByText("Show more").click();
                 assertThat(page.locator(ROWS)).hasCount(200);
+                if (Boolean.getBoolean("tocsin.figures")) {
+                    printFigures(large, page);
+                }
             }
+        }
+    }
+
+    /** The browser's figures are the CPU time of its main thread, until the new order is drawn. */
+    private static void printFigures(LocalAppliance large, Page page) {
+        CDPSession devTools = page.context().newCDPSession(page);
+        com.google.gson.JsonObject cpuTime = new com.google.gson.JsonObject();
+        cpuTime.addProperty("timeDomain", "threadTicks");
+        devTools.send("Performance.enable", cpuTime);
+        DoubleSupplier busyMs =
+                () -> new JsonObject(devTools.send("Performance.getMetrics").toString())
+                        .getJsonArray("metrics").stream()
+                                .map(JsonObject.class::cast)
+                                .filter(metric -> metric.getString("name").equals("TaskDuration"))
+                                .mapToDouble(metric -> metric.getDouble("value") * 1000)
+                                .sum();
+        for (String column : List.of("cpu", "node", "disk", "memory", "node", "cpu", "disk")) {
+            long begin = System.nanoTime();
+            int length = large.http().get("/api/v1/nodes").body().length();
+            long answeredMs = (System.nanoTime() - begin) / 1_000_000;
+            double before = busyMs.getAsDouble();
+            page.locator("thead [data-sort=" + column + "]").dispatchEvent("click");
+            page.evaluate(PageViewCases.TWO_FRAMES);
+            System.out.printf(
+                    "figures: %d bytes of nodes in %d ms; sorted by %s in %.0f ms%n",
+                    length, answeredMs, column, busyMs.getAsDouble() - before);
         }
     }
 }
