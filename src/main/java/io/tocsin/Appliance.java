@@ -286,9 +286,20 @@ public final class Appliance implements AutoCloseable {
         vertx.eventBus().registerDefaultCodec(TelemetryBatch.class, new LocalCodec<>(TelemetryBatch.class));
     }
 
+    /** Members of an earlier release have noted nothing. They count as having been together, so that their loss still pages. */
     private MembersSeen membersSeen() {
+        // read first, as a member stores its first note before it takes a cluster
+        boolean ranBefore =
+                settings.hazelcast().members().size() > 1 && !store.clusters().isEmpty();
         DocumentStore seen = store.documents(MEMBERS_SEEN);
-        return new MembersSeen(seen.all().keySet(), entry -> seen.update(entry, any -> "seen"));
+        Set<String> noted = seen.all().keySet();
+        if (noted.isEmpty() && ranBefore) {
+            return MembersSeen.all();
+        }
+        if (noted.isEmpty()) {
+            seen.update("(set-up)", any -> "begun");
+        }
+        return new MembersSeen(noted, entry -> seen.update(entry, any -> "seen"));
     }
 
     private void bindApi(Routes routes) throws StartFailure {
