@@ -37,7 +37,7 @@ final class NewScenarioCommand extends RemoteCommand {
     @Option(names = "--noise", description = "Expect that it does not fire.")
     private boolean noise;
 
-    @Option(names = "--redact", description = "Replace what looks like a secret or a mail address.")
+    @Option(names = "--redact", description = "Replace what looks like a secret, mail address or phone number.")
     private boolean redact;
 
     @Option(names = "--keep-sensitive", description = "Write such values as they are.")

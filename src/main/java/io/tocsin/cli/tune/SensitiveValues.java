@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Finds the texts in messages that look like a secret or a mail address, and replaces them if that is wanted. */
+/** Finds the texts in messages that look like a secret, a mail address or a phone number, and replaces them if that is wanted. */
 final class SensitiveValues {
     private static final Pattern MAIL = Pattern.compile(
             "[\\w.+-]@[\\w-]++(?:\\.[\\w-]++)*?\\.(?!service\\b|socket\\b|timer\\b|slice\\b)[A-Za-z]{2,}+(?![\\w-])");
+    private static final Pattern PHONE = Pattern.compile("(?<![\\w.])\\+[1-9](?:[ ()/-]{0,2}+[0-9]){7}");
+    private static final Pattern PHONE_NAME = Pattern.compile("(?i)phone|msisdn");
     private static final Pattern SECRET_NAME =
             Pattern.compile("(?i)token|secret|passw|credential|authorization|(?:api|access|private|routing)[_-]?key");
     private static final Pattern SECRET = Pattern.compile("://[^/\\s:@]*+:[^/\\s@]++@"
@@ -55,10 +57,15 @@ final class SensitiveValues {
         }
         boolean secret =
                 SECRET_NAME.matcher(path).find() || SECRET.matcher(text).find();
-        if (!secret && !MAIL.matcher(text).find()) {
+        boolean mail = MAIL.matcher(text).find();
+        if (!secret
+                && !mail
+                && !PHONE_NAME.matcher(path).find()
+                && !PHONE.matcher(text).find()) {
             return text;
         }
-        found.add(Text.cut(path, 80) + (secret ? " may hold a secret" : " holds a mail address"));
+        found.add(Text.cut(path, 80)
+                + (secret ? " may hold a secret" : mail ? " holds a mail address" : " may hold a phone number"));
         String placeholder = placeholders.computeIfAbsent(text, any -> "redacted-" + (placeholders.size() + 1));
         return redact ? placeholder : text;
     }

@@ -14,6 +14,11 @@ class SensitiveValuesTest {
             url       | https://ann:pw@localhost/health           | true
             url       | http://localhost/health?token=abc         | true
             id        | 0123456789abcdef0123456789abcdef          | true
+            contact   | +436601234567                             | true
+            contact   | call +1 (415) 555-0100 at night           | true
+            phone     | 0660 1234567                              | true
+            at        | 2026-03-02T02:00:00+01:00                 | false
+            version   | 1.4.2+20260302120000                      | false
             session   | 123e4567-e89b-12d3-a456-426614174000      | false
             unit      | getty@tty1.service                        | false
             node      | db-primary-01.eu-west-1.example.org       | false
