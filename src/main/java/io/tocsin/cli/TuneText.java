@@ -108,7 +108,7 @@ final class TuneText {
             line("Already gone: " + Text.counted(gone, "false page") + " that the present rules do not raise.");
         }
         if (!notReplayed.isEmpty()) {
-            line("Not replayed, so nothing is known of what a change does to "
+            line("Not replayed, so it is not certain what a change does to "
                     + (notReplayed.size() == 1 ? "it:" : "them:"));
         }
         for (int i = 0; i < Math.min(MAX_NOT_REPLAYED, notReplayed.size()); i++) {

@@ -35,6 +35,7 @@ class TuneTablesTest {
             "free;*;;min;10;;;warning;none: a test",
             "load;*;mean over 5m;max;8;;;warning;none: a test",
             "health_check;*;failures over 2m;max;3;;;warning;none: a test",
+            "waits;*;;max;10;;;warning;none: a test",
             "jobs;*;;max;10;;20s;warning;none: a test",
             "logins;*;;max;10;;;warning;none: a test");
 
@@ -172,11 +173,43 @@ class TuneTablesTest {
         PackagedJar.Result advice = nights.onRules("tune", "lag_high");
         JsonObject partly = nights.fired("lag_high").get(4);
         assertThat(advice.out())
-                .contains("Not replayed", partly.getString("id"), "1 of 2 other pages kept and 1 unknown")
-                .doesNotContain("no other page lost");
+                .contains("Not replayed", partly.getString("id"), "No advice")
+                .containsPattern("unknown +" + partly.getString("id") + ".* lasted only \\d+s")
+                .containsPattern("unknown +" + partly.getString("id") + ".* fired at 20,")
+                .doesNotContain("no other page lost", "+++");
+        assertThat(nights.onRules("tune", "lag_high", "--limit", "15").out())
+                .contains("1 of 2 other pages kept and 1 unknown");
         PackagedJar.Result guard = nights.onRules("new", "scenario", "--from", partly.getString("id"));
         assertThat(guard.code()).isEqualTo(1);
         assertThat(guard.err()).contains("its readings are partly gone");
+    }
+
+    /** Whoever is woken for nothing raises the limit for the night, while the value stays high for three minutes. */
+    @Test
+    void falsePageThatAnEditHasEndedLastsAsLongAsItsReadings() throws Exception {
+        nights.play(Duration.ofSeconds(30), second -> List.of(metric("h1", "waits", 50)));
+        JsonObject alert = nights.fired("waits_high").get(0);
+        Path table = nights.rules.resolve("limits.csv");
+        Files.writeString(table, TABLE.replace("waits;*;;max;10", "waits;*;;max;99"));
+        assertThat(nights.run("reload").code()).isZero();
+        nights.play(Duration.ofSeconds(200), second -> List.of(metric("h1", "waits", second < 150 ? 50 : 1)));
+        Files.writeString(table, TABLE);
+        assertThat(nights.run("reload").code()).isZero();
+        nights.mark(alert, "noise");
+
+        assertThat(nights.onRules("tune", "waits_high", "--hold", "2m").out()).contains("0 of 1 false page gone");
+        assertThat(nights.onRules("tune", "waits_high", "--hold", "5m").out()).contains("1 of 1 false page gone");
+
+        Path guard = nights.guard(alert);
+        try {
+            Files.writeString(table, TABLE.replace("waits;*;;max;10;;", "waits;*;;max;10;;2m"));
+            assertThat(nights.run("test", guard.toString()).out()).contains("1 known failure");
+            Files.writeString(table, TABLE.replace("waits;*;;max;10;;", "waits;*;;max;10;;5m"));
+            assertThat(nights.run("test", guard.toString()).out()).contains("1 passed, 0 failed");
+        } finally {
+            Files.writeString(table, TABLE);
+            Files.delete(guard);
+        }
     }
 
     @Test

@@ -44,6 +44,11 @@ final class Effects {
         }
     }
 
+    /** Adds an alert that counts as real, could not be replayed, and is likely to be lost. */
+    void mayLose(MarkedAlert alert, String reason) {
+        unknown.add(alert.json().put("reason", reason));
+    }
+
     private void compare(JsonObject alert, Firing before, Firing after, boolean whole) {
         String loss = before.lossIn(after);
         if (loss != null && whole) {
@@ -93,7 +98,7 @@ final class Effects {
         return gone.size() - added.size();
     }
 
-    /** Whether every replayed page that counts as real is known to stay. */
+    /** Whether every replayed page that counts as real is known to stay, and no other one is likely to be lost. */
     boolean losesNothing() {
         return lost.isEmpty() && unknown.isEmpty();
     }

@@ -73,7 +73,7 @@ public final class GuardCutter {
      * @param file its name below the rules folder
      * @param name of its case: the alert and when it fired
      * @param passes whether it passes under the present rules
-     * @param sensitive where it has, or had, what looks like a secret or a mail address
+     * @param sensitive where it has, or had, what looks like a secret, a mail address or a phone number
      * @param notes what the user should know of it
      */
     public record Guard(
@@ -90,7 +90,7 @@ public final class GuardCutter {
      * For one alert.
      *
      * @param noise whether the guard expects that it does not fire
-     * @param redact whether to replace what looks like a secret or a mail address
+     * @param redact whether to replace what looks like a secret, a mail address or a phone number
      */
     public GuardCutter(RecordedAlerts recorded, Alert alert, boolean noise, boolean redact) {
         this.recorded = recorded;
@@ -113,11 +113,20 @@ public final class GuardCutter {
         recorded.requireEvaluatedHere(alert);
         present = rules;
         excerpt = recorded.readings(alert, null);
-        until = new MarkedAlert(alert, true, noise).endOr(excerpt.to());
+        MarkedAlert marked = new MarkedAlert(alert, true, noise);
+        until = marked.endOr(excerpt.to());
         endAtGap();
         then = rulesOfThen();
         try {
             findFiring();
+            Instant over = marked.endIn(outcome, excerpt.to());
+            until = over == null ? excerpt.to() : over;
+            endAtGap();
+            if (!until.equals(over)) {
+                notes.add("the guard covers only the first "
+                        + Text.duration(Duration.between(alert.since(), until).withNanos(0)) + " of the alert, as "
+                        + (alert.open() ? "that is still open" : "its later readings are not kept"));
+            }
             return smallestCut();
         } finally {
             if (then != present) {
@@ -162,11 +171,6 @@ public final class GuardCutter {
                 throw CannotReplay.missing(excerpt, gap);
             }
             until = Collections.min(List.of(until, gap.from()));
-        }
-        if (alert.open() || until.isBefore(alert.resolution().at())) {
-            notes.add("the guard covers only the first "
-                    + Text.duration(Duration.between(alert.since(), until).withNanos(0)) + " of the alert, as "
-                    + (alert.open() ? "that is still open" : "its later readings are not kept"));
         }
     }
 

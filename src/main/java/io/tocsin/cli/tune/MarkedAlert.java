@@ -1,6 +1,7 @@
 package io.tocsin.cli.tune;
 
 import io.tocsin.model.Alert;
+import io.tocsin.monitor.replay.ReplayOutcome;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 
@@ -16,8 +17,27 @@ public record MarkedAlert(Alert alert, boolean marked, boolean noise) {
         return endedBy(latest) ? alert.resolution().at() : latest;
     }
 
-    boolean endedBy(Instant at) {
+    private boolean endedBy(Instant at) {
         return !alert.open() && !alert.resolution().at().isAfter(at);
+    }
+
+    /**
+     * When it is over. A false page lasts as long as in a replay: an edit of the rules may have ended the stored one early, and a change
+     * that only postpones it beyond that edit has not removed it.
+     *
+     * @return null if it lasts beyond the readings
+     */
+    Instant endIn(ReplayOutcome outcome, Instant latest) {
+        if (!endedBy(latest)) {
+            return null;
+        }
+        Instant stored = alert.resolution().at();
+        Instant end = outcome.alerts().stream()
+                .filter(one ->
+                        noise && one.key().equals(alert.key()) && one.firedAt().isBefore(stored))
+                .map(one -> one.end(Instant.MAX))
+                .reduce(stored, (one, other) -> one.isAfter(other) ? one : other);
+        return end.isAfter(latest) ? null : end;
     }
 
     JsonObject json() {

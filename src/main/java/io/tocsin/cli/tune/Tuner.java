@@ -87,6 +87,7 @@ public final class Tuner {
                     add(alerts.get(i));
                 } catch (CannotReplay unusable) {
                     report.notReplayed(alerts.get(i), unusable.getMessage());
+                    addUnreplayed(alerts.get(i));
                 }
             }
         } finally {
@@ -159,6 +160,15 @@ public final class Tuner {
         }
     }
 
+    /** Without its readings, the stored alert may still show that a change would probably have lost it. */
+    private void addUnreplayed(MarkedAlert marked) {
+        if (!marked.noise()) {
+            LikelyLoss likely = new LikelyLoss(rules, marked.alert());
+            variants.keySet()
+                    .forEach(effects -> likely.under(effects.variant()).ifPresent(why -> effects.mayLose(marked, why)));
+        }
+    }
+
     private void add(MarkedAlert marked) {
         Alert alert = marked.alert();
         Excerpt excerpt = recorded.readings(alert, null);
@@ -188,18 +198,17 @@ public final class Tuner {
             return;
         }
         if (before == null) {
-            throw new CannotReplay("the rules have changed, and the present ones would not have raised it");
+            report.notReplayed(marked, "the rules have changed, and the present ones would not have raised it");
+            return;
         }
+        Instant over = marked.endIn(outcome, excerpt.to());
+        boolean whole = over != null && excerpt.gapsBetween(end, over).isEmpty();
         // all replays first, so that an alert counts for every variant or for none
         List<Runnable> additions = new ArrayList<>();
         variants.forEach((effects, variant) -> {
             ReplayOutcome other = play(excerpt, variant);
             additions.add(() -> {
-                effects.add(
-                        marked,
-                        before,
-                        Firing.in(other, alert.key(), alert.since(), end),
-                        marked.endedBy(excerpt.to()));
+                effects.add(marked, before, Firing.in(other, alert.key(), alert.since(), whole ? over : end), whole);
                 effects.addOthers(request.alertType(), outcome, other);
             });
         });

@@ -104,7 +104,8 @@ final class TuningReport {
                     .put("summary", one.summary(falsePages(), ifNoneIsLost()))
                     .put("advised", one == best));
         }
-        String noneHelps = "no change that was tried removes a false page and keeps all other pages";
+        String noneHelps = "no change that was tried removes a false page and keeps all other pages"
+                + (realNotReplayed > 0 ? "; a shorter --since may leave out those that could not be replayed" : "");
         return new JsonObject()
                 .put("false_pages", falsePages())
                 .put("real_pages", realPages())
