@@ -4,6 +4,7 @@ import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.StateBlocks;
+import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RuleInfo;
@@ -24,6 +25,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Records the input of a lane's monitors, before they process it. */
 final class LaneRecorder {
@@ -34,8 +36,14 @@ final class LaneRecorder {
     @Limit("newest readings of a lane at the beginning of a recording file")
     private static final int MAX_CONTINUED_READINGS = 200_000;
 
+    /** Open alerts rest on far fewer rules; beyond it, the texts are looked up anew. */
+    private static final int MAX_KNOWN_TEXTS = 2000;
+
     private final Recorder.LaneRecording recording;
     private final Store store;
+
+    /** The texts of rules that were looked up, by {@link RecordingEntry.Opened#ruleTextKey}. They never change. */
+    private final Map<String, Optional<String>> knownTexts = new HashMap<>();
 
     /** Those that were recorded last, and their JSON. */
     private OutputSettings outputs;
@@ -161,36 +169,41 @@ final class LaneRecorder {
                 detail.settings().ruleHash(),
                 snapshot,
                 detail.resume() != null,
-                ruleTexts(snapshot),
+                ruleTexts(snapshot, monitor.session().rules()),
                 detail));
     }
 
-    /** The texts of the rules under open alerts, as of each alert's last change; none while the store is unavailable. */
-    private Map<String, String> ruleTexts(ClusterSnapshot snapshot) {
-        if (!store.reachable()) {
-            // each read would block the lane for seconds
-            return Map.of();
+    /** The texts of the rules under open alerts, as of each alert's last change, as far as they are known. */
+    private Map<String, String> ruleTexts(ClusterSnapshot snapshot, RuleSet inForce) {
+        if (knownTexts.size() > MAX_KNOWN_TEXTS) {
+            knownTexts.clear();
         }
-        try {
-            return readRuleTexts(snapshot);
-        } catch (StoreException unavailable) {
-            return Map.of();
-        }
-    }
-
-    private Map<String, String> readRuleTexts(ClusterSnapshot snapshot) {
         Map<String, String> texts = new HashMap<>();
+        // each read of an unavailable store would block the lane for seconds
+        boolean mayRead = store.reachable();
         for (Life life : snapshot.open()) {
             String hash = life.alert().ruleHash();
-            life.because()
-                    .forEach(because -> texts.computeIfAbsent(
-                            RecordingEntry.Opened.ruleTextKey(
-                                    hash, because.rule().name()),
-                            key -> store.history()
-                                    .rule(hash, because.rule().name())
-                                    .map(RuleInfo::text)
-                                    .orElse(null)));
+            for (Because because : life.because()) {
+                String name = because.rule().name();
+                String key = RecordingEntry.Opened.ruleTextKey(hash, name);
+                if (hash.equals(inForce.hash())) {
+                    knownTexts.put(key, Optional.ofNullable(inForce.rule(name)).map(RuleInfo::text));
+                } else if (mayRead && !knownTexts.containsKey(key)) {
+                    mayRead = readText(key, hash, name);
+                }
+                knownTexts.getOrDefault(key, Optional.empty()).ifPresent(text -> texts.put(key, text));
+            }
         }
         return texts;
+    }
+
+    /** Returns whether the store has answered. */
+    private boolean readText(String key, String hash, String name) {
+        try {
+            knownTexts.put(key, store.history().rule(hash, name).map(RuleInfo::text));
+            return true;
+        } catch (StoreException unavailable) {
+            return false;
+        }
     }
 }

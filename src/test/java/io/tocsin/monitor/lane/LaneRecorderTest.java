@@ -31,6 +31,7 @@ import io.tocsin.store.TestStores;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -304,6 +306,35 @@ class LaneRecorderTest {
                 .satisfies(opened -> assertThat(
                                 ((RecordingEntry.Opened) opened).snapshot().open())
                         .hasSize(1));
+    }
+
+    /** A store that hangs is not known to be unreachable yet, and would hold up every cluster of the lane. */
+    @Test
+    void stateIsRecordedWithoutReadingKnownRulesFromTheStore() throws Exception {
+        Path ruleFolder = ruleFolder();
+        try (Store store = TestStores.sqlite(folder.resolve("data"));
+                RuleSet rules = RuleSet.load(ruleFolder);
+                RuleSet edited = RuleSet.of(Map.of("figures.drl", RULES + "// edited\n"));
+                ClusterMonitor monitor = new ClusterMonitor(rules, SETTINGS, store.claim("east"), BEGIN);
+                Recorder recorder = start(rules, new SimpleMeterRegistry())) {
+            AtomicInteger reads = new AtomicInteger();
+            Store counted = (Store) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {Store.class}, (proxy, method, arguments) -> {
+                        reads.addAndGet(method.getName().equals("history") ? 1 : 0);
+                        return method.invoke(store, arguments);
+                    });
+            LaneRecorder laneRecorder = new LaneRecorder(0, recorder, counted);
+            monitor.put(batch(BEGIN, true), BEGIN);
+            askForSnapshots(recorder);
+            tick(laneRecorder, monitor, BEGIN.plusSeconds(1));
+            monitor.reload(edited, BEGIN.plusSeconds(1));
+            askForSnapshots(recorder);
+            tick(laneRecorder, monitor, BEGIN.plusSeconds(2));
+            end(recorder);
+
+            assertThat(monitor.openAlerts()).isNotEmpty();
+            assertThat(reads).hasValue(0);
+        }
     }
 
     @Test
