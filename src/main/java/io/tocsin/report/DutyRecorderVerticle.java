@@ -29,12 +29,18 @@ final class DutyRecorderVerticle extends VerticleBase {
     /** Clocks of members differ by less. */
     private static final Duration AHEAD = Duration.ofMinutes(5);
 
+    /** A machine may start before its clock is set. Only after this time is the record taken to be wrong, and not the clock. */
+    private static final Duration AHEAD_FOR = Duration.ofHours(1);
+
     private final OnCall onCall;
     private final DutyLog log;
     private final BooleanSupplier inCharge;
     private final TimerClock clock;
     private Runnable cancel;
     private boolean recording;
+
+    /** Since when the record has been ahead of the clock; null if it is not. */
+    private volatile Instant aheadSince;
 
     /** @param inCharge whether this member records at present; if two do for a moment, the store takes the time once */
     DutyRecorderVerticle(OnCall onCall, DutyLog log, BooleanSupplier inCharge, TimerClock clock) {
@@ -89,8 +95,10 @@ final class DutyRecorderVerticle extends VerticleBase {
             return log.begin(now);
         }
         if (until.isAfter(now.plus(AHEAD))) {
-            return log.rewind(now);
+            aheadSince = aheadSince == null || aheadSince.isAfter(now) ? now : aheadSince;
+            return now.isBefore(aheadSince.plus(AHEAD_FOR)) ? CompletableFuture.completedStage(null) : log.rewind(now);
         }
+        aheadSince = null;
         return until.isBefore(now)
                 ? log.append(until, now, unrecorded(onCall, until, now))
                 : CompletableFuture.completedStage(null);
