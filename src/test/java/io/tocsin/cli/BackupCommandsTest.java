@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tocsin.cli.CliFixture.Result;
+import io.tocsin.model.AlertKey;
+import io.tocsin.store.DutyLog;
+import io.tocsin.store.Note;
+import io.tocsin.store.SentMessage;
 import io.tocsin.store.SqlStore;
 import io.tocsin.store.TestStores;
 import java.io.IOException;
@@ -18,6 +22,7 @@ import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -108,6 +113,34 @@ class BackupCommandsTest {
                 .isEqualTo("rw-------");
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).containsExactlyInAnyOrder(home, backup);
+        }
+    }
+
+    @Test
+    void notesMessagesAndHoursOnCallAreRestored() throws IOException {
+        Instant at = Instant.parse("2026-03-02T02:00:00Z");
+        Instant later = at.plusSeconds(3600);
+        Note note = new Note("n", "a-1", new AlertKey("main", "cpu", "db1"), at, "ann", Note.Verdict.NOISE, "backup");
+        SentMessage page = new SentMessage(
+                "m", at, "ann/sms", "ann", SentMessage.Kind.PAGE, SentMessage.Outcome.SENT, List.of("a-1"), 1);
+        DutyLog.Entry duty = new DutyLog.Entry("db", "ann", at, later);
+        try (SqlStore store = TestStores.sqlite(data)) {
+            store.notes().add(note).toCompletableFuture().join();
+            store.duties().begin(at).toCompletableFuture().join();
+            store.duties()
+                    .append(at, later, List.of(duty))
+                    .toCompletableFuture()
+                    .join();
+            store.messages().add(page);
+        }
+        backUp();
+        Files.move(data, folder.resolve("lost"));
+
+        assertThat(run("restore", backup)).returns(0, Result::code);
+        try (SqlStore store = TestStores.sqlite(data)) {
+            assertThat(store.notes().of("a-1")).containsExactly(note);
+            assertThat(store.messages().personalAndPages(at, later, 10)).containsExactly(page);
+            assertThat(store.duties().within(at, later).entries()).containsExactly(duty);
         }
     }
 

@@ -551,6 +551,24 @@ class ConfigLoaderTest {
                 .contains("\\u001b");
     }
 
+    @Test
+    void weeklyReportGoesOnlyToAReceiverThatExistsAndWakesNobody() throws Exception {
+        Path file = write("""
+                receivers:
+                  chat: {type: log}
+                  pagerduty: {routing_key: 0123456789abcdef0123456789abcdef}
+                report: {to: [caht, pagerduty]}
+                """);
+
+        assertThatThrownBy(() -> load(file, Map.of(), Map.of()))
+                .isInstanceOf(ConfigProblems.class)
+                .hasMessageContainingAll(
+                        "report.to",
+                        "there is no receiver \"caht\"",
+                        "did you mean",
+                        "pagerduty would open an incident");
+    }
+
     private static String link(Map<String, String> sets) throws ConfigProblems {
         return ((SlackSettings)
                         load(null, sets, Map.of()).settings().receivers().get(1))
