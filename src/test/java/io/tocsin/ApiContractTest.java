@@ -28,6 +28,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -412,6 +414,31 @@ class ApiContractTest {
         rota = json("/api/v1/oncall").getJsonArray("rotas").getJsonObject(0);
         assertThat(rota.getJsonObject("now").getString("person")).isEqualTo("bob");
         examples(take, "/api/v1/oncall/takeovers");
+    }
+
+    @Test
+    void swapAnswersAsDescribed() {
+        String swap = "POST /api/v1/oncall/swaps";
+        String undo = "DELETE /api/v1/oncall/swaps/{id}";
+        LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(30);
+        JsonObject shift = JsonObject.of("from", day.toString(), "until", day.toString(), "created_by", "ann");
+        String taken = new JsonObject(
+                        call("POST", "/api/v1/oncall/takeovers", shift.encode()).body())
+                .getString("id");
+        JsonObject next = JsonObject.of(
+                "from", day.plusDays(1).toString(), "until", day.plusDays(1).toString());
+        String request = JsonObject.of("with", "bob", "give", day.toString(), "take", next, "created_by", "ann")
+                .encode();
+        String id = new JsonObject(assertDescribed(swap, 200, call("POST", "/api/v1/oncall/swaps", request))
+                        .body())
+                .getString("id");
+        assertDescribed(swap, 409, call("POST", "/api/v1/oncall/swaps", request));
+        HttpResponse<String> list = assertDescribed("GET /api/v1/oncall", 200, call("GET", "/api/v1/oncall", null));
+        assertThat(list.body()).contains("\"swap_id\":\"" + id);
+        assertThat(list.headers().firstValue("Tocsin-Time-Zone")).contains("UTC");
+        assertDescribed(undo, 200, call("DELETE", "/api/v1/oncall/swaps/" + id + "?ended_by=ann", null));
+        assertDescribed(undo, 404, call("DELETE", "/api/v1/oncall/swaps/" + id + "?ended_by=ann", null));
+        call("DELETE", "/api/v1/oncall/takeovers/" + taken + "?ended_by=ann", null);
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
@@ -20,7 +21,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Serves who is on call, also as a calendar, and accepts takeovers and requests for feeds; {@code oncall/service/OnCallVerticle} checks them. */
+/** Serves who is on call, also as a calendar, and accepts takeovers, swaps and requests for feeds; {@code oncall/service/OnCallVerticle} checks them. */
 final class OnCallRoutes {
 
     private static final int MAX_NAME_LENGTH = 256;
@@ -31,6 +32,7 @@ final class OnCallRoutes {
     private static final String WRONG_TOKEN =
             "token: is not that of a feed of this calendar, or was revoked; ./tocsin oncall feed makes one";
     private static final String EXAMPLE = "{\"rota\": \"oncall\", \"person\": \"ann\", \"until\": \"18:00\"}";
+    private static final CommandKeys SWAP = CommandKeys.of("rota", "person", "with", "give", "take", "created_by");
 
     private final OnCallRequests onCall;
 
@@ -49,6 +51,11 @@ final class OnCallRoutes {
                 HttpRoute.delete("/api/v1/oncall/takeovers/:id", Access.RESPONDER, this::end)
                         .parameters("ended_by")
                         .audited("end_takeover"),
+                HttpRoute.post("/api/v1/oncall/swaps", Access.RESPONDER, this::swap)
+                        .audited("swap_shifts"),
+                HttpRoute.delete("/api/v1/oncall/swaps/:id", Access.RESPONDER, this::undoSwap)
+                        .parameters("ended_by")
+                        .audited("undo_swap"),
                 HttpRoute.post("/api/v1/oncall/feeds", Access.RESPONDER, this::addFeed)
                         .audited("add_feed"),
                 HttpRoute.delete("/api/v1/oncall/feeds/:id", Access.RESPONDER, this::revokeFeed)
@@ -87,10 +94,30 @@ final class OnCallRoutes {
         Responses.send(
                 ctx,
                 onCall.takeOver(takeover)
-                        .onSuccess(taken -> caller.auditDetails(
-                                taken.getString("rota"),
-                                taken.getString("person") + " from " + taken.getString("starts_at") + " to "
-                                        + taken.getString("ends_at"))));
+                        .onSuccess(taken -> caller.auditDetails(taken.getString("rota"), shift(taken))));
+    }
+
+    private static String shift(JsonObject takeover) {
+        return takeover.getString("person") + " from " + takeover.getString("starts_at") + " to "
+                + takeover.getString("ends_at");
+    }
+
+    private void swap(RoutingContext ctx) {
+        BodyFields fields = BodyFields.of(ctx, SWAP, "{\"person\": \"ann\", \"with\": \"bob\"}");
+        Caller caller = Caller.of(ctx);
+        JsonObject request = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
+        caller.auditDetails(fields.optional("rota", MAX_NAME_LENGTH), caller.detail());
+        Responses.send(ctx, onCall.swap(request).onSuccess(swap -> {
+            JsonArray both = swap.getJsonArray("takeovers");
+            caller.auditDetails(
+                    swap.getString("rota"),
+                    shift(both.getJsonObject(0)) + ", " + shift(both.getJsonObject(1)) + ", swap "
+                            + swap.getString("id"));
+        }));
+    }
+
+    private void undoSwap(RoutingContext ctx) {
+        Responses.send(ctx, onCall.undoSwap(Caller.endedId(ctx, "ended_by", "swap")));
     }
 
     private void end(RoutingContext ctx) {

@@ -13,12 +13,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "oncall",
         description = {
-            "Show who is on call now and next, and take over.",
+            "Show who is on call now and next, take over, and swap shifts.",
             "Exits with 1 if no one is on call in a rota, or there is none."
         },
         subcommands = {
             OnCallCommand.Take.class,
             OnCallCommand.End.class,
+            SwapCommand.class,
             FeedCommand.class,
             WaysCommand.class,
             WaysCommand.Phone.class,
@@ -77,7 +78,7 @@ final class OnCallCommand extends RemoteCommand {
     }
 
     private Table takeovers(JsonNode takeovers) {
-        Table table = new Table("TAKEOVER", "ROTA", "PERSON", "FROM", "UNTIL", "BY");
+        Table table = new Table("TAKEOVER", "ROTA", "PERSON", "FROM", "UNTIL", "BY", "SWAP");
         for (JsonNode one : takeovers) {
             table.row(
                     Json.text(one, "id").replaceAll("-.*", ""),
@@ -85,7 +86,8 @@ final class OnCallCommand extends RemoteCommand {
                     Json.text(one, "person"),
                     time(one, "starts_at"),
                     time(one, "ends_at"),
-                    Json.text(one, "created_by"));
+                    Json.text(one, "created_by"),
+                    Json.text(one, "swap_id").replaceAll("-.*", ""));
         }
         return table;
     }
@@ -121,7 +123,8 @@ final class OnCallCommand extends RemoteCommand {
                 "",
                 "Examples:",
                 "  ./tocsin oncall take until 18:00",
-                "  ./tocsin oncall take 6h --rota db-oncall --person bob"
+                "  ./tocsin oncall take 6h --rota db-oncall --person bob",
+                "  ./tocsin oncall take --from \"2026-12-31 18:00\" --until \"2027-01-01 12:00\""
             })
     static final class Take extends RemoteCommand {
         @Parameters(

@@ -80,6 +80,9 @@ final class RouteCommand extends CommandGroup {
         @Mixin
         private ConfigOptions config;
 
+        /** The key {@code time_zone}, once the files are read. */
+        private ZoneId timeZone;
+
         @Override
         int run() throws IOException {
             boolean remote = live || spec.commandLine().getParseResult().hasMatchedOption("--url");
@@ -92,12 +95,27 @@ final class RouteCommand extends CommandGroup {
                 }
             }
             reply.print(answer, first.stream().distinct().toList(), () -> {
-                new PreviewText(reply, answer).print();
+                ZoneId shown = (remote ? api().times() : new ServerTimes(timeZone)).zone();
+                new PreviewText(reply, answer, shown).print();
+                noteZoneOfAt(answer, shown);
                 if (!remote && answer.findValues("person").stream().anyMatch(JsonNode::isTextual)) {
                     reply.note("Rotas as the file has them; --live counts takeovers and changed rotas too.");
                 }
             });
             return 0;
+        }
+
+        /** The option is about the hours of rules and tables, so it has their zone. */
+        private void noteZoneOfAt(JsonNode answer, ZoneId shown) {
+            ZoneId ofRules = ZoneId.of(Json.text(answer, "zone"));
+            Instant fires = Instant.parse(Json.text(answer, "at"));
+            if (at != null
+                    && !ofRules.getRules()
+                            .getOffset(fires)
+                            .equals(shown.getRules().getOffset(fires))) {
+                reply.note("--at without an offset is in rules.zone, " + new ServerTimes(ofRules).zone()
+                        + ", like the hours in rules; set rules.zone to " + shown + " to use one zone for all.");
+            }
         }
 
         private JsonNode fromMember() {
@@ -115,6 +133,7 @@ final class RouteCommand extends CommandGroup {
             LoadedConfig loaded = config.valid(terminal, config.rules(), "correct them first");
             Settings settings = loaded.settings();
             ZoneId zone = settings.rules().zone();
+            timeZone = settings.report().zone();
             AssumedAlert alert;
             ClusterSketch cluster;
             Instant fires;
@@ -158,11 +177,11 @@ final class RouteCommand extends CommandGroup {
     }
 
     /** Prints the answer for people: the alert, a line for each name that is notified, and the rows that do not apply. */
-    private record PreviewText(Reply reply, JsonNode answer) {
+    private record PreviewText(Reply reply, JsonNode answer, ZoneId zone) {
         void print() {
             JsonNode alert = answer.path("alert");
             List<String> dead = Json.texts(answer.path("dead_nodes"));
-            String when = time(answer, "at", "EEE uuuu-MM-dd HH:mm") + " " + Json.text(answer, "zone");
+            String when = time(answer, "at", "EEE uuuu-MM-dd HH:mm") + " " + zone;
             String unanswered = "; if no one acknowledges it until " + time(answer, "until", "EEE HH:mm") + ":";
             if (dead.isEmpty()) {
                 describe(alert);
@@ -294,10 +313,6 @@ final class RouteCommand extends CommandGroup {
                 notes.add("Receivers that know the alert hear of each escalation too.");
             }
             return notes;
-        }
-
-        private ZoneId zone() {
-            return ZoneId.of(Json.text(answer, "zone"));
         }
 
         private String time(JsonNode document, String field, String pattern) {

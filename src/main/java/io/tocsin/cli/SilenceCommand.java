@@ -24,6 +24,9 @@ import picocli.CommandLine.Parameters;
         })
 final class SilenceCommand extends CommandGroup {
     private static final String PATH = "/api/v1/silences";
+    private static final String PREVIEW = "/api/v1/silence-preview";
+    private static final String NO_NODE =
+            "warning: it matches no known node; a node must be named in full, as Nodes in the web UI lists it";
 
     /** The command {@code silence add}. */
     @Command(
@@ -36,6 +39,7 @@ final class SilenceCommand extends CommandGroup {
                 "",
                 "Examples:",
                 "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"",
+                "  ./tocsin silence add team=db --from 22:00 --for 1h -m \"new kernel\"",
                 "  ./tocsin silence add 3f2a --for 1d -m \"fix is on its way\""
             })
     static final class Add extends RemoteCommand {
@@ -93,9 +97,12 @@ final class SilenceCommand extends CommandGroup {
                 matchers.forEach(body.putArray("matchers")::add);
             }
             if (byMatchers && selection.dryRun()) {
-                JsonNode found = api().post("/api/v1/silence-preview", body);
+                JsonNode found = api().post(PREVIEW, body);
                 String counts = Json.text(found, "alerts") + " of " + Json.text(found, "open");
-                reply.print(() -> found, () -> reply.line("matches " + counts + " open alerts; nothing is silenced"));
+                reply.print(() -> found, () -> {
+                    reply.line("matches " + counts + " open alerts; nothing is silenced");
+                    printNodes(found);
+                });
                 return 0;
             }
             if ((duration == null) == (until == null) && !selection.dryRun()) {
@@ -118,7 +125,41 @@ final class SilenceCommand extends CommandGroup {
                     : "";
             String end = start + "until " + times.minute(Json.text(silence, "ends_at"));
             reply.changed(silence, "silenced", end + "  " + alerts(silence) + Json.text(silence, "id"));
+            if (silence.path("alerts").asInt(-1) == 0 && namesNodes()) {
+                warnOfUnknownNodes(body);
+            }
             return 0;
+        }
+
+        private boolean namesNodes() {
+            return matchers.stream().anyMatch(matcher -> matcher.startsWith("node="));
+        }
+
+        private void printNodes(JsonNode preview) {
+            int count = preview.path("nodes").asInt(-1);
+            if (count == 0 && namesNodes()) {
+                reply.warn(NO_NODE);
+            } else if (count > 0) {
+                reply.line("covers " + Text.counted(count, "node") + ":");
+                for (JsonNode node : preview.path("node_list")) {
+                    reply.line("  " + Json.text(node, "node")
+                            + (node.path("all_alerts").asBoolean() ? "" : " (some of its alerts)"));
+                }
+                if (count > preview.path("node_list").size()) {
+                    reply.line("  and " + (count - preview.path("node_list").size()) + " more");
+                }
+            }
+        }
+
+        /** The silence is in force, so it is no failure if this cannot be told. */
+        private void warnOfUnknownNodes(JsonNode body) {
+            try {
+                if (api().post(PREVIEW, body).path("nodes").asInt(-1) == 0) {
+                    reply.warn(NO_NODE);
+                }
+            } catch (Exit unknown) {
+                reply.note("could not check whether it matches a node: " + unknown.getMessage());
+            }
         }
     }
 

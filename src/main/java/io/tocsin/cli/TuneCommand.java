@@ -75,7 +75,8 @@ final class TuneCommand extends RemoteCommand {
         } catch (CannotReplay reason) {
             throw Exit.negative(reason.getMessage());
         }
-        TuneText text = new TuneText(reply, report, hold != null || limit != null, diffOnly || output.quiet());
+        TuneText text = new TuneText(
+                reply, report, api().times().zone(), hold != null || limit != null, diffOnly || output.quiet());
         reply.print(() -> report, () -> text.print(since, rules.folder(), diff.patchCommand()));
         return text.hasEdit() ? 0 : Exit.NEGATIVE;
     }

@@ -23,6 +23,7 @@ final class TuneText {
 
     private final Reply reply;
     private final JsonNode report;
+    private final ZoneId zone;
     private final boolean diffOnly;
     private final PrintStream out;
 
@@ -35,7 +36,8 @@ final class TuneText {
      * @param requested whether the user has named the one change to try, whose edit is shown even without advice
      * @param diffOnly whether stdout gets nothing but the diff
      */
-    TuneText(Reply reply, JsonNode report, boolean requested, boolean diffOnly) {
+    TuneText(Reply reply, JsonNode report, ZoneId zone, boolean requested, boolean diffOnly) {
+        this.zone = zone;
         this.reply = reply;
         this.report = report;
         this.diffOnly = diffOnly;
@@ -120,8 +122,7 @@ final class TuneText {
     }
 
     private void alert(String effect, JsonNode alert, String how) {
-        String at =
-                TIME.format(Instant.parse(Json.text(alert, "fired_at")).atZone(ZoneId.of(Json.text(report, "zone"))));
+        String at = TIME.format(Instant.parse(Json.text(alert, "fired_at")).atZone(zone));
         String name = alert.hasNonNull("id") ? Json.text(alert, "id") : Json.text(alert, "alert_type");
         String verdict = alert.hasNonNull("verdict") ? Json.text(alert, "verdict") : "unmarked";
         line("  " + (effect.isEmpty() ? "" : String.format("%-9s", effect)) + name + "  " + at + "  "

@@ -224,7 +224,7 @@ final class WhyCommand extends RemoteCommand {
                     lines.addAll(contributors(one));
                 } else if (!empty && !HEAD.contains(field.getKey()) && !TIMES.contains(field.getKey())) {
                     boolean is = value != null && one.isNumber() && Math.abs(one.asDouble() - value) < 1e-9;
-                    String shown = Json.text(fact, field.getKey());
+                    String shown = times.second(Json.text(fact, field.getKey()));
                     lines.add("  " + Columns.pad(Text.clean(field.getKey()), 18)
                             + (is ? ansi.bold(shown) + "  " + ansi.amber(limit) : shown));
                 }

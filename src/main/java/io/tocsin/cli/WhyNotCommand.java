@@ -148,7 +148,7 @@ final class WhyNotCommand extends RemoteCommand {
                     : ansi.cyan(past ? "✗ did not hold" : "✗ does not hold");
             lines.add(ansi.bold(verdict) + "  rule \"" + Json.text(rule, "name") + "\"" + of + "  "
                     + ansi.faint(Json.text(rule, "file") + ":" + Json.text(rule, "line")));
-            lines.add(ansi.bold(Json.text(answer, "says")));
+            lines.add(ansi.bold(times.in(Json.text(answer, "says"), now)));
             for (JsonNode each : answer.path("suppressed_by")) {
                 lines.add("  " + ansi.amber("suppressed") + "  " + times.in(Json.text(each, "text"), now));
             }

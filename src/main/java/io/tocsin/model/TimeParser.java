@@ -59,6 +59,11 @@ public record TimeParser(ZoneId zone, Instant now) {
         return TIME_OF_DAY.matcher(text).matches();
     }
 
+    /** Whether a text is nothing but a date. */
+    public static boolean isDate(String text) {
+        return DATE.matcher(text.strip()).matches();
+    }
+
     /** An instant to the minute, as it can be typed again: {@code 2026-12-28 09:00 CET}. */
     public String text(Instant at) {
         return MINUTE.format(at.atZone(zone));
@@ -81,7 +86,7 @@ public record TimeParser(ZoneId zone, Instant now) {
     public Instant boundary(String field, String text, boolean end, String allowed) {
         return read(field, text, allowed, () -> {
             String words = text.strip();
-            if (DATE.matcher(words).matches()) {
+            if (isDate(words)) {
                 return day(words, end);
             }
             return words.contains(":") || AGO.matcher(words).matches()
@@ -111,11 +116,7 @@ public record TimeParser(ZoneId zone, Instant now) {
 
     private Instant planned(String field, String text, Instant after, boolean end) {
         String words = text.strip();
-        return read(
-                field,
-                text,
-                COMING,
-                () -> DATE.matcher(words).matches() ? day(words, end) : forward(words, after, true));
+        return read(field, text, COMING, () -> isDate(words) ? day(words, end) : forward(words, after, true));
     }
 
     private Instant beforeThisMinute() {

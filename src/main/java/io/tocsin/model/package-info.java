@@ -13,7 +13,7 @@
  *   <li>{@link Rules} has the helpers that rules call. Its {@code label} has the built-in labels that silences and
  *       routes match.
  *   <li>{@link Text} parses durations such as {@code 90s}, and {@link WeekTime} weekdays and times of day.
- *       {@link TimeText} writes times in messages.
+ *       {@link TimeText} writes times in messages, and {@link TimeParser} reads those that people type.
  *   <li>{@link LabelMatcher} is a matcher of a silence, a maintenance window or a route, and {@link BoundedRegex}
  *       limits its expression.
  *   <li>{@link LabelSets} merges labels when sources disagree.

@@ -118,11 +118,11 @@ public final class OnCall implements Supplier<Recipients> {
         return new Schedule(settings.rotas().get(rota), withPast, recipients::reaches);
     }
 
-    /** Adds a takeover, or replaces the one with the same id. */
-    public synchronized void put(Takeover takeover, Instant now) {
+    /** Adds takeovers all at once, or replaces those with the same ids. */
+    public synchronized void put(List<Takeover> changed, Instant now) {
         List<Takeover> all = new ArrayList<>(withPast);
-        all.removeIf(one -> one.id().equals(takeover.id()));
-        all.add(takeover);
+        all.removeIf(one -> changed.stream().anyMatch(other -> other.id().equals(one.id())));
+        all.addAll(changed);
         replace(all, now);
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /** Who is on call in one rota at which time. Any thread may use it. */
 public final class Schedule {
+    private final Rota rota;
     private final List<LayerShifts> layers;
 
     /** The schedule before {@link #changedAt}; null if the rota was never changed. */
@@ -58,6 +59,7 @@ public final class Schedule {
      * @param failing whether a person is not reachable for that reason. The override of such a person still says that another is away.
      */
     Schedule(Rota rota, Collection<Takeover> takeovers, Predicate<String> reachable, Predicate<String> failing) {
+        this.rota = rota;
         this.reachable = reachable;
         this.failing = failing;
         this.layers = rota.layers().stream()
@@ -162,5 +164,16 @@ public final class Schedule {
             at = end;
         }
         return shifts;
+    }
+
+    /**
+     * The same, divided at the regular hand-overs of the rota. Two weeks in a row that a person has through an override, or in place of
+     * someone who cannot be reached, are two turns.
+     */
+    public List<Shift> turns(Instant from, Instant to) {
+        return new Schedule(rota, List.of())
+                .between(from, to).stream()
+                        .flatMap(regular -> between(regular.from(), regular.to()).stream())
+                        .toList();
     }
 }

@@ -189,6 +189,38 @@ public final class MatcherSet {
         });
     }
 
+    /** How many of the alerts of a node matchers match. */
+    public enum Coverage {
+        /** The node has a label that they reject, or they name nothing that it has. */
+        NONE,
+        /** They fit the node, and also ask for something of the alert, such as its type. */
+        SOME,
+        /** The node's name and labels satisfy them. */
+        ALL
+    }
+
+    /**
+     * What they match of the alerts of a node, as far as its labels tell.
+     *
+     * @param labels those of the node, with {@code node} and {@code cluster}
+     */
+    public Coverage covers(Map<String, String> labels) {
+        if (!accept(labels)) {
+            return Coverage.NONE;
+        }
+        List<Compiled> open = matchers.stream()
+                .filter(matcher -> !labels.containsKey(matcher.name()))
+                .toList();
+        if (open.stream().allMatch(matcher -> matcher.accepts("") && !isOfTheAlert(matcher.name()))) {
+            return Coverage.ALL;
+        }
+        return open.size() < matchers.size() ? Coverage.SOME : Coverage.NONE;
+    }
+
+    private static boolean isOfTheAlert(String name) {
+        return OWN.contains(name) || name.equals(LabelMatcher.ALERT_ID) || name.startsWith(SentLabels.PREFIX);
+    }
+
     /** Whether a label with a value satisfies the matchers on that label, while its absence does not. */
     public boolean asksFor(String name, String value) {
         String sent = SentLabels.PREFIX + name;

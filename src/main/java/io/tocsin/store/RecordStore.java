@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * Records of one kind that all members share, each under a key. A method that returns a stage never blocks, and the stage
@@ -23,6 +24,14 @@ public interface RecordStore<T> {
      * @param most how many records may expire after {@code now}, this one included
      */
     CompletionStage<Boolean> addWithin(T record, int most, Instant now);
+
+    /**
+     * Stores one or more records in one transaction, as {@link #save} does, if a condition holds; returns whether it did. Members that
+     * call this at the same time take turns, so each condition sees what the others have stored.
+     *
+     * @param condition gets all stored records, on a thread of the store
+     */
+    CompletionStage<Boolean> saveAllIf(List<T> records, Predicate<List<T>> condition);
 
     /** Deletes the record with a key, if there is one. */
     CompletionStage<Void> remove(String key);

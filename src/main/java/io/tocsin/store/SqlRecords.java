@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,10 @@ final class SqlRecords<T> implements RecordStore<T> {
 
     @Override
     public CompletionStage<Void> save(T record) {
+        return write("storing", upsert(), table.values().apply(record).toArray());
+    }
+
+    private String upsert() {
         String update = table.columns().stream()
                 .skip(1)
                 .map(column -> column + " = excluded." + column)
@@ -56,10 +61,30 @@ final class SqlRecords<T> implements RecordStore<T> {
         String unlessOlder = table.columns().contains("updated_at")
                 ? " WHERE excluded.updated_at >= " + table.name() + ".updated_at"
                 : "";
-        return write(
-                "storing",
-                insert + update + unlessOlder,
-                table.values().apply(record).toArray());
+        return insert + update + unlessOlder;
+    }
+
+    @Override
+    public CompletionStage<Boolean> saveAllIf(List<T> records, Predicate<List<T>> condition) {
+        return writer.run("storing " + table.kind() + "s", c -> {
+            lock(c, records.get(0));
+            List<Optional<T>> stored = StatementBatch.query(c, select, this::valid);
+            if (!condition.test(stored.stream().flatMap(Optional::stream).toList())) {
+                return false;
+            }
+            for (T record : records) {
+                StatementBatch.update(c, upsert(), table.values().apply(record).toArray());
+            }
+            return true;
+        });
+    }
+
+    /** Holds the lock of {@link #LOCK_KEY} until the transaction ends; any record fills the other columns. */
+    private void lock(Connection connection, T any) throws SQLException {
+        Object[] lock = table.values().apply(any).toArray();
+        lock[0] = LOCK_KEY;
+        StatementBatch.update(connection, insert + "NOTHING", lock);
+        StatementBatch.update(connection, "DELETE FROM " + table.name() + byKey, LOCK_KEY);
     }
 
     @Override
@@ -73,12 +98,9 @@ final class SqlRecords<T> implements RecordStore<T> {
     @Override
     public CompletionStage<Boolean> addWithin(T record, int most, Instant now) {
         Object[] values = table.values().apply(record).toArray();
-        Object[] lock = values.clone();
-        lock[0] = LOCK_KEY;
         String count = "SELECT count(*) FROM " + table.name() + " WHERE " + table.expiry() + " > ?";
         return writer.run("storing a " + table.kind(), c -> {
-            StatementBatch.update(c, insert + "NOTHING", lock);
-            StatementBatch.update(c, "DELETE FROM " + table.name() + byKey, LOCK_KEY);
+            lock(c, record);
             long present = StatementBatch.first(c, count, row -> row.getLong(1), MicrosColumn.of(now))
                     .orElseThrow();
             return present < most && StatementBatch.update(c, insert + "NOTHING", values) > 0;

@@ -188,8 +188,8 @@ configuration:
     {type: flag, default: true, skippable: true, about: "has no effect; accepted so that older files still load"}
 
   time_zone:
-    {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in messages;
-     that of a receiver, its person or its rota comes first"}
+    {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in commands and messages;
+     in a message, that of the receiver, its person or its rota comes first"}
 
   store:
     about: Storage of alerts, acknowledgements and notifications. Several members need PostgreSQL, see

@@ -16,7 +16,7 @@ import { cachedGet, invalidate } from './query-cache.js';
 import { requestRender } from './render.js';
 import { linkTo, navigate, route, updateQuery } from './router.js';
 import { serverNow } from './server-clock.js';
-import { equal, silenceForm, suppressionFlag } from './silence-actions.js';
+import { suppressionFlag } from './silence-actions.js';
 import { dialogButtons, loadingText, property, showDialog } from './ui.js';
 import { userName } from './user-name.js';
 
@@ -41,7 +41,8 @@ export function view() {
       <div class="title-line"><h1><bdi>${name}</bdi></h1>${node ? nodeState(node) : nothing}
         <span>${labelChips(node?.labels, (q) => navigate('nodes', '', { q }))}</span></div>
       ${node ? properties(node) : unknown(response)}
-      <div class="node-actions">${silenceForm(`node ${cluster}/${name}`, [['this node', [equal('cluster', cluster), equal('node', name)]]])}
+      <div class="node-actions">${canRespond() ? html`<button class="button" data-act="plan-silence"
+          @click=${() => navigate('silences', '', live.clusters.size === 1 ? { node: name } : which)}>Silence…</button>` : nothing}
         ${node && canRespond() ? html`<button class="button" data-act="forget" @click=${() => forget(which)}>Forget…</button>` : nothing}</div>
       ${refusal?.cluster === cluster && refusal.node === name ? html`<p class="error" role="alert">${refusal.message}</p>` : nothing}
     </header>

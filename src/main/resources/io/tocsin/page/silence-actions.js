@@ -1,5 +1,5 @@
 /**
- * Creating and ending silences, and the form that silences an alert or a node in place.
+ * Creating and ending silences, and the form that silences an alert or its node in place.
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
@@ -59,16 +59,17 @@ export function isSending(key) {
 /**
  * Silences the alerts that match.
  * @param {string} key of the form, for its result
- * @param {{matchers: string[], duration: string, comment?: string, all?: boolean}} silence
+ * @param {{matchers: string[], duration?: string, from?: string, until?: string, comment?: string, all?: boolean, describe?: Function}} silence
+ *   with either `duration` or `until`; `describe` gets the created silence, and may return the text of the result
  * @returns {Promise<boolean>} whether it is in force
  */
-export async function silence(key, { matchers, duration, comment = '', all = false }) {
+export async function silence(key, { matchers, duration, from, until, comment = '', all = false, describe }) {
   const name = await userName();
   if (!name || sending.has(key)) return false;
   return run(key, async () => {
-    const created = await post('/api/v1/silences', { matchers, for: duration, comment, created_by: name, ...(all ? { all } : {}) });
+    const created = await post('/api/v1/silences', { matchers, for: duration, from, until, comment, created_by: name, ...(all ? { all } : {}) });
     const alerts = created.alerts === undefined ? '' : `: ${pluralize(created.alerts, 'open alert')}`;
-    return { text: `Silenced until ${formatTime(created.ends_at, serverNow())}${alerts}`, silence: created };
+    return { text: describe?.(created) ?? `Silenced until ${formatTime(created.ends_at, serverNow())}${alerts}`, silence: created };
   });
 }
 

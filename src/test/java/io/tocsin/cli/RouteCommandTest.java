@@ -95,6 +95,14 @@ class RouteCommandTest {
                         "applies: routing/teams.csv:3");
     }
 
+    @Test
+    void printsInTimeZoneAndSaysIfAtWasReadInAnother() {
+        Result result = run("team=db", "--at", "sat 03:00", "--set", "time_zone=Asia/Tokyo");
+        assertThat(result.out()).contains("fires Sat 2026-01-03 11:00 Asia/Tokyo");
+        assertThat(result.err()).contains("--at without an offset is in rules.zone, Europe/Vienna");
+        assertThat(run("team=db", "--at", "sat 03:00").err()).doesNotContain("rules.zone");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void fitsEightyColumnsAndKeepsTheNamesOfRules(boolean terminal) {

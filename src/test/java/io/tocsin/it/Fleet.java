@@ -38,6 +38,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * An installation as two teams run it, for tests and pictures: a whole appliance with the shipped rules that scrapes thirty
@@ -75,6 +76,9 @@ final class Fleet implements AutoCloseable {
                     "usage_percent",
                     31)
             .encode();
+
+    /** In real time. */
+    private static final Duration LONGEST_SCRAPE = Duration.ofSeconds(45);
 
     private static final Duration POLL = Duration.ofMillis(40);
 
@@ -258,17 +262,27 @@ final class Fleet implements AutoCloseable {
     void pass(Duration time) {
         Instant end = clock.instant().plus(time);
         while (clock.instant().isBefore(end)) {
-            for (long part = 0; part < STEP.dividedBy(NO_PAUSE); part++) {
-                deliverSms();
-                clock.advance(NO_PAUSE);
-                soon().until(() -> call("POST", "/api/v1/telemetry", OWN_MEMORY).status() == 202);
+            advanceOneStep();
+            try {
+                soon().atMost(LONGEST_SCRAPE).until(this::isScraped);
+            } catch (ConditionTimeoutException skipped) {
+                // a target skips its turn while its last scrape still runs, as the first ones may on a slow machine
+                advanceOneStep();
+                soon().until(this::isScraped);
             }
-            soon().until(this::isScraped);
             JsonArray alerts = prometheus.evaluate(servers());
             if (!alerts.isEmpty()) {
                 soon().until(() ->
                         call("POST", "/api/v2/alerts", alerts.encode()).status() == 200);
             }
+        }
+    }
+
+    private void advanceOneStep() {
+        for (long part = 0; part < STEP.dividedBy(NO_PAUSE); part++) {
+            deliverSms();
+            clock.advance(NO_PAUSE);
+            soon().until(() -> call("POST", "/api/v1/telemetry", OWN_MEMORY).status() == 202);
         }
     }
 

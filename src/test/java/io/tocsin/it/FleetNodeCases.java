@@ -59,6 +59,9 @@ class FleetNodeCases extends FleetCases {
             page.getByText("Other metrics").click();
             assertThat(page.getByText("Node load1")).isVisible();
 
+            page.locator("[data-act=plan-silence]").click();
+            assertThat(page.locator(".plan-preview")).containsText("web-3" + Fleet.DOMAIN);
+            assertThat(page.locator(".plan-preview")).containsText("Many HTTP 5xx");
             page.locator("[data-act=silence]").click();
             assertThat(page.locator(".silence-result")).containsText("1 open alert");
             page.locator("[data-act=unsilence]").click();

@@ -26,4 +26,8 @@ class FleetPageIT extends FleetCases {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Nodes extends FleetNodeCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Planning extends FleetPlanningCases {}
 }

@@ -36,7 +36,7 @@ class PageViewCases {
             Map.entry("rules", "node is silent"),
             Map.entry("rules/memory%20is%20at%2095%20percent%20or%20more", "a short peak does not fire"),
             Map.entry("silences", "new disks"),
-            Map.entry("oncall", "Takeovers"),
+            Map.entry("oncall", "Overrides"),
             Map.entry("jobs", "the connection was refused"),
             Map.entry("receivers", "invalid_token"),
             Map.entry("history", "ledger is unhealthy"),
@@ -370,7 +370,7 @@ class PageViewCases {
             own.busy("/oncall");
             Browser.skip(page, 11);
             assertThat(page.locator(".banner")).containsText("It could not be updated: too much to do");
-            assertThat(page.getByText("Takeovers").first()).isVisible();
+            assertThat(page.getByText("Overrides").first()).isVisible();
             assertThat(Browser.barriers(page)).isEmpty();
             own.busy(null);
             Browser.skip(page, 11);
@@ -379,13 +379,15 @@ class PageViewCases {
     }
 
     @ParameterizedTest
-    @CsvSource({"oncall, take-over", "receivers, test"})
-    void resultOfAnActionDisappears(String view, String action) {
+    @CsvSource({"oncall, open-override take-over", "receivers, test"})
+    void resultOfAnActionDisappears(String view, String actions) {
         try (FakeAppliance own = FakeIncidents.tell(new FakeAppliance().start(0));
                 Browser.Tab tab = Browser.open("about:blank")) {
             Page page = tab.page();
             page.navigate(own.url() + "/#/" + view);
-            page.locator("[data-act=" + action + "]").first().click();
+            for (String action : actions.split(" ")) {
+                page.locator("[data-act=" + action + "]").first().click();
+            }
             // the appliance of this test knows neither request
             Locator failure = page.locator("main [role=alert]");
             assertThat(failure).containsText("There is no");

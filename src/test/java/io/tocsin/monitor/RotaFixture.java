@@ -76,7 +76,8 @@ abstract class RotaFixture extends SchedulesFixture {
     void override(double minute, String person) {
         double second = at(minute);
         Instant now = MonitorFixture.at(second);
-        onCall.put(new Takeover(person + minute, "oncall", person, now, now.plusSeconds(7200), person, now), now);
+        onCall.put(
+                List.of(new Takeover(person + minute, "oncall", person, now, now.plusSeconds(7200), person, now)), now);
         changed(second);
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Records in memory, in the order of their first storing. */
@@ -20,6 +21,9 @@ public final class MemoryRecords<T> implements RecordStore<T> {
 
     /** Whether all records can be read at once; if not, they can still be read by their keys. */
     public volatile boolean listable = true;
+
+    /** Runs when {@link #saveAllIf} is called, as something that another member has done a moment earlier. */
+    public volatile Runnable beforeSaving = () -> {};
 
     private final Map<String, T> records = new LinkedHashMap<>();
     private final Function<T, String> keyOf;
@@ -56,6 +60,19 @@ public final class MemoryRecords<T> implements RecordStore<T> {
                         () -> records.size() < most
                                 ? records.computeIfAbsent(keyOf.apply(record), key -> record)
                                 : null)
+                .thenApply(Optional::isPresent);
+    }
+
+    @Override
+    public CompletionStage<Boolean> saveAllIf(List<T> all, Predicate<List<T>> condition) {
+        beforeSaving.run();
+        return stage(unavailable, () -> {
+                    if (!condition.test(stored())) {
+                        return null;
+                    }
+                    all.forEach(record -> records.put(keyOf.apply(record), record));
+                    return all.get(0);
+                })
                 .thenApply(Optional::isPresent);
     }
 

@@ -16,6 +16,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Silence;
+import io.tocsin.model.Takeover;
 import io.tocsin.model.Transition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +40,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -584,6 +586,29 @@ class PostgresTest {
             assertThatThrownBy(() -> reader.read("writing", h -> h.execute("DELETE FROM owner")))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("read-only");
+        }
+    }
+
+    @Test
+    void ofTwoMembersThatSwapOneShiftAtOnceOnlyOneDoes() {
+        PostgresSettings server = PostgresServer.database(dir);
+        try (SqlStore one = open(server, dir.resolve("one"));
+                SqlStore other = open(server, dir.resolve("other"))) {
+            for (int round = 0; round < 30; round++) {
+                int known = 2 * round;
+                List<CompletableFuture<Boolean>> saved = new ArrayList<>();
+                for (SqlStore member : List.of(one, other)) {
+                    List<Takeover> both = Stream.of("ann", "bob")
+                            .map(person -> new Takeover(
+                                    known + person + saved.size(), "db", person, T0, T0.plusSeconds(60), "ann", T0))
+                            .toList();
+                    saved.add(member.takeovers()
+                            .saveAllIf(both, stored -> stored.size() == known)
+                            .toCompletableFuture());
+                }
+                assertThat(saved.stream().map(CompletableFuture::join)).containsExactlyInAnyOrder(true, false);
+            }
+            assertThat(one.takeovers().all()).hasSize(60);
         }
     }
 

@@ -1065,6 +1065,19 @@ abstract class StoreContract {
     }
 
     @Test
+    void severalRecordsAreStoredTogetherOrNotAtAll() {
+        List<Silence> both = List.of(silence("one", 30, 0), silence("two", 60, 0));
+        assertThat(done(store.silences().saveAllIf(both, List::isEmpty))).isTrue();
+        List<Silence> changed = List.of(silence("one", 40, 1), silence("three", 90, 0));
+        assertThat(done(store.silences().saveAllIf(changed, List::isEmpty))).isFalse();
+        // the second cannot be stored, after the first has been
+        Silence broken = new Silence("four", both.get(0).matchers(), at(0), at(90), null, "", at(0));
+        assertThatThrownBy(() -> done(store.silences().saveAllIf(List.of(changed.get(0), broken), any -> true)))
+                .isInstanceOf(RuntimeException.class);
+        assertThat(store.silences().all()).isEqualTo(both);
+    }
+
+    @Test
     void silencesAreKeptFor30DaysAfterTheirEnd() {
         done(store.silences().save(silence("one", 60, 0)));
         done(store.silences().save(silence("two", 61, 0)));

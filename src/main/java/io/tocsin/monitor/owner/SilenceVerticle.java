@@ -21,6 +21,7 @@ import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.RequestFields;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.silence.MaintenanceSettings;
+import io.tocsin.silence.MatcherSet;
 import io.tocsin.silence.Silences;
 import io.tocsin.store.OlderMembers;
 import io.tocsin.store.RecordStore;
@@ -49,6 +50,9 @@ import java.util.stream.Stream;
 public final class SilenceVerticle extends VerticleBase implements SilenceRequests {
     @Limit("silences that have not ended")
     private static final int MAX_SILENCES = 10_000;
+
+    /** How many of the nodes and alerts that it counts a preview names. */
+    private static final int MAX_LISTED = 50;
 
     private static final int MAX_NAME = 256;
 
@@ -190,7 +194,22 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     @Override
     public Future<JsonObject> preview(JsonObject request) {
         List<LabelMatcher> matchers = SilenceRequest.matchers(request);
-        return older.require(SilenceRequest.features(matchers)).compose(supported -> count(matchers));
+        return older.require(SilenceRequest.features(matchers))
+                .compose(supported -> query(Query.matching(matchers, MAX_LISTED)))
+                .map(lanes -> lanes.stream().allMatch(lane -> lane.containsKey("nodes"))
+                        ? counts(matchers, lanes)
+                                .put("alert_ids", first(lanes, "alert_ids"))
+                                .put("nodes", sum(lanes, "nodes"))
+                                .put("node_list", first(lanes, "node_list"))
+                        : counts(matchers, lanes))
+                .map(found -> found.put("needs_all", MatcherSet.of(matchers).needsConfirmation(directory.known())));
+    }
+
+    private static JsonArray first(List<JsonObject> lanes, String field) {
+        return new JsonArray(lanes.stream()
+                .flatMap(lane -> lane.getJsonArray(field).stream())
+                .limit(MAX_LISTED)
+                .toList());
     }
 
     private Future<JsonObject> expireAsRequested(JsonObject request) {
@@ -234,11 +253,14 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
 
     /** How many open alerts matchers match, as {@code {alerts, open}}. */
     private Future<JsonObject> count(List<LabelMatcher> matchers) {
-        return query(Query.matching(matchers))
-                .map(counts -> new JsonObject()
-                        .put("matchers", SilenceJson.matchers(matchers))
-                        .put("alerts", sum(counts, "alerts"))
-                        .put("open", sum(counts, "open")));
+        return query(Query.matching(matchers)).map(lanes -> counts(matchers, lanes));
+    }
+
+    private static JsonObject counts(List<LabelMatcher> matchers, List<JsonObject> lanes) {
+        return new JsonObject()
+                .put("matchers", SilenceJson.matchers(matchers))
+                .put("alerts", sum(lanes, "alerts"))
+                .put("open", sum(lanes, "open"));
     }
 
     private static long sum(List<JsonObject> counts, String field) {

@@ -73,6 +73,15 @@ public record Query<R>(Class<R> result, JsonObject json) {
     }
 
     /**
+     * The same with {@code alert_ids}, {@code nodes} and {@code node_list}, which a member of an earlier release leaves out.
+     *
+     * @param most the length of each lane's lists
+     */
+    public static Query<JsonArray> matching(List<LabelMatcher> matchers, int most) {
+        return matching(matchers).with("listed", most);
+    }
+
+    /**
      * The present figures of some open alerts.
      *
      * @param ids by cluster

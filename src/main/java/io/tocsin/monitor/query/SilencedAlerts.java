@@ -31,15 +31,21 @@ final class SilencedAlerts {
                     .map(Object::toString)
                     .map(LabelMatcher::parse)
                     .toList());
-            return new JsonArray()
-                    .add(new JsonObject()
-                            .put(
-                                    "alerts",
-                                    open.stream()
-                                            .filter(alert ->
-                                                    alert.perLabelSet().stream().allMatch(matchers::matches))
-                                            .count())
-                            .put("open", open.size()));
+            List<String> ids = open.stream()
+                    .filter(alert -> alert.perLabelSet().stream().allMatch(matchers::matches))
+                    .map(Alert::id)
+                    .toList();
+            JsonObject counts =
+                    new JsonObject().put("alerts", (long) ids.size()).put("open", open.size());
+            Integer listed = query.getInteger("listed");
+            if (listed != null) {
+                counts.put(
+                                "alert_ids",
+                                new JsonArray(
+                                        ids.stream().sorted().limit(listed).toList()))
+                        .mergeIn(CoveredNodes.of(monitors, matchers, listed));
+            }
+            return JsonArray.of(counts);
         }
         Map<String, Long> counts = new TreeMap<>();
         for (ClusterMonitor monitor : monitors) {

@@ -23,6 +23,17 @@ public interface OnCallRequests {
     Future<JsonObject> endTakeover(String id);
 
     /**
+     * Gives each of two people a shift of the other, by two takeovers of which both or none are stored. It is refused if an override of
+     * one of these shifts is changed at the same time.
+     *
+     * @param request unchecked: {@code created_by}, {@code with}, and perhaps {@code person}, {@code rota}, {@code give} and {@code take}
+     */
+    Future<JsonObject> swap(JsonObject request);
+
+    /** Ends both takeovers of a swap, given the id of one, as long as neither has ended. */
+    Future<JsonObject> undoSwap(String id);
+
+    /**
      * A rota in the format iCalendar.
      *
      * @param tokenHash SHA-256 of the token of a feed; null if the caller has checked an account instead

@@ -32,6 +32,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -162,18 +163,84 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         // another member may have created it a moment ago
         return shared.refresh()
                 .compose(fresh -> IdPrefix.find(onCall.takeovers(), Takeover::id, id, "takeover"))
-                .map(found -> found.endedAt(clock.get()))
+                .map(this::ended)
                 .compose(ended -> save(ended).map(saved -> encode(ended)));
     }
 
-    /** Stores a takeover and puts it in force here, also if it cannot be read again, and on all members that answer. */
+    /** The store ignores a change that is older than what it has, and that of a swap may lie a moment ahead. */
+    private Takeover ended(Takeover takeover) {
+        Takeover ended = takeover.endedAt(clock.get());
+        return ended.updatedAt().isBefore(takeover.updatedAt())
+                ? new Takeover(
+                        ended.id(),
+                        ended.rota(),
+                        ended.person(),
+                        ended.startsAt(),
+                        ended.endsAt(),
+                        ended.createdBy(),
+                        takeover.updatedAt())
+                : ended;
+    }
+
+    @Override
+    public Future<JsonObject> swap(JsonObject request) {
+        return older.require(List.of(Feature.OVERRIDES))
+                .compose(supported -> shared.refresh())
+                .compose(fresh -> {
+                    Recipients known = onCall.get();
+                    if (known.takeovers().size() + 2 > MAX_TAKEOVERS) {
+                        return failed(
+                                Failure.CONFLICT,
+                                "there are " + known.takeovers().size() + " takeovers already; end some");
+                    }
+                    return vertx.executeBlocking(new SwapRequest(request, onCall.settings(), known, times())::read)
+                            .recover(fault -> fault instanceof IllegalArgumentException
+                                    ? failed(Failure.INVALID, fault.getMessage())
+                                    : Future.failedFuture(fault))
+                            .compose(swap -> saveUnlessChanged(swap, known.takeovers()));
+                });
+    }
+
+    /** @param known the takeovers from which the shifts of the swap were computed */
+    private Future<JsonObject> saveUnlessChanged(Swap swap, List<Takeover> known) {
+        Instant now = clock.get();
+        Set<Takeover> rivals = swap.rivals(known, now);
+        return Future.fromCompletionStage(
+                        store.saveAllIf(
+                                swap.both(), stored -> swap.rivals(stored, now).equals(rivals)),
+                        context)
+                .compose(
+                        saved -> saved
+                                ? putInForce(swap.both()).map(inForce -> encode(swap))
+                                : failed(
+                                        Failure.CONFLICT,
+                                        "someone has just changed one of these shifts, so nothing was swapped; look at the rota again"));
+    }
+
+    @Override
+    public Future<JsonObject> undoSwap(String id) {
+        return shared.refresh()
+                .compose(fresh ->
+                        IdPrefix.find(Swap.among(onCall.takeovers()).entrySet(), Map.Entry::getKey, id, "swap"))
+                .map(found -> new Swap(
+                        ended(found.getValue().first()), ended(found.getValue().second())))
+                .compose(ended -> Future.fromCompletionStage(store.saveAllIf(ended.both(), any -> true), context)
+                        .compose(saved -> putInForce(ended.both()))
+                        .map(inForce -> encode(ended)));
+    }
+
     private Future<Void> save(Takeover takeover) {
         return Future.fromCompletionStage(store.save(takeover), context)
-                .compose(saved -> shared.refresh()
-                        .recover(unreadable -> vertx.executeBlocking(() -> {
-                            onCall.put(takeover, clock.get());
-                            return null;
-                        })))
+                .compose(saved -> putInForce(List.of(takeover)));
+    }
+
+    /** Puts stored takeovers in force here, also if they cannot be read again, and on all members that answer. */
+    private Future<Void> putInForce(List<Takeover> stored) {
+        return shared.refresh()
+                .recover(unreadable -> vertx.executeBlocking(() -> {
+                    onCall.put(stored, clock.get());
+                    return null;
+                }))
                 .compose(inForce -> shared.tellOthers());
     }
 
@@ -191,14 +258,21 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         for (String person : recipients.people()) {
             people.add(new JsonObject().put("name", person).put("receivers", receivers(recipients.contacts(person))));
         }
+        List<Takeover> takeovers = onCall.takeovers();
+        Map<String, Swap> swaps = Swap.among(takeovers);
         return new JsonObject()
                 .put("rotas", rotas)
                 .put("people", people)
                 .put("feeds", calendars.list())
                 .put(
                         "takeovers",
-                        new JsonArray(onCall.takeovers().stream()
-                                .map(OnCallVerticle::encode)
+                        new JsonArray(takeovers.stream()
+                                .map(one -> swaps.containsKey(one.id())
+                                        ? encode(one)
+                                                .put(
+                                                        "swap_id",
+                                                        swaps.get(one.id()).id())
+                                        : encode(one))
                                 .toList()));
     }
 
@@ -217,12 +291,15 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         List<Shift> coming = schedule.between(now, horizon);
         JsonArray shifts = new JsonArray();
         schedule.between(now, now.plus(ahead)).forEach(shift -> shifts.add(encode(shift, now, now.plus(ahead))));
+        JsonArray turns = new JsonArray();
+        schedule.turns(now, now.plus(ahead)).forEach(turn -> turns.add(encode(turn, now, now.plus(ahead))));
         return new JsonObject()
                 .put("name", rota.name())
                 .put("zone", rota.zone().getId())
                 .put("now", encode(coming.get(0), now, horizon))
                 .put("next", coming.size() == 1 ? null : encode(coming.get(1), now, horizon))
-                .put("shifts", shifts);
+                .put("shifts", shifts)
+                .put("turns", turns);
     }
 
     /** A shift; its ends are null where only the time that was looked at ends. */
@@ -233,6 +310,13 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                         "starts_at",
                         shift.from().equals(from) ? null : shift.from().toString())
                 .put("ends_at", shift.to().equals(to) ? null : shift.to().toString());
+    }
+
+    private static JsonObject encode(Swap swap) {
+        return new JsonObject()
+                .put("id", swap.id())
+                .put("rota", swap.first().rota())
+                .put("takeovers", JsonArray.of(encode(swap.first()), encode(swap.second())));
     }
 
     private static JsonObject encode(Takeover takeover) {

@@ -23,7 +23,7 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
     private static final int MAX_NAME = 256;
 
     @Limit("days of an override")
-    private static final int LONGEST_DAYS = 366;
+    static final int LONGEST_DAYS = 366;
 
     /** The rota that the shipped rules name. */
     private static final String USUAL = "oncall";
@@ -43,7 +43,8 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
             throw new IllegalArgumentException(
                     key("until") + ": " + times.text(endsAt) + " is not within a year after " + times.text(startsAt));
         }
-        return new Takeover(UUID.randomUUID().toString(), rota, person(createdBy), startsAt, endsAt, createdBy, now);
+        String person = person(recipients, "person", RequestFields.text(body, "person", MAX_NAME, false), createdBy);
+        return new Takeover(UUID.randomUUID().toString(), rota, person, startsAt, endsAt, createdBy, now);
     }
 
     /** The rota that a request names, or means if the name is null or empty. */
@@ -63,19 +64,18 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
     }
 
     /** The person named, else the sender: the account or the user before {@code @host}. */
-    private String person(String createdBy) {
-        String given = RequestFields.text(body, "person", MAX_NAME, false);
+    static String person(Recipients recipients, String field, String given, String createdBy) {
         String name = given.isEmpty() ? createdBy.replaceFirst("@.*", "") : given;
         List<String> allowed =
                 recipients.people().stream().filter(recipients::reaches).toList();
         return allowed.stream()
                 .filter(person -> composed(person).equalsIgnoreCase(composed(name)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "person: " + refusal(name, given.isEmpty()) + "; allowed: " + String.join(", ", allowed)));
+                .orElseThrow(() -> new IllegalArgumentException(field + ": "
+                        + refusal(recipients, name, given.isEmpty()) + "; allowed: " + String.join(", ", allowed)));
     }
 
-    private String refusal(String name, boolean sender) {
+    private static String refusal(Recipients recipients, String name, boolean sender) {
         boolean known =
                 recipients.people().stream().anyMatch(person -> composed(person).equalsIgnoreCase(composed(name)));
         return (sender ? "is missing, and the sender " : "")

@@ -2,13 +2,9 @@ package io.tocsin.platform.call;
 
 import io.tocsin.model.Text;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 
 /** Reads the fields that the JSON of requests for silences and overrides have in common. */
 public final class RequestFields {
-    /** The first instant that a request cannot name. */
-    public static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
-
     private RequestFields() {}
 
     /**

@@ -89,7 +89,8 @@ class ShiftNoticeVerticleTest {
     private void bobTakesOver() {
         Instant tomorrow = START.plus(Duration.ofDays(1));
         onCall.put(
-                new Takeover("t", "oncall", "bob", tomorrow, tomorrow.plusSeconds(3600), "bob", clock.instant()),
+                List.of(new Takeover(
+                        "t", "oncall", "bob", tomorrow, tomorrow.plusSeconds(3600), "bob", clock.instant())),
                 START);
     }
 
