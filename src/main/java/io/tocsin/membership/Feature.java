@@ -33,7 +33,7 @@ public enum Feature {
     /** An earlier release takes a result for a sign of life of its node, and never ends its series. */
     QUERY_RESULTS(23, "collect.queries"),
     /** An earlier release runs the rules of its own folder. */
-    SHARED_RULES(24, "shared rules");
+    SHARED_RULES(26, "shared rules");
 
     private final int schema;
     private final String words;
