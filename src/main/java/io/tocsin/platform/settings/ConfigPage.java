@@ -36,7 +36,7 @@ public final class ConfigPage {
 
     /** A page of the manual, or a word that Markdown would take for markup or a link. */
     private static final Pattern SPECIAL =
-            Pattern.compile("docs/([\\w/-]+\\.md(?:#[\\w-]+)?)|[^\\s\"]*(?:[*<{]|://)[^\\s\",;]*");
+            Pattern.compile("docs/([\\w/-]++\\.md(?:#[\\w-]++)?)|(?<![^\\s\"])[^\\s\"]*(?:[*<{]|://)[^\\s\",;]*+");
 
     private final StringBuilder body = new StringBuilder();
     private final List<String> contents = new ArrayList<>();
