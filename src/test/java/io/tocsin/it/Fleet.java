@@ -279,11 +279,17 @@ final class Fleet implements AutoCloseable {
     }
 
     private void advanceOneStep() {
+        // a scrape is skipped while the readings of the one before are still being evaluated
+        awaitLane();
         for (long part = 0; part < STEP.dividedBy(NO_PAUSE); part++) {
             deliverSms();
             clock.advance(NO_PAUSE);
-            soon().until(() -> call("POST", "/api/v1/telemetry", OWN_MEMORY).status() == 202);
+            awaitLane();
         }
+    }
+
+    private void awaitLane() {
+        soon().until(() -> call("POST", "/api/v1/telemetry", OWN_MEMORY).status() == 202);
     }
 
     private static ConditionFactory soon() {
