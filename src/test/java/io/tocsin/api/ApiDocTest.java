@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/api.md} lists every call with its role. */
+/** {@code docs/reference/http-calls.md} lists every call with its role. */
 class ApiDocTest {
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| `((?:GET|POST|DELETE) [^`]+)` \\| (\\w+) \\| \\S.* \\|$");
@@ -18,7 +18,7 @@ class ApiDocTest {
     @Test
     void callsAndRolesMatchTheRoutes() throws Exception {
         Map<String, String> documented = new TreeMap<>();
-        ROW.matcher(Files.readString(Path.of("docs/api.md")))
+        ROW.matcher(Files.readString(Path.of("docs/reference/http-calls.md")))
                 .results()
                 .forEach(row -> assertThat(documented.put(row.group(1), row.group(2)))
                         .as(row.group())
