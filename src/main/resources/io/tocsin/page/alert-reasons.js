@@ -28,7 +28,7 @@ export function suppressions(list) {
 export function routing(alert, list = []) {
   return html`<section class="routing">${list.length ? html`<h3>Routed at present</h3><ul class="route-names">${list.map(({ kind, to, rule, delayed_until: until }) => html`<li>
       <span>${kind === 'route' ? '' : 'Next level: '}<b>${to.join(', ') || 'nobody'}</b>${until ? `, delayed until ${inLocalTime(until)}` : ''}</span>${ruleLink(rule)}</li>`)}</ul>` : nothing}
-    <p class="small"><a href=${testLink(alert)}>Who would hear of such an alert?</a></p></section>`;
+    <p class="small"><a href=${testLink(alert)}>Who would be notified?</a></p></section>`;
 }
 
 /** The link to the test of the routes for an alert like this one. */

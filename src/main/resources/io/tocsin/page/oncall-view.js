@@ -25,7 +25,7 @@ export function view() {
   const response = cachedGet(`${PATH}?days=${MANY_WEEKS * 7 + 1}`, REFRESH_MS);
   const { rotas = [], people = [], takeovers = [] } = response.data ?? {};
   return html`<div class="title-line"><h1>On call</h1>
-      <a class="push" href="#/routes">Who would hear of an alert?</a><a href="#/ways">How to reach me</a></div>
+      <a class="push" href="#/routes">Who would be notified?</a><a href="#/ways">How to reach me</a></div>
     <div class="stack">
       ${response.data ? nothing : html`<section class="panel pad"><p class="muted">${loadingText(response)}</p></section>`}
       ${response.data && !rotas.length ? html`<section class="panel pad"><p class="muted">No rotas. Add one under <code>oncall</code> in the configuration.</p></section>` : nothing}

@@ -21,7 +21,7 @@ export function view() {
   const [labels, at] = [route.query.get('labels') ?? '', route.query.get('at') ?? ''];
   const severity = route.query.get('severity') ?? SEVERITIES[0];
   const response = cachedGet(path(labels, severity, at), REFRESH_MS);
-  return html`<div class="title-line"><h1>Who would hear of this?</h1><span class="small">A test of the routes; nothing is sent</span></div>
+  return html`<div class="title-line"><h1>Who would be notified?</h1><span class="small">A test of the routes; nothing is sent</span></div>
     <div class="stack"><form class="panel pad route-form" @submit=${submit}>
       <label class="field wide"><span>Labels of an alert, or a node that dies</span><input name="labels" .value=${labels} placeholder="team=db env=prod, or db-1"
         autocapitalize="none" autocomplete="off" spellcheck="false"></label>
@@ -95,5 +95,5 @@ export const shortcuts = {};
 
 /** The window title. */
 export function title() {
-  return 'Who would hear of this?';
+  return 'Who would be notified?';
 }

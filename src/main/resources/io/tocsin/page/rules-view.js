@@ -65,7 +65,7 @@ function ruleList(ruleSet) {
   const rules = ruleSet.rules.filter((rule) => `${rule.name} ${rule.file} ${shownState(rule)} ${INPUT_STATES[rule.input_state]?.[1] ?? ''}`.toLowerCase().includes(search.toLowerCase()));
   const families = [...new Set([...Object.keys(FAMILIES), ...rules.map((rule) => rule.family)])];
   return html`<div class="title-line"><h1>Rules</h1><span class="small">${pluralize(ruleSet.rules.length, 'rule')}</span>
-      <a href="#/routes">Who would hear of an alert?</a>
+      <a href="#/routes">Who would be notified?</a>
       <label class="search push"><span class="visually-hidden">Search rules</span><input id="search" type="search" .value=${search}
         placeholder="Search rules" @input=${(event) => updateQuery({ q: event.target.value })}><kbd aria-hidden="true">/</kbd></label></div>
     <div class="stack">${ruleSetStatus(ruleSet)}

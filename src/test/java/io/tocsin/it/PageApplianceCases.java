@@ -155,7 +155,7 @@ class PageApplianceCases {
                 .containsExactly("log", "slack"));
 
         page.navigate(tocsin.url() + "/#/alert/" + id);
-        page.getByText("Who would hear of such an alert?").click();
+        page.getByText("Who would be notified?").click();
         assertThat(page.locator(".route-steps > li").last()).containsText("escalates after 2h");
         assertThat(page.locator(".route-steps > li").last()).containsText("routing/teams.csv:2");
         assertThat(Browser.barriers(page)).isEmpty();
