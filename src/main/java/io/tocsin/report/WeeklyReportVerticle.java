@@ -44,6 +44,9 @@ final class WeeklyReportVerticle extends VerticleBase {
     private Runnable cancel;
     private boolean looking;
 
+    /** The Monday of the latest report whose delay was logged, as it is tried every minute. */
+    private LocalDate delayed;
+
     /** @param inCharge whether this member sends the report at present; members may differ in their view for a moment */
     WeeklyReportVerticle(
             ReportSettings settings,
@@ -87,13 +90,23 @@ final class WeeklyReportVerticle extends VerticleBase {
         List<Future<?>> all = settings.to().stream()
                 .<Future<?>>map(receiver -> context.executeBlocking(() -> documents.read(receiver))
                         .compose(read -> isDue(read, monday, now)
-                                ? send(receiver, read, week, monday)
+                                ? send(receiver, read, week, monday).onFailure(fault -> logDelay(monday, fault))
                                 : Future.succeededFuture()))
                 .toList();
         return Future.join(all)
                 .onFailure(fault -> LOG.debug("the weekly report is tried again: {}", Deployments.reason(fault)))
                 .andThen(done -> looking = false)
                 .otherwiseEmpty();
+    }
+
+    private void logDelay(LocalDate monday, Throwable fault) {
+        if (!monday.equals(delayed)) {
+            delayed = monday;
+            LOG.warn(
+                    LogFamily.FAILURE,
+                    "⚠️ the weekly report is delayed: {}; trying again every minute",
+                    Text.clean(Deployments.reason(fault)));
+        }
     }
 
     /** A receiver that is added on a Wednesday gets its first report on the next Monday. */
