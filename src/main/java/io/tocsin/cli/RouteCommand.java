@@ -74,7 +74,7 @@ final class RouteCommand extends CommandGroup {
         @Option(
                 names = "--live",
                 description =
-                        "Ask the running member instead, which knows takeovers, silences, open alerts and all nodes too; --url implies it.")
+                        "Ask the running member instead, which knows overrides, silences, open alerts and all nodes too; --url implies it.")
         private boolean live;
 
         @Mixin
@@ -99,7 +99,7 @@ final class RouteCommand extends CommandGroup {
                 new PreviewText(reply, answer, shown).print();
                 noteZoneOfAt(answer, shown);
                 if (!remote && answer.findValues("person").stream().anyMatch(JsonNode::isTextual)) {
-                    reply.note("Rotas as the file has them; --live counts takeovers and changed rotas too.");
+                    reply.note("This uses the rotas in the file; add --live to include overrides and edits.");
                 }
             });
             return 0;
@@ -310,7 +310,7 @@ final class RouteCommand extends CommandGroup {
             }
             notes.addAll(Json.texts(answer.path("notes")));
             if (answer.findValues("again").stream().anyMatch(again -> !again.isEmpty())) {
-                notes.add("Receivers that know the alert hear of each escalation too.");
+                notes.add("Receivers that were notified before are also notified of each escalation.");
             }
             return notes;
         }

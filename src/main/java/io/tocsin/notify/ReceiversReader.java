@@ -79,7 +79,7 @@ public final class ReceiversReader {
                     "receivers",
                     "links in messages of " + KindKeys.listed(unanswerable, " and ")
                             + " lead to this host's own address, which phones cannot"
-                            + " open; set link: to an address of Tocsin that they reach, or http.answer_links: 0s");
+                            + " open; set http.link to an address of Tocsin that they reach, or http.answer_links: 0s");
         }
         return receivers;
     }

@@ -233,7 +233,7 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
                 retry.after()
                         .map(pause -> "the service was reached and takes no messages at present; test again in "
                                 + Text.duration(pause))
-                        .orElse("the answer may pass; if it stays, check the address and the state of the service");
+                        .orElse("this may be temporary; if it lasts, check the address and the state of the service");
         };
         return advice + "; notifications are retried automatically";
     }

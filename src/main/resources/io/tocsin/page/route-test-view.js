@@ -56,7 +56,7 @@ function answer({ alert, dead_nodes: dead, zone, until, steps, rows, notes }) {
       ${[alert.labels, ...alert.other_labels ?? []].map((labels) => html`<p class="small">${words(alert, labels)}</p>`)}
       ${notes.map((note) => html`<p class="tone-warn">${note}</p>`)}
       <ol class="route-steps">${steps.map((one) => step(one, name(one), zone))}</ol>
-      ${steps.some(({ again }) => again.length) ? html`<p class="small">Receivers that know the alert hear of each escalation too.</p>` : nothing}</section>
+      ${steps.some(({ again }) => again.length) ? html`<p class="small">Receivers that were notified before are also notified of each escalation.</p>` : nothing}</section>
     ${rows.length ? html`<section class="panel pad" aria-labelledby="rows-title"><h2 id="rows-title">Rows that fit</h2>
       <ul class="route-names">${rows.map(({ rule, why_not: whyNot }) => html`<li>
         <span>${whyNot ? `Does not apply: ${whyNot}` : iconLabel('pass', 'Applies')}</span>${ruleLink(rule)}</li>`)}</ul></section>` : nothing}`;
