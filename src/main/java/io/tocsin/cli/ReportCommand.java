@@ -116,6 +116,7 @@ final class ReportCommand extends RemoteCommand {
             reply.table(table);
         } else if (!partly) {
             reply.line("Nobody was paged or on call.");
+            reply.line("Messages to a channel or webhook that belongs to no person do not count.");
         }
     }
 

@@ -53,7 +53,7 @@ final class ReportMessage {
                 || report.recordedSince().isAfter(report.period().from())) {
             lines.add("Pages and hours on call were not recorded for the whole week.");
         } else if (report.interruptions().isEmpty()) {
-            lines.add("Nobody was paged.");
+            lines.add("Nobody was paged. Messages to a channel or webhook that belongs to no person do not count.");
         }
         List<PersonLoad> people = report.people().stream()
                 .filter(load -> load.interruptions > 0 || !load.onCall.isZero())

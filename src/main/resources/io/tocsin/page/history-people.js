@@ -40,7 +40,7 @@ function interruptions(report) {
   const cut = report.totals.interruptions > report.interruptions.length;
   return panel('pages', 'Pages', html`
     ${cut ? html`<p class="small note">This list has only the latest ${report.interruptions.length} of ${formatCount(report.totals.interruptions)}. The CSV has all messages.</p>` : nothing}
-    ${shown.length ? byDay(shown, (one) => one.at, row) : html`<p class="muted">No such page is recorded for this period.</p>`}`,
+    ${shown.length ? byDay(shown, (one) => one.at, row) : html`<p class="muted">No such page is recorded for this period. Messages to a channel or webhook that belongs to no person do not count.</p>`}`,
   html`${selectField('person', 'Who', [['', 'Everybody'], ...names], who)}${selectField('when', 'When', WHEN, when)}
     ${csvLink(periodPath('report', { csv: 'messages' }), 'the messages to people')}`);
 }
