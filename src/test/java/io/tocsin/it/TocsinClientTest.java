@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -72,8 +73,12 @@ class TocsinClientTest {
     @Test
     void applicationStartsFirstAndCatchesUpOnTwentyThousandAlertsAfterARestart() {
         Queue<JsonObject> published = new ConcurrentLinkedQueue<>();
-        client =
-                builder().<JsonObject>subscribe("tocsin.alerts", published::add).join();
+        // a member that stops may still publish that it is degraded
+        Predicate<JsonObject> ofTest = alert -> !alert.getString("cluster").equals("tocsin");
+        client = builder()
+                .onAlert(alert -> Stream.of(alert).filter(ofTest).forEach(heard::add))
+                .<JsonObject>subscribe("tocsin.alerts", published::add)
+                .join();
         assertRefused("tocsin.telemetry", new JsonObject(), 503, "not joined");
         assertThat(client.isUpToDate()).isFalse();
 
@@ -85,13 +90,14 @@ class TocsinClientTest {
         tocsin.stop();
         await().until(() -> !losses.isEmpty());
         assertThat(client.isUpToDate()).isFalse();
-        assertThat(client.openAlerts()).hasSize(3);
+        assertThat(client.openAlerts()).filteredOn(ofTest).hasSize(3);
 
         // without Hazelcast, so that the application cannot join yet
         tocsin.set("hazelcast.enabled=false").start();
         report("ends", "healthy");
         report("lapses", "healthy");
-        await().until(() -> tocsin.http().alerts("&state=firing,pending").size() == 1);
+        await().until(() ->
+                tocsin.http().alerts("&cluster=default&state=firing,pending").size() == 1);
         for (int batch = 0; batch < 20; batch++) {
             String cluster = "storm-" + batch;
             JsonArray failures = new JsonArray(IntStream.range(0, 1000)
@@ -124,7 +130,10 @@ class TocsinClientTest {
                         .filter(alert -> alert.getString("cluster").equals("default")))
                 .extracting(alert -> alert.getString("node"))
                 .containsExactly("stays");
-        assertThat(published).as("nothing is published again").noneMatch(alert -> alert.getLong("revision") == 1);
+        assertThat(published)
+                .filteredOn(ofTest)
+                .as("nothing is published again")
+                .noneMatch(alert -> alert.getLong("revision") == 1);
     }
 
     @Test
