@@ -1,10 +1,12 @@
 package io.tocsin.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.PostgresSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A member that runs alone on PostgreSQL, whose database has seen other processes. */
 @Timeout(600)
 class LoneMemberTest {
+    private static final String LIMITS = "threshold/own.csv";
+
     @TempDir
     Path folder;
 
@@ -36,6 +40,33 @@ class LoneMemberTest {
                         + database.database());
         members.add(member);
         return member;
+    }
+
+    private LocalAppliance container(String name, int limit, PostgresSettings database) throws Exception {
+        Path rules = EditedRules.only(folder.resolve(name), "routing/log").folder();
+        Files.createDirectories(rules.resolve("threshold"));
+        Files.writeString(
+                rules.resolve(LIMITS),
+                "metric,node,direction,limit,clear,hold,severity,runbook\ndepth,*,max," + limit
+                        + ",,0s,warning,docs/runbooks/limits.md\n");
+        LocalAppliance member = member(name, rules, database).clustered().start();
+        await().until(() -> member.http().get("/api/v1/rules").body().contains("edited_on"));
+        return member;
+    }
+
+    @Test
+    void replacementWithANewNameRunsItsFilesOnceItsPredecessorHasStopped() throws Exception {
+        PostgresSettings database = PostgresServer.database();
+        LocalAppliance predecessor = container("old", 10, database);
+        LocalAppliance replacement = container("new", 20, database);
+        predecessor.stop();
+        await().untilAsserted(() -> assertThat(replacement
+                        .http()
+                        .get("/api/v1/rule-files")
+                        .json()
+                        .getJsonObject("files")
+                        .getString(LIMITS))
+                .contains(",20,"));
     }
 
     @Test
