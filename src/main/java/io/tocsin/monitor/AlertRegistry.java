@@ -256,6 +256,11 @@ public final class AlertRegistry {
         return suppressions.silences();
     }
 
+    /** Which of some silences covers an alert or all of its nodes, whether they are in force or not; null if none does. */
+    public Suppression silenceAmong(SilenceIndex among, Alert alert, Instant now) {
+        return suppressions.silence(alert, among, now);
+    }
+
     /** Puts silences in force, and suppresses and releases the open alerts accordingly. */
     void useSilences(SilenceIndex other, Cause cause, Instant now) {
         suppressions.useSilences(other, now);

@@ -46,7 +46,12 @@ final class SuppressionFinder {
 
     /** The silence or maintenance that covers an alert or all of its nodes; null if none does. */
     Suppression silence(Alert alert, Instant now) {
-        return nodes.find(alert, silences, now);
+        return silence(alert, silences, now);
+    }
+
+    /** The same among other silences than those in force. */
+    Suppression silence(Alert alert, SilenceIndex among, Instant now) {
+        return nodes.find(alert, among, now);
     }
 
     /** From now on, an alert whose cause the rules do not name has none; before, restored alerts keep theirs. */

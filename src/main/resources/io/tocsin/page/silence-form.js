@@ -165,7 +165,12 @@ function matching(matchers) {
   return html`${data.nodes ? html`<h3>It covers ${pluralize(data.nodes, 'node')}</h3><ul>${nodes.map(({ cluster, node, all_alerts: all }) => html`
       <li><bdi>${node}</bdi> <span class="small">${live.clusters.size > 1 ? `in ${cluster} ` : ''}${all ? '' : '(some of its alerts)'}</span></li>`)}${more(data.nodes - nodes.length)}</ul>` : nothing}
     <h3>It matches ${data.alerts ? `${formatCount(data.alerts)} of ${pluralize(data.open, 'open alert')}` : 'no alert that is open now'}</h3>
-    ${alerts.length ? html`<ul>${alerts.map((alert) => html`<li><a href=${linkTo('alert', alert.id)}>${rowText(alert).text}</a></li>`)}${more(data.alerts - alerts.length)}</ul>` : nothing}`;
+    ${alerts.length ? html`<ul>${alerts.map((alert) => html`<li><a href=${linkTo('alert', alert.id)}>${alertText(alert)}</a></li>`)}${more(data.alerts - alerts.length)}</ul>` : nothing}`;
+}
+
+function alertText(alert) {
+  const { text, nodeEnd } = rowText(alert);
+  return alert.node && !nodeEnd ? `${alert.node}: ${text}` : text;
 }
 
 async function submit(event) {

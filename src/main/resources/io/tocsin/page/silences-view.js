@@ -49,7 +49,7 @@ function row(one) {
   const ends = one.kind === 'silence' && one.state !== 'expired' && canRespond();
   return html`<tr><td class="title"><code>${matchersText(one)}</code>${one.comment ? html`<div class="small">${one.comment}</div>` : nothing}</td>
     <td>${iconLabel(icon, state)}</td>
-    <td class="right" data-label="suppressed">${one.alerts === undefined ? '–' : pluralize(one.alerts, 'alert')}</td>
+    <td class="right" data-label="suppressed">${one.alerts === undefined || one.state !== 'active' ? '–' : pluralize(one.alerts, 'alert')}</td>
     <td class="nowrap" data-label="from">${timeText(one.starts_at)}</td>
     <td class="nowrap" data-label="until">${timeText(one.ends_at)}</td>
     <td data-label="by">${one.created_by ?? `maintenance ${one.id}`}</td>

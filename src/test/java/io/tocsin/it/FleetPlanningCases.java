@@ -2,9 +2,11 @@ package io.tocsin.it;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -55,6 +57,39 @@ class FleetPlanningCases extends FleetCases {
             page.evaluate("document.activeElement.blur()");
             FleetBrowser.inspect(tab, "silence-times");
         }
+    }
+
+    @Test
+    void previewNamesTheAlertsThatTheSilenceThenHoldsBack() {
+        JsonObject both = JsonObject.of("matchers", JsonArray.of("node=~web-[12][.].*"));
+        JsonObject preview =
+                fleet.call("POST", "/api/v1/silence-preview", both.encode()).json();
+        JsonObject request = both.copy().put("for", "1h").put("created_by", "ann");
+        JsonObject created =
+                fleet.call("POST", "/api/v1/silences", request.encode()).json();
+        String id = created.getString("id");
+        try {
+            // four alerts of each server, and that of their switch, which names no node
+            List<JsonObject> held = await().until(() -> alertsSuppressedBy(id), found -> found.size() == 9);
+            assertThat(preview.getJsonArray("alert_ids"))
+                    .containsExactlyInAnyOrderElementsOf(
+                            held.stream().map(alert -> alert.getString("id")).toList());
+            assertThat(created.getInteger("alerts")).isEqualTo(held.size());
+            assertThat(Fleet.objects(fleet.get("/api/v1/silences"), "silences"))
+                    .filteredOn(one -> id.equals(one.getString("id")))
+                    .extracting(one -> one.getInteger("alerts"))
+                    .containsExactly(held.size());
+        } finally {
+            fleet.call("DELETE", "/api/v1/silences/" + id + "?expired_by=ann", "");
+            await().until(() -> alertsSuppressedBy(id), List::isEmpty);
+        }
+    }
+
+    private static List<JsonObject> alertsSuppressedBy(String id) {
+        return fleet.alerts("state=firing").stream()
+                .filter(alert ->
+                        alert.getValue("suppression") instanceof JsonObject by && id.equals(by.getString("id")))
+                .toList();
     }
 
     @Test
