@@ -324,6 +324,7 @@ public final class Appliance implements AutoCloseable {
                 .notes(store.notes())
                 .reports(reports)
                 .timeZone(this::timeZone)
+                .link(() -> reconfiguration.inForce().link())
                 .runbooks(Runbooks.beside(settings.rules().path()))
                 .startClosed();
         http.deploy(api);

@@ -55,6 +55,7 @@ public final class ApiVerticle extends VerticleBase {
     private Reports reports;
     private Runbooks runbooks = Runbooks.SHIPPED;
     private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
+    private Supplier<String> link = () -> null;
     private HttpSecurity security;
     private BlockingReads reads;
     private StreamHub streams;
@@ -106,6 +107,12 @@ public final class ApiVerticle extends VerticleBase {
     /** Tells clients this zone, for the times that they show to people; without this call, UTC. */
     public ApiVerticle timeZone(Supplier<ZoneId> zone) {
         timeZone = zone;
+        return this;
+    }
+
+    /** Begins addresses that are handed to people with this one, which may be null. */
+    public ApiVerticle link(Supplier<String> address) {
+        link = address;
         return this;
     }
 
@@ -222,7 +229,7 @@ public final class ApiVerticle extends VerticleBase {
                         security.auditor())
                 .routes());
         routes.add(new SilenceRoutes(ports.monitor().silences().caller()).routes());
-        routes.add(new OnCallRoutes(ports.onCall().requests().caller()).routes());
+        routes.add(new OnCallRoutes(ports.onCall().requests().caller(), link).routes());
         routes.add(new PersonRoutes(ports.onCall().wayRequests().caller()).routes());
         routes.add(new ReceiverRoutes(
                         ports.notifiers().receivers().caller(), ports.onCall().testMessages())

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Serves who is on call, also as a calendar, and accepts takeovers, swaps and requests for feeds; {@code oncall/service/OnCallVerticle} checks them. */
 final class OnCallRoutes {
@@ -35,9 +36,12 @@ final class OnCallRoutes {
     private static final CommandKeys SWAP = CommandKeys.of("rota", "person", "with", "give", "take", "created_by");
 
     private final OnCallRequests onCall;
+    private final Supplier<String> link;
 
-    OnCallRoutes(OnCallRequests onCall) {
+    /** @param link gives {@code http.link}, or null */
+    OnCallRoutes(OnCallRequests onCall, Supplier<String> link) {
         this.onCall = onCall;
+        this.link = link;
     }
 
     List<HttpRoute> routes() {
@@ -136,7 +140,12 @@ final class OnCallRoutes {
         Responses.send(ctx, onCall.addFeed(rota, Sha256.hex(token), by).map(added -> {
             caller.auditDetails(added.getString("id"), "for rota " + added.getString("rota"));
             String file = URLEncoder.encode(added.getString("rota"), StandardCharsets.UTF_8) + CALENDAR;
-            return added.put("path", CALENDARS + file + "?token=" + token);
+            String path = CALENDARS + file + "?token=" + token;
+            String base = link.get();
+            added.put("path", path);
+            return base == null
+                    ? added
+                    : added.put("url", (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + path);
         }));
     }
 

@@ -41,7 +41,7 @@ final class FeedCommand extends RemoteCommand {
         Json.putIfSet(body, "rota", rota);
         JsonNode feed = api().post(FEEDS, body);
         reply.print(() -> feed, () -> {
-            reply.line(api().url() + Json.text(feed, "path"));
+            reply.line(feed.hasNonNull("url") ? Json.text(feed, "url") : api().url() + Json.text(feed, "path"));
             reply.note("whoever has this address can read the calendar, until ./tocsin oncall feed --revoke "
                     + Json.text(feed, "id").replaceAll("-.*", ""));
         });

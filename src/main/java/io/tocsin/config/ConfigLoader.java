@@ -46,6 +46,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -310,7 +311,8 @@ public final class ConfigLoader {
                 List.of(),
                 ConfigOrigin.NONE,
                 ReportSettings.read(
-                        root.section("report"), readerZone, receiversReader.names(), keepingIncidents(receivers)));
+                        root.section("report"), readerZone, receiversReader.names(), keepingIncidents(receivers)),
+                "none".equals(link) || Objects.equals(link, apiUrl(http)) ? null : link);
     }
 
     private static Set<String> keepingIncidents(List<ReceiverSettings> receivers) {

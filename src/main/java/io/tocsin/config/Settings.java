@@ -34,6 +34,7 @@ import java.util.List;
  * @param mistakes the mistakes of the configuration that did not prevent the start, a line each
  * @param origin what they were read from
  * @param report the weekly report, and the time zone of periods
+ * @param link {@code http.link}, under which people reach the web UI; null unless it is set to an address
  */
 public record Settings(
         HttpSettings http,
@@ -56,7 +57,8 @@ public record Settings(
         OnCallSettings onCall,
         List<String> mistakes,
         ConfigOrigin origin,
-        ReportSettings report) {
+        ReportSettings report,
+        String link) {
     public Settings {
         maintenance = List.copyOf(maintenance);
         recovery = List.copyOf(recovery);
@@ -66,7 +68,7 @@ public record Settings(
         clusters = List.copyOf(clusters);
     }
 
-    /** Without a weekly report. */
+    /** Without a weekly report and a link. */
     public Settings(
             HttpSettings http,
             RulesSettings rules,
@@ -109,7 +111,8 @@ public record Settings(
                 onCall,
                 mistakes,
                 origin,
-                ReportSettings.DEFAULT);
+                ReportSettings.DEFAULT,
+                null);
     }
 
     /** Settings that cannot be reloaded. */
@@ -230,7 +233,8 @@ public record Settings(
                 onCall,
                 found,
                 other,
-                report);
+                report,
+                link);
     }
 
     /**
