@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /**
  * Selects the problems of which the cause or one consequence meets all conditions. Null and an empty set match anything.
  *
- * @param search words that must each be a part of type, subject, node, message or a label's value, in any case. {@code team=db} and
- *     {@code team:db} match a label; {@code type}, {@code node}, {@code cluster} and {@code severity} can stand for its name
+ * @param search words that must each be a part of type, subject, node, message or a label's value, in any case. {@code team=db} matches
+ *     all of a label and {@code team:db} a part of it; {@code type}, {@code node}, {@code cluster} and {@code severity} can stand for its name
  */
 public record ProblemFilter(
         Set<AlertState> states,
@@ -63,9 +63,16 @@ public record ProblemFilter(
             return inText;
         }
         // without such a label, the word may be an address such as web-1:9100
+        boolean whole = word.charAt(pair[0].length()) == '=';
+        String part = pair[1].toLowerCase(Locale.ROOT);
         return alert -> {
             String value = field(alert, pair[0]);
-            return value == null ? inText.test(alert) : value.equalsIgnoreCase(pair[1]);
+            if (value == null) {
+                return inText.test(alert);
+            }
+            return whole
+                    ? value.equalsIgnoreCase(pair[1])
+                    : value.toLowerCase(Locale.ROOT).contains(part);
         };
     }
 

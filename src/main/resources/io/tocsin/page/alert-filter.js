@@ -73,8 +73,15 @@ export function labelNames(alert) {
   return [...new Set([alert.labels, ...(alert.node_labels ?? [])].flatMap((labels) => Object.keys(labels ?? {})))];
 }
 
-function terms(search) {
+/** The words of a search as `{text, name, operator, value}`; a plain word has only its text. */
+export function terms(search) {
   return [...search.matchAll(TERMS)].map(([text, name, operator, quoted, bare]) => ({ text, name, operator, value: quoted?.replaceAll('""', '"') ?? bare }));
+}
+
+/** Whether the value of a label or field fits a word of a search that names it. */
+export function fitsTerm({ operator, value }, found) {
+  if (operator === ':=') return found === value;
+  return operator === ':' ? found.toLowerCase().includes(value.toLowerCase()) : found.toLowerCase() === value.toLowerCase();
 }
 
 /**
@@ -85,8 +92,7 @@ function searchMatcher(search) {
   const tests = terms(search).map(({ text, name, operator, value }) => {
     const word = text.toLowerCase();
     if (!name) return (alert) => searchText(alert).includes(word);
-    const wanted = value.toLowerCase();
-    const fits = (found) => (operator === ':' ? found.toLowerCase().includes(wanted) : found === value || (operator === '=' && found.toLowerCase() === wanted));
+    const fits = (found) => fitsTerm({ operator, value }, found);
     return (alert) => {
       const values = [FIELDS[name]?.(alert) ?? [], labelValues(alert, name)].flat();
       if (values.length || FIELDS[name]) return values.some(fits);

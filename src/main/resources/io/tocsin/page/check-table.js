@@ -69,12 +69,12 @@ function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms:
   return { kind: 'scrape', name: job, cluster, node, target, health, state, ms, at, problem: error ?? problem };
 }
 
-function ofQuery({ name, expr, state, problem, duration_ms: ms, last_run: at }) {
-  return { kind: 'query', name, target: expr, health: QUERY_HEALTH[state] ?? 'unknown', state, ms, at, problem };
+function ofQuery({ name, labels, expr, state, problem, duration_ms: ms, last_run: at }) {
+  return { kind: 'query', name, labels, target: expr, health: QUERY_HEALTH[state] ?? 'unknown', state, ms, at, problem };
 }
 
-function ofJob({ name, cluster, node, times, state, message, output, run_ms: ms, ended_at: at, due_at: due }) {
-  return { kind: 'job', name, cluster, node, target: times, health: JOB_HEALTH[state] ?? 'unknown', state, ms, at, due, output, problem: message };
+function ofJob({ name, cluster, node, labels, times, state, message, output, run_ms: ms, ended_at: at, due_at: due }) {
+  return { kind: 'job', name, cluster, node, labels, target: times, health: JOB_HEALTH[state] ?? 'unknown', state, ms, at, due, output, problem: message };
 }
 
 function daysLeft({ expires }) {

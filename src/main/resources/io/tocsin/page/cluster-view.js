@@ -10,7 +10,7 @@ import { formatCount, formatTime, pluralize } from './format.js';
 import { iconLabel, toneClass } from './icons.js';
 import { searchField } from './inventory.js';
 import { live } from './live-state.js';
-import { nodeTable } from './node-table.js';
+import { alertingText, nodeTable } from './node-table.js';
 import { cachedGet } from './query-cache.js';
 import { linkTo, navigate, route } from './router.js';
 import { serverNow } from './server-clock.js';
@@ -55,7 +55,7 @@ function clusterDetails() {
       <p class="breadcrumbs"><a href="#/cluster">Clusters</a></p>
       <div class="title-line"><h1>${cluster.cluster}</h1>${iconLabel(cluster.status ?? 'unknown')}</div>
       <dl class="properties">
-        ${property('Nodes', html`<b>${cluster.healthy_nodes ?? '–'}</b> of ${cluster.total_nodes ?? '–'} healthy`)}
+        ${property('Nodes', html`<b>${cluster.healthy_nodes ?? '–'}</b> of ${cluster.total_nodes ?? '–'} healthy${alertingText(nodes.data?.nodes ?? [], route.id)}`)}
         ${property('Quorum', quorum(cluster))}
         ${property('Open alerts', html`<a href=${linkTo('now', '', { q: exactSearch('cluster', cluster.cluster) })}>${countOpenAlerts(cluster.cluster)}</a>`)}
         ${property('Owner', owner(cluster))}

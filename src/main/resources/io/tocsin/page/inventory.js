@@ -3,6 +3,8 @@
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
+import { fitsTerm, terms } from './alert-filter.js';
+import { byLabelName } from './alert-labels.js';
 import { formatCount, pluralize } from './format.js';
 import { iconLabel } from './icons.js';
 import { route, updateQuery } from './router.js';
@@ -12,23 +14,23 @@ const PAGE_SIZE = 100;
 const HIDDEN_LABELS = new Set(['instance', 'job', 'metrics_path']);
 
 /** The search field, whose text is in the URL. */
-export function searchField(label, placeholder = 'Search, or team=db') {
+export function searchField(label) {
   return html`<label class="search push"><span class="visually-hidden">${label}</span><input id="search" type="search" autocomplete="off"
-    placeholder=${placeholder} .value=${route.query.get('q') ?? ''} @input=${({ target }) => updateQuery({ q: target.value, rows: '' })}></label>`;
+    placeholder="Search, or team=db" .value=${route.query.get('q') ?? ''} @input=${({ target }) => updateQuery({ q: target.value, rows: '' })}></label>`;
 }
 
 /**
- * Turns a search into a predicate. Every word has to match: "team=db" and "team:db" that label exactly, another word any part of
- * the item's texts or label values.
+ * Turns a search into a predicate. Every word has to match, as in the list of problems: "team=db" all of that label, "team:db" a
+ * part of it, and another word any part of the item's texts or label values.
  * @param {string} search
  * @param {(item: object) => any[]} textsOf
  */
 export function matchesSearch(search, textsOf) {
-  const words = [...search.matchAll(/([^\s=:"]+)[=:](?:"((?:[^"]|"")*)"|(\S+))|\S+/g)];
-  return (item) => words.every(([word, name, quoted, bare]) => {
-    const labels = { cluster: item.cluster, node: item.node, ...item.labels };
-    if (name && Object.hasOwn(labels, name)) return labels[name] === (bare ?? quoted.replaceAll('""', '"'));
-    return [...textsOf(item), ...Object.values(item.labels ?? {})].filter(Boolean).join('\n').toLowerCase().includes(word.toLowerCase());
+  const words = terms(search);
+  return (item) => words.every((term) => {
+    const labels = { __proto__: null, cluster: item.cluster, node: item.node, ...item.labels };
+    if (term.name && labels[term.name] != null) return fitsTerm(term, labels[term.name]);
+    return [...textsOf(item), ...Object.values(item.labels ?? {})].filter(Boolean).join('\n').toLowerCase().includes(term.text.toLowerCase());
   });
 }
 
@@ -39,7 +41,7 @@ export function labelChips(labels, search) {
     const present = route.query.get('q') ?? '';
     return ` ${present} `.includes(` ${word} `) ? present : `${present} ${word}`.trim();
   };
-  return Object.entries(labels ?? {}).filter(([name]) => !HIDDEN_LABELS.has(name) && !name.startsWith('__')).sort()
+  return Object.entries(labels ?? {}).filter(([name]) => !HIDDEN_LABELS.has(name) && !name.startsWith('__')).sort(([a], [b]) => byLabelName(a, b))
     .map(([name, value]) => html`<button class="node-label" title="Show only ${name}=${value}" @click=${() => search(narrowed(name, value))}><span>${name}=</span>${value}</button>`);
 }
 

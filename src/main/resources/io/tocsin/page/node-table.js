@@ -4,7 +4,7 @@
  */
 import { html, nothing } from './lib/lit-html.js';
 import { SEVERITIES } from './alert-filter.js';
-import { capitalize, formatDuration, pluralize } from './format.js';
+import { capitalize, formatCount, formatDuration, pluralize } from './format.js';
 import { iconLabel } from './icons.js';
 import { labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
 import { live } from './live-state.js';
@@ -41,6 +41,12 @@ export function stateOf(node) {
   const severity = SEVERITIES[alertsOf(node).severity];
   const word = node.status ?? 'unknown';
   return word === 'healthy' && ['critical', 'warning'].includes(severity) ? { word: severity, text: 'Alerting' } : { word, text: capitalize(word) };
+}
+
+/** What follows the number of healthy nodes, which includes those that are alerting: ", 2 of them alerting"; empty if none is. */
+export function alertingText(nodes, cluster) {
+  const count = nodes.filter((node) => stateOf({ cluster, ...node }).text === 'Alerting').length;
+  return count ? `, ${formatCount(count)} of them alerting` : '';
 }
 
 /** The state of a node, with an icon. */

@@ -5,7 +5,7 @@
 import { html, nothing } from './lib/lit-html.js';
 import { formatCount, pluralize } from './format.js';
 import { incompleteNotice, searchField } from './inventory.js';
-import { nodeTable, stateOf } from './node-table.js';
+import { alertingText, nodeTable } from './node-table.js';
 import { cachedGet } from './query-cache.js';
 import { loadingText } from './ui.js';
 
@@ -21,8 +21,8 @@ export function view() {
 }
 
 function summary(nodes) {
-  const healthy = nodes.filter((node) => stateOf(node).word === 'healthy').length;
-  return html`<span class="small">${formatCount(healthy)} of ${pluralize(nodes.length, 'node')} healthy</span>`;
+  const healthy = nodes.filter(({ status }) => status === 'healthy').length;
+  return html`<span class="small">${formatCount(healthy)} of ${pluralize(nodes.length, 'node')} healthy${alertingText(nodes)}</span>`;
 }
 
 /** Keyboard shortcuts of this view. */

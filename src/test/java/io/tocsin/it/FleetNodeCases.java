@@ -32,7 +32,7 @@ class FleetNodeCases extends FleetCases {
             assertThat(rows.first()).containsText(Pattern.compile("db-primary-01[\\s\\S]*Silent[\\s\\S]*4 alerts"));
             assertThat(rows.first()).not().containsText("%");
             assertThat(rows.nth(4)).containsText(Pattern.compile("Alerting[\\s\\S]*1 alert"));
-            assertThat(page.locator(".title-line")).containsText("29 of 34 nodes healthy");
+            assertThat(page.locator(".title-line")).containsText("30 of 34 nodes healthy, 1 of them alerting");
             FleetBrowser.inspect(tab, "nodes");
 
             page.locator("thead [data-sort=disk]").press("Enter");
@@ -43,6 +43,8 @@ class FleetNodeCases extends FleetCases {
             page.keyboard().press("/");
             page.keyboard().type("team:db env=test");
             assertThat(rows).hasCount(2);
+            page.locator("#search").fill("node:replica");
+            assertThat(rows).hasCount(3);
         }
     }
 
@@ -117,6 +119,14 @@ class FleetNodeCases extends FleetCases {
             page.locator("select[name=kind]").selectOption("job");
             assertThat(rows).containsText(new String[] {"backup-db", "sitemap"});
             assertThat(rows).hasCount(2);
+            page.locator("#search").fill("team=web");
+            assertThat(rows).hasText(Pattern.compile("sitemap"));
+            page.locator("select[name=kind]").selectOption("query");
+            assertThat(rows).hasText(Pattern.compile("checkout_p99"));
+            page.locator("select[name=kind]").selectOption("");
+            page.locator("#search").fill("team=db");
+            // 11 targets, a probe and a job
+            assertThat(rows).hasCount(13);
         }
     }
 
@@ -124,6 +134,7 @@ class FleetNodeCases extends FleetCases {
     void clusterOfThirtyServersHasNoChartOfAllOfThem() {
         try (Browser.Tab tab = open("cluster/default")) {
             assertThat(tab.page().locator(ROWS).first()).containsText("db-primary-01");
+            assertThat(tab.page().locator(".properties")).containsText("30 of 34 healthy, 1 of them alerting");
             assertThat(tab.page().locator(".changes")).isVisible();
             assertThat(tab.page().locator(".legend")).hasCount(0);
             FleetBrowser.inspect(tab, "cluster");

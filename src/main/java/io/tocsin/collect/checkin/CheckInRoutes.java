@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -217,6 +218,7 @@ final class CheckInRoutes {
                 .put("times", plan.words())
                 .put("node", plan.node())
                 .put("cluster", plan.clusterName())
+                .put("labels", new JsonObject(new TreeMap<String, Object>(plan.labels())))
                 .put("configured", jobs.isConfigured(name))
                 .put("began_at", CheckIn.text(job.beganAt()))
                 .put("ended_at", CheckIn.text(results.endedAt()))

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 
 /**
  * The last run of a query, for {@code GET /api/v1/targets}.
@@ -49,6 +50,7 @@ record QueryStatus(State state, Instant at, long tookMs, int results, DoubleSumm
                 .put("name", query.name())
                 .put("url", query.server())
                 .put("expr", query.expr())
+                .put("labels", new JsonObject(new TreeMap<String, Object>(query.labels())))
                 .put("state", state.name().toLowerCase(Locale.ROOT))
                 .put("last_run", at == null ? null : at.toString())
                 .put("duration_ms", at == null ? null : tookMs)
