@@ -32,7 +32,7 @@ function line(text) {
  * @param {object} alert
  * @param {{transitions: object[], notifications: object[]}} history
  * @param {{notes: object[], verdict: ?string}} written
- * @param {object[]} consequences the open ones
+ * @param {{listed: object[], more: number, complete: boolean}} consequences
  */
 export function timelineMarkdown(alert, { transitions, notifications }, { notes, verdict }, consequences) {
   const time = (at) => timeFormat.format(new Date(at));
@@ -43,6 +43,7 @@ export function timelineMarkdown(alert, { transitions, notifications }, { notes,
     ['Began', time(startedAt(alert))],
     ['Ended', alert.resolved_at ? `${time(alert.resolved_at)}, after ${formatDuration(Date.parse(alert.resolved_at) - Date.parse(startedAt(alert)))}` : 'not yet'],
     ['Verdict', verdict],
+    ['Consequences', consequences.complete ? consequences.more && `${consequences.more} more are not listed` : 'those that have ended are missing'],
     ['Time zone', timeFormat.resolvedOptions().timeZone],
   ].filter(([, value]) => value);
   const events = [
@@ -52,7 +53,8 @@ export function timelineMarkdown(alert, { transitions, notifications }, { notes,
     }),
     ...notifications.filter(({ state }) => state === 'sent' || state === 'failed').map(({ receiver, state, change, attempts, created_at: created }) => [
       attempts.at(-1)?.at ?? created, `${state === 'sent' ? 'Notified' : '**Failed** to notify'} ${line(receiver)} (${line(change)})`]),
-    ...consequences.map((each) => [startedAt(each), `Consequence${each.node ? ` on ${line(each.node)}` : ''}: ${line(headline(each))}`]),
+    ...consequences.listed.map(({ text, node, from, until }) => [from,
+      `Consequence${node ? ` on ${line(node)}` : ''}: ${line(text)}${until ? ` (ended ${time(until)})` : ''}`]),
     ...notes.map((note) => [note.created_at, `**${note.message ? 'Note' : 'Verdict'}** by ${line(note.created_by)}${note.verdict ? `, marked as ${line(note.verdict)}` : ''}${
       note.message ? `\n${plain(note.message).replace(/^/gm, '  > ').replace(/\n/g, '  \n')}` : ''}`]),
   ].sort(([a], [b]) => Date.parse(a) - Date.parse(b));

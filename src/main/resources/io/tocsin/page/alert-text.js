@@ -12,6 +12,8 @@ const LABEL_DUMP = / ?(?:\{[\w.]+=[^{}]*\}|\bmap\[[\w.]+:[^\]]*\])/g;
 const EXCEPTION = /\b(?:[a-z]+\.)*[A-Z]\w*Exception: (?=\S)/g;
 /** A node that the message names later than this might be cut off, so the row names it in a place of its own. */
 const LATEST_NODE = 48;
+/** Where a summary ends is a guess, as it may have a colon itself. So a message that fits a row stays whole. */
+const FITS_A_ROW = 80;
 
 /** The texts of rows, cached because the list reads that of every alert for its height. */
 const rowTexts = new WeakMap();
@@ -32,9 +34,16 @@ export function sourceUrl(alert) {
 }
 
 /** What is wrong. A type that people have named, as in Prometheus, comes first; those of Tocsin have small letters. */
-export function headline({ alert_type: type, message }) {
-  const text = inLocalTime(message);
+export function headline({ alert_type: type, message, node, context }) {
+  const text = inLocalTime(context?.monitoring_system === true ? ofMonitoringSystem(message, node) : message);
   return type === type.toLowerCase() || text.includes(type) ? text || humanize(type) : [type, text].filter(Boolean).join(': ');
+}
+
+/** What the silence of a system that sends alerts means, in the words that notifications have for it. */
+function ofMonitoringSystem(message, node) {
+  const silent = `${node} has not reported since `;
+  return message.startsWith(silent)
+    ? `monitoring system ${node} is silent: its alerts are missing since ${message.slice(silent.length)}, and Prometheus may be down` : message;
 }
 
 /** A pattern for the name of a node that is not part of a longer name or of a path. */
@@ -47,17 +56,23 @@ function escaped(text) {
 }
 
 /**
- * The headline for a row: it names the node once at most, and has no description, label dump or Java exception.
+ * The headline for a row: it names the node once at most, and has no long description, label dump or Java exception.
  * @returns {{text: string, nodeEnd: number}} `nodeEnd` is where the name of the node ends in the text; 0 if it is not there
  */
 export function rowText(alert) {
   if (!rowTexts.has(alert)) {
     const full = String(alert.message ?? '');
-    const short = isExternal(alert) ? (SUMMARY.exec(full)?.[0] ?? full).replace(APPENDIX, '') : full.replace(EXCEPTION, '');
-    const text = headline({ alert_type: alert.alert_type, message: short.replace(LABEL_DUMP, '') });
+    const short = isExternal(alert) ? withoutDescription(full, alert.node) : full.replace(EXCEPTION, '');
+    const text = headline({ ...alert, message: short.replace(LABEL_DUMP, '') });
     rowTexts.set(alert, alert.node && text.includes(alert.node) ? namingOnce(text, alert.node) : { text, nodeEnd: 0 });
   }
   return rowTexts.get(alert);
+}
+
+function withoutDescription(message, node) {
+  const whole = message.replace(APPENDIX, '').replace(/:$/, '');
+  const fits = whole.replace(LABEL_DUMP, '').length <= FITS_A_ROW && !(node && whole.split(node).length > 2);
+  return fits ? whole : SUMMARY.exec(whole)?.[0] ?? whole;
 }
 
 function namingOnce(full, node) {

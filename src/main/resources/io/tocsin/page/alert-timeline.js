@@ -86,12 +86,22 @@ function step(alert, change, sincePrevious, notifications) {
 
 /** A change in words: its title, by and to whom, and its details if it has any. */
 export function changeWords(change) {
+  // the names that follow the count are full of labels, and the view lists these alerts anyway
+  const grown = change.kind === 'routed' && /^now the cause of [\d,]+ alerts?/.exec(change.detail ?? '')?.[0];
+  if (grown) return { title: 'More consequences', who: '', details: grown };
   const reminder = change.kind === 'routed' && change.to?.length > 0;
   return {
-    title: isRecovery(change) ? 'Recovery' : reminder ? 'Reminder' : TITLES[change.kind] ?? change.kind,
+    title: isRecovery(change) ? 'Recovery' : reminder ? 'Reminder' : suppressionTitle(change) ?? TITLES[change.kind] ?? change.kind,
     who: `${change.by ? ` by ${change.by}` : ''}${change.to?.length ? ` to ${change.to.join(', ')}` : ''}`,
     details: reminder ? null : withoutName(change),
   };
+}
+
+/** The beginning and the end of a suppression are stored as changes of receivers, and only their details tell them from others. */
+function suppressionTitle({ kind, detail }) {
+  if (kind !== 'routed') return null;
+  if (detail?.endsWith('the alert still stands')) return 'No longer suppressed';
+  return /^(silenced by|consequence of) /.test(detail ?? '') ? 'Suppressed' : null;
 }
 
 /** Whether a change tells of a recovery action: such a change of receivers is caused by the action or a person. */

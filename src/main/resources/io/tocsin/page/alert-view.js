@@ -5,6 +5,7 @@
  */
 import { html, nothing } from './lib/lit-html.js';
 import { acknowledge, canAcknowledge, handsOff, notes, resolve } from './alert-actions.js';
+import { consequencesOf, consequencesPanel } from './alert-consequences.js';
 import { escalateButton } from './alert-escalation.js';
 import { hasCause, isSilenced, startedAt } from './alert-filter.js';
 import { chipsOf, labelLink } from './alert-labels.js';
@@ -14,14 +15,13 @@ import { reasons, routing, suppressions } from './alert-reasons.js';
 import { actionButtons, actionError, alertClasses, alertFlags, escalationText, headline, limitText, messageWhenFired, severityLabel } from './alert-row.js';
 import { whatToDo } from './alert-runbook.js';
 import { limitsFor, matchingSeries, seriesAround, seriesOfWindow, windowsOf } from './alert-series.js';
-import { isExternal, rowText, sourceUrl } from './alert-text.js';
+import { isExternal, sourceUrl } from './alert-text.js';
 import { isRecovery, timeline, whoKnows } from './alert-timeline.js';
 import { seriesTitle } from './cluster-charts.js';
 import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime } from './format.js';
 import { iconLabel } from './icons.js';
 import { jsonTree } from './json-tree.js';
 import { live } from './live-state.js';
-import { foldProblems } from './problems.js';
 import { cachedGet } from './query-cache.js';
 import { requestRender } from './render.js';
 import { linkTo, listLink, navigate, route } from './router.js';
@@ -34,7 +34,6 @@ const HOUR_MS = 3_600_000;
 const CHART_LEAD_MS = 300_000;
 const REFRESH_MS = 10_000;
 const REFRESH_RELATED_MS = 30_000;
-const SHOWN_CONSEQUENCES = 20;
 /** The cluster of the alerts about Tocsin itself. */
 const OWN_CLUSTER = 'tocsin';
 
@@ -46,6 +45,7 @@ export function view() {
       <p>${capitalize(error?.message ?? '')}</p><p><a href="#/now">All open alerts</a></p></div>`;
   }
   const why = cachedGet(apiPath(alert.id, '/why'), REFRESH_MS);
+  const consequences = consequencesOf(alert);
   const loading = why.data ? nothing : html`<p class="muted">${loadingText(why)}</p>`;
   return html`<article class="alert-view ${alertClasses(alert)}">
     ${header(alert)}
@@ -54,12 +54,12 @@ export function view() {
     ${isExternal(alert) ? source(alert) : charts(alert)}
     <div class="columns">
       <div class="stack"><section class="panel pad" aria-labelledby="knows-title"><h2 id="knows-title">Who knows</h2>
-        ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${consequences(alert)}${notesPanel(alert)}</div>
+        ${why.data ? whoKnows(alert, why.data.notifications) : loading}</section>${consequencesPanel(consequences)}${notesPanel(alert)}</div>
       ${whatToDo(alert)}
     </div>
     <div class="columns">
       <section class="panel pad" aria-labelledby="timeline-title"><div class="title-line"><h2 id="timeline-title">Timeline</h2>
-        ${why.data ? copyButton(alert, why.data, notesOf(alert), consequencesOf(alert)) : nothing}</div>
+        ${why.data ? copyButton(alert, why.data, notesOf(alert), consequences) : nothing}</div>
         ${why.data ? html`${timeline(alert, why.data)}${recoveryStop(alert, why.data.transitions)}` : loading}</section>
       <section class="panel pad" aria-labelledby="reasons-title"><h2 id="reasons-title">${alert.fired_at ? 'Why it fired' : 'Reasons'}</h2>
         ${why.data ? html`${suppressions(why.data.suppressed_by)}${reasons(alert, why.data)}${routing(alert, why.data.routed_by)}` : loading}</section>
@@ -85,10 +85,10 @@ function header(alert) {
     <div class="severity-line">${severityLabel(alert, 'large')}<span class="state">${alert.state}</span>${alertFlags(alert)}</div>
     <h1 dir="auto">${headline(alert)}</h1>
     <dl class="properties">
-      ${alert.node ? property('Node', html`<a href=${linkTo('cluster', alert.cluster, { node: alert.node })}><bdi>${alert.node}</bdi></a>`) : nothing}
+      ${alert.node ? property('Node', html`<a href=${linkTo('node', alert.node, { cluster: alert.cluster })}><bdi>${alert.node}</bdi></a>`) : nothing}
       ${property('Since', html`<time datetime=${startedAt(alert)}>${formatTime(startedAt(alert), serverNow())}</time> (${alert.state === 'resolved'
     ? `lasted ${duration(alert)}` : `${formatDuration(serverNow() - Date.parse(startedAt(alert)))} ago`})`)}
-      ${alert.value === null ? nothing : property('Value', html`<b>${formatNumber(alert.value)}</b>${limitText(alert) ? ` (${limitText(alert)})` : ''}`)}
+      ${alert.value === null || countsItsNodes(alert) ? nothing : property('Value', html`<b>${formatNumber(alert.value)}</b>${limitText(alert) ? ` (${limitText(alert)})` : ''}`)}
       ${messageWhenFired(alert) ? property('When it fired', messageWhenFired(alert)) : nothing}
       ${status(alert)}
     </dl>
@@ -96,6 +96,11 @@ function header(alert) {
     ${actions(alert)}${actionError(alert)}
     ${silencing(alert)}
   </header>`;
+}
+
+/** Such a value says nothing that the message does not. */
+function countsItsNodes({ value, limit, context }) {
+  return typeof limit !== 'number' && Array.isArray(context?.nodes) && context.nodes.length === value;
 }
 
 function labels(alert) {
@@ -127,21 +132,6 @@ function status(alert) {
 function output({ context }) {
   return context?.output ? html`<section class="panel pad" aria-labelledby="output-title"><h2 id="output-title">Output</h2>
     <pre class="output">${context.output}</pre></section>` : nothing;
-}
-
-/** The open alerts of which this one is the cause, also through another. */
-function consequencesOf({ id }) {
-  return foldProblems([...live.alerts.values()].filter((each) => hasCause(each) || each.id === id), id)
-    .find(({ cause }) => cause.id === id)?.consequences ?? [];
-}
-
-function consequences(alert) {
-  const all = consequencesOf(alert);
-  if (!all.length) return nothing;
-  return html`<section class="panel pad" aria-labelledby="consequences-title"><h2 id="consequences-title">Consequences <span class="small">${all.length}</span></h2>
-    <ul class="consequences">${all.slice(0, SHOWN_CONSEQUENCES).map((each) => html`
-      <li><a href=${linkTo('alert', each.id)}>${rowText(each).text}</a> <bdi class="small">${rowText(each).nodeEnd ? '' : each.node}</bdi></li>`)}
-      ${all.length > SHOWN_CONSEQUENCES ? html`<li class="small">and ${all.length - SHOWN_CONSEQUENCES} more</li>` : nothing}</ul></section>`;
 }
 
 /** The form to acknowledge the alert with a note, or the buttons if it cannot be acknowledged now. */

@@ -34,7 +34,10 @@ class FleetHistoryIT {
      */
     @BeforeAll
     static void playTheWeekend(@TempDir Path folder) throws Exception {
-        fleet = Fleet.start(folder, Fleet.START, yaml -> "report: {to: [db-chat, mail]}\n" + yaml);
+        fleet = Fleet.start(
+                folder,
+                Fleet.START,
+                yaml -> "report: {to: [db-chat, mail]}\nhttp: {link: \"https://tocsin.example.org/\"}\n" + yaml);
         fleet.playThreeOutages();
         fleet.endOutages();
         slowCheckout("2026-12-19T02:10", 1);
@@ -142,6 +145,34 @@ class FleetHistoryIT {
     }
 
     @Test
+    void postMortemHasTheConsequencesThatHaveEnded() {
+        String outage = fleet.alerts("alert_type=nodes_unreachable&state=resolved")
+                .get(0)
+                .getString("id");
+        try (Browser.Tab tab = FleetBrowser.open(fleet, "alert/" + outage, Browser.Look.WIDE, "guest")) {
+            Page page = tab.page();
+            assertThat(page.locator(".consequences li:has-text('ended')")).hasCount(8);
+            page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+            page.locator("[data-act=copy]").click();
+            assertThat(page.getByText("Copied")).isVisible();
+            String markdown = (String) page.evaluate("navigator.clipboard.readText()");
+            assertThat(markdown.lines().filter(line -> line.contains("Consequence")))
+                    .hasSize(8)
+                    .allMatch(line -> line.matches(".*web-[12].*\\(ended 2026-12-18 16:..:..\\)"));
+            assertThat(markdown).contains("now the cause of 8 alerts").doesNotContain("{");
+            assertThat(page.locator(".view-header")).not().containsText("Value");
+            page.evaluate("scrollTo(0, 0)");
+            FleetBrowser.inspect(tab, "alert-ended");
+        }
+    }
+
+    @Test
+    void feedHasTheAddressThatPeopleUse() {
+        assertThat(fleet.run("oncall", "feed", "--rota", "db-oncall").out())
+                .startsWith("https://tocsin.example.org/api/v1/oncall/calendars/db-oncall.ics?token=");
+    }
+
+    @Test
     void webUiSaysWhoWasWokenAndWhatToFixFirst() throws Exception {
         try (Browser.Tab tab = FleetBrowser.open(fleet, "history", Browser.Look.WIDE, "guest")) {
             Page page = tab.page();
@@ -151,6 +182,8 @@ class FleetHistoryIT {
             page.evaluate("scrollTo(0, 0)");
             FleetBrowser.inspect(tab, "history");
 
+            page.getByLabel("Search the history").fill("node:primary-02");
+            assertThat(page.locator("#problems-title")).hasText("1 problem");
             page.getByLabel("Search the history").fill("team:web checkout");
             assertThat(page.locator("#problems-title")).hasText("2 problems");
             Path csv = page.waitForDownload(

@@ -77,6 +77,10 @@ async (assets) => {
     [`Instance ${host}:9100 down: ${host}:9100 of job node has been down`, `InstanceDown: Instance ${host}:9100 down`, external],
     [`Host is down (instance ${host}:9100): VALUE = 0 LABELS = map[job:node]`, 'InstanceDown: Host is down', external],
     ['up{job="node", team="db"} is 0', 'InstanceDown: up is 0', external],
+    ['Disk full: /var', 'InstanceDown: Disk full: /var', external],
+    [`Many errors: ${'more than one in ten requests has failed. '.repeat(2)}`, 'InstanceDown: Many errors', external],
+    [`${host} has not reported since noon`, `monitoring system ${host} is silent: its alerts are missing since noon, and Prometheus may be down`,
+      { context: { monitoring_system: true } }],
   ]) check(`row of ${message}`, words.rowText(alert('a', { node: host, message, ...fields })).text, expected);
   check('only a web address is a source', ['https://p/graph?g0.expr=up', 'HTTP://p', 'javascript:x()', ' javascript:x()//http://p', 'data:text/html,x', '/graph', 7]
     .map((url) => words.sourceUrl({ context: { generator_url: url } })), ['https://p/graph?g0.expr=up', 'http://p/', null, null, null, null, null]);
