@@ -134,6 +134,10 @@ final class Guards {
 
     /** Puts the guards of the edit in force that was judged last. The stage completes when they are stored or that has failed. */
     CompletionStage<?> accept() {
+        if (edited == null) {
+            // the folder has appeared since the reload found none
+            return CompletableFuture.completedFuture(null);
+        }
         inForce = edited;
         if (stored == null && inForce.isEmpty()) {
             return CompletableFuture.completedFuture(null);

@@ -75,8 +75,8 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
         try {
             if (!keepsShippedRules()) {
                 store.saveRules(rules.hash(), rules.rules(), rules.texts());
+                guards.accept();
             }
-            guards.accept();
             return prepared;
         } catch (StoreException unavailable) {
             return prepared.failed("the rules cannot be saved in the store: " + unavailable.getMessage());
