@@ -257,7 +257,9 @@ final class StatusCommand extends RemoteCommand {
         private void addSharing(JsonNode sharing) {
             if (sharing.path("revision").asLong() > 1) {
                 lines.add(row(
-                        "", "edited on " + Json.text(sharing, "edited_on") + " at " + Json.text(sharing, "edited_at")));
+                        "",
+                        "edited on " + Json.text(sharing, "edited_on") + " at "
+                                + times.second(Json.text(sharing, "edited_at"))));
             }
             note("", Json.text(sharing, "waiting"));
             note("the edit of this member is refused: ", Json.text(sharing, "refused"));
