@@ -2,12 +2,12 @@ package io.tocsin.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.record.RecordingFolder;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,8 +53,7 @@ class ReleasedRecordingsTest {
         assertThat(alerts(now)).hasSize(3).isEqualTo(alerts(then));
 
         Instant end = Instant.parse(then.getJsonObject("past").getString("end"));
-        Clock anHourLater = Clock.offset(
-                Clock.systemUTC(), Duration.between(Instant.now(), end).plusHours(1));
+        ManualClock anHourLater = new ManualClock(end.plus(Duration.ofHours(1)));
         try (LocalAppliance tocsin = new LocalAppliance(folder, rules).withClock(anHourLater)) {
             for (Path file : RecordingFolder.files(released.resolve("recordings"))) {
                 copy(file, tocsin.data().resolve("recordings").resolve(file.getFileName()));
