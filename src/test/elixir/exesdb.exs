@@ -76,8 +76,9 @@ defmodule ExESDB do
       context: %{failed_node: :node2, cluster_size: 3, quorum_status: :available, estimated_recovery_time: "5-10 minutes"}}})
     Phoenix.PubSub.broadcast(:ex_esdb_alerts, "node_failure", {:alert_acked, %AlertMessages.AlertAck{alert_id: "a"}})
 
-    # the late instance is subscribed within a second
-    wait = fn wait -> if Registry.lookup(late, "debug_trace") == [], do: (Process.sleep(50); wait.(wait)) end
+    # the topics of the late instance are subscribed within a second, one after the other
+    missing = fn -> Enum.any?(TocsinForwarder.topics()[late], &(Registry.lookup(late, &1) == [])) end
+    wait = fn wait -> if missing.(), do: (Process.sleep(50); wait.(wait)) end
     wait.(wait)
     diagnostic = fn topic, message -> Phoenix.PubSub.broadcast(late, topic, message) end
     diagnostic.("debug_trace", {:debug_trace, %DiagnosticsMessages.DebugTrace{
