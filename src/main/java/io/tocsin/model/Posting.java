@@ -47,6 +47,11 @@ public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, 
         return fact instanceof ExternalAlert alert && alert.posting() != null && !alert.posting().repeated;
     }
 
+    /** Whether a fact is a posted alert that its sender is known to repeat. */
+    public static boolean isRepeated(Object fact) {
+        return fact instanceof ExternalAlert alert && alert.posting() != null && alert.posting().repeated;
+    }
+
     /** The same with other senders. */
     public Posting with(List<Sender> others) {
         return new Posting(startsAt, repeated, others, sent);

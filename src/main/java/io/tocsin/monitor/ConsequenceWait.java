@@ -1,6 +1,7 @@
 package io.tocsin.monitor;
 
 import io.tocsin.model.Life;
+import io.tocsin.model.Posting;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import java.time.Duration;
@@ -19,6 +20,12 @@ final class ConsequenceWait {
 
     /** A reading that was received this much earlier may have come together with the one that ended the cause. */
     private static final Duration TOGETHER = Duration.ofSeconds(1);
+
+    /**
+     * A monitoring system repeats an alert by the last scrape that it has made, which may be from the time of the cause. This is the
+     * default interval of the scrapes of Prometheus.
+     */
+    private static final Duration SENDER_LAG = Duration.ofMinutes(1);
 
     private final AlertEvidence evidence;
     private final EndedAlerts ended;
@@ -42,14 +49,17 @@ final class ConsequenceWait {
         if (life.tracking().clearSince() != null) {
             return before;
         }
+        Duration lag = lag(life);
         if (before.awaitsReading()) {
             // the alert may have become critical meanwhile
             Instant until = Deadlines.earliest(before.until(), before.since().plus(limit(life)));
-            return wasInVain(life) ? waiting(before, before.since(), until, now) : null;
+            boolean confirmed = evidence.confirmedSince(life, before.since().plus(lag), Duration.ZERO);
+            return confirmed ? null : waiting(before, before.since(), until, now);
         }
         Instant normalSince = partedByReading ? now : ended.normalSince(before.id());
-        boolean stands =
-                normalSince == null ? !life.alert().stale() : evidence.confirmedSince(life, normalSince, TOGETHER);
+        boolean stands = normalSince == null
+                ? !life.alert().stale()
+                : evidence.confirmedSince(life, normalSince.plus(lag), TOGETHER);
         return stands ? null : waiting(before, now, now.plus(longest(life)), now);
     }
 
@@ -65,10 +75,16 @@ final class ConsequenceWait {
         return suppression.awaitsReading() && !evidence.confirmedSince(life, suppression.since(), Duration.ZERO);
     }
 
+    /** How much older than its arrival the observation in a reading of the alert may be. */
+    private static Duration lag(Life life) {
+        return AlertEvidence.facts(life).stream().anyMatch(Posting::isRepeated) ? SENDER_LAG : Duration.ZERO;
+    }
+
     private Duration longest(Life life) {
         long period = evidence.ttl(life).toSeconds() / PERIODS_PER_TTL;
         long seconds = life.alert().stale() ? Math.max(period, defaultTtl.toSeconds()) : period;
-        return Duration.ofSeconds(Math.min(seconds, limit(life).toSeconds()));
+        return Duration.ofSeconds(
+                Math.min(lag(life).toSeconds() + seconds, limit(life).toSeconds()));
     }
 
     private static Duration limit(Life life) {

@@ -14,6 +14,7 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Posting;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Telemetry;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Outages of machines under the shipped rules, in whatever order Tocsin's scrapes, a Prometheus, a plugin and a missed check-in see
@@ -195,6 +197,75 @@ class OneOutageTest extends SharedRulesFixture {
                 }
                 assertThat(fixture.alerts()).as("%s", outage).isEmpty();
             }
+        }
+    }
+
+    /**
+     * Plays an outage of web-1 and web-2 that lasts until second 400, with a Prometheus that scrapes and evaluates at an interval.
+     * As a real one, it judges by its last scrape, repeats an alert when more than a minute has passed, and ends it at once.
+     *
+     * @param type the alert of Prometheus about web-1, which fires from second 180 on
+     * @param downUntil the second from which the scrapes of Prometheus would succeed again
+     */
+    private void playWithPrometheus(
+            String type, int downUntil, int interval, int scrapePhase, int rulePhase, int until) {
+        fixture.close();
+        fixture = new MonitorFixture(rules);
+        boolean down = false;
+        Integer sent = null;
+        for (int second = 0; second <= until; second++) {
+            List<Telemetry> batch = new ArrayList<>();
+            for (int number = 1; number <= 3; number++) {
+                if (second % SCRAPE == number * 4) {
+                    boolean cutOff = number < 3 && second >= BEGIN && second < 400;
+                    batch.add(scrape("web-" + number, second, cutOff ? Connection.NONE : null));
+                }
+            }
+            down = second % interval == scrapePhase ? second >= BEGIN && second < downUntil : down;
+            if (second % interval == rulePhase && second >= 180) {
+                if (down ? sent == null || second > sent + 60 : sent != null) {
+                    batch.add(posted(type, second, !down));
+                    sent = down ? second : null;
+                }
+            }
+            if (!batch.isEmpty()) {
+                fixture.put(second, batch);
+            }
+        }
+    }
+
+    private static ExternalAlert posted(String type, int second, boolean ended) {
+        Head head = head("web-1", second, Duration.ofMinutes(4)).labelled(target("web-1"));
+        Posting posting = new Posting(MonitorFixture.at(180), true, List.of(new Posting.Sender("", false, false)));
+        return new ExternalAlert(head, type, Severity.CRITICAL, null, Map.of(), "", ended, posting);
+    }
+
+    /** One minute is the default of Prometheus for both intervals, so it may see the end two minutes after Tocsin. */
+    @ParameterizedTest
+    @ValueSource(ints = {15, 30, 60})
+    void prometheusThatSeesTheEndLateWakesNobodyAgain(int interval) {
+        for (int scrapePhase = 0; scrapePhase < interval; scrapePhase += 13) {
+            for (int rulePhase = 0; rulePhase < interval; rulePhase += 11) {
+                playWithPrometheus("InstanceDown", 400, interval, scrapePhase, rulePhase, 620);
+                assertThat(messages())
+                        .as("scrapes at second %d, rules at second %d", scrapePhase, rulePhase)
+                        .containsExactly("FIRED nodes_unreachable null", "RESOLVED nodes_unreachable null");
+                assertThat(fixture.alerts()).isEmpty();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 30, 60})
+    void alertOfPrometheusThatOutlastsTheOutageIsNotifiedWithinThreeAndAHalfMinutes(int interval) {
+        for (int rulePhase = 0; rulePhase < interval; rulePhase += 11) {
+            playWithPrometheus("AppServerDown", Integer.MAX_VALUE, interval, 0, rulePhase, 610);
+            assertThat(messages())
+                    .as("rules at second %d", rulePhase)
+                    .containsExactly(
+                            "FIRED nodes_unreachable null",
+                            "RESOLVED nodes_unreachable null",
+                            "FIRED AppServerDown web-1");
         }
     }
 
