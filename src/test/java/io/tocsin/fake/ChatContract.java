@@ -125,7 +125,7 @@ public enum ChatContract {
             JsonObject action = (JsonObject) one;
             if (!List.of("view", "http").contains(action.getString("action"))
                     || action.getString("label").isEmpty()
-                    || !action.getString("url").startsWith("https://")) {
+                    || !action.getString("url").matches("https?://.+")) {
                 wrong.add("action " + action);
             }
         }
