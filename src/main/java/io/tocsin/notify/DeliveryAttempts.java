@@ -11,6 +11,8 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -293,9 +295,14 @@ final class DeliveryAttempts {
         } catch (RuntimeException e) {
             attempt = Future.failedFuture(e);
         }
+        return attempt.otherwise(error -> DeliveryResult.Retry.of(reason(error)));
+    }
+
+    private static String reason(Throwable error) {
         // only the class of an unexpected error: its text may quote a secret
-        return attempt.otherwise(error ->
-                DeliveryResult.Retry.of("unexpected " + error.getClass().getSimpleName()));
+        return error instanceof ReplyException reply && reply.failureType() == ReplyFailure.TIMEOUT
+                ? "a part of Tocsin has not responded in time; this member may be overloaded"
+                : "unexpected " + error.getClass().getSimpleName();
     }
 
     /** Whether nothing was sent. This is counted, but says nothing about the receiver. */

@@ -387,6 +387,16 @@ class DispatchVerticleTest {
     }
 
     @Test
+    void attemptThatWaitedInVainForAPartOfTocsinSaysSo() {
+        outbox.add(SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED));
+        deploy("r", 1, n -> Future.failedFuture(new ReplyException(ReplyFailure.TIMEOUT, "SECRETMARK")));
+        await().until(() -> outbox.get(0).attempts().size() == 1);
+        assertThat(outbox.get(0).state()).isEqualTo(NotificationState.PENDING);
+        assertThat(outbox.get(0).attempts().get(0).detail())
+                .isEqualTo("a part of Tocsin has not responded in time; this member may be overloaded");
+    }
+
+    @Test
     void nothingIsSentWithinTheRetryAfterOfTheReceiver() {
         Instant until = SampleNotifications.T0.plusSeconds(90);
         outbox.add(SampleNotifications.notification("r", "n1", 1, ChangeKind.FIRED));
