@@ -231,7 +231,8 @@ final class Fleet implements AutoCloseable {
 
     /**
      * Plays three outages, and returns when all their alerts fire: the exporter of app-1 stops, db-primary-01 dies, and the switch
-     * of web-1 and web-2 fails. Four minutes pass.
+     * of web-1 and web-2 fails. Five minutes pass, so that ann and cem are sent their first SMS with time to spare. An attempt can
+     * run into a time limit as the clock leaps, and its repetition would never be due if the clock stood still right after it.
      */
     void playThreeOutages() {
         server("app-1").stopExporter();
@@ -240,7 +241,7 @@ final class Fleet implements AutoCloseable {
         pass(STEP);
         server("web-1").cutOff();
         server("web-2").cutOff();
-        pass(Duration.ofMinutes(3));
+        pass(Duration.ofMinutes(4));
         await().untilAsserted(() -> assertThat(alerts("state=firing"))
                 .extracting(alert -> alert.getString("alert_type") + " " + alert.getString("subject"))
                 .contains(

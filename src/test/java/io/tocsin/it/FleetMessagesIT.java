@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +37,7 @@ class FleetMessagesIT {
             """;
 
     private static final Pattern HOST = Pattern.compile("\\b(?:(?:web|app|db-primary)-\\d+|shop|prometheus)\\b");
-    private static final Pattern ANSWER = Pattern.compile("Acknowledged by |Resolved after ");
+    private static final Pattern ANSWER = Pattern.compile("^.*?(?:Acknowledged by|Resolved after) [^:]++: ");
 
     private static List<Message> messages;
 
@@ -145,9 +146,11 @@ class FleetMessagesIT {
     @Test
     void messagesFitAPhone() {
         assertThat(by("slack", "mail", "ntfy", "push")).allSatisfy(one -> {
-            // an acknowledgement or an end is no longer urgent to read
-            assertThat(one.title())
-                    .hasSizeLessThanOrEqualTo(ANSWER.matcher(one.title()).find() ? 105 : 85);
+            // an acknowledgement or an end is no longer urgent to read, so the name or the duration before it does not
+            // count
+            Matcher answer = ANSWER.matcher(one.title());
+            boolean urgent = !answer.find();
+            assertThat(one.title().substring(urgent ? 0 : answer.end())).hasSizeLessThanOrEqualTo(urgent ? 85 : 80);
             assertThat(one.text().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(125));
             assertThat(one.text()).hasSizeLessThanOrEqualTo(400);
         });

@@ -4,6 +4,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.fake.FakeTwilio;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The three outages reach the right people and the web UI, which is what the other cases of the fleet start from. */
@@ -15,12 +17,20 @@ class FleetOutageCases extends FleetCases {
             assertThat(fleet.slack.get("web-chat").messages().toString()).contains("sw1", "app-1");
             assertThat(fleet.ntfy.get("ann").received().toString()).contains("db-primary-01");
             assertThat(fleet.ntfy.get("cem").received().toString()).contains("sw1");
-            assertThat(fleet.twilio.messages()).isNotEmpty();
-            assertThat(fleet.mail.messages()).isNotEmpty();
+            assertThat(smsTo("+436601000001")).contains("db-primary-01");
+            assertThat(smsTo("+436601000003")).contains("sw1");
+            assertThat(fleet.mail.messages().toString()).contains("db-primary-01");
         });
         assertThat(fleet.slack.get("db-chat").messages().toString()).doesNotContain("web-1", "app-1");
         assertThat(fleet.ntfy.get("bob").received()).isEmpty();
         assertThat(fleet.run("alerts").out()).contains("sw1");
+    }
+
+    private static String smsTo(String number) {
+        return fleet.twilio.messages().stream()
+                .filter(sms -> sms.to().equals(number))
+                .map(FakeTwilio.Sms::body)
+                .collect(Collectors.joining("\n"));
     }
 
     @Test
