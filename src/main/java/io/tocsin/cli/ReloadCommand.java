@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
         name = "reload",
         description = {
             "Reload rules and configuration now, and show what has changed.",
-            "Saved files are reloaded by themselves too. Exits with 1 if one of the two is refused, or waits for the other."
+            "Saved files are reloaded by themselves too. Exits with 1 if one of the two is refused or waits for the other, or if a changed file is left out of the shared rules."
         },
         footer = {"", "Example:", "  ./tocsin reload"})
 final class ReloadCommand extends RemoteCommand {
@@ -37,13 +37,26 @@ final class ReloadCommand extends RemoteCommand {
             }
             rules.path("routing_warnings").forEach(line -> reply.line("warning: " + line.asText()));
         });
-        return rules.has("error") || configuration.has("error") ? Exit.NEGATIVE : 0;
+        return rules.has("error") || rules.hasNonNull("left_out") || configuration.has("error") ? Exit.NEGATIVE : 0;
     }
 
     private static void printRules(Reply reply, JsonNode rules) {
-        result(reply, "rules", rules, "hash " + Json.text(rules, "rule_hash"));
+        if (rules.path("repaired").asBoolean()) {
+            reply.done("the corrupt shared rules in the database were replaced", "");
+        }
+        boolean leftOut = rules.hasNonNull("left_out") && !rules.has("error");
+        if (leftOut) {
+            boolean othersTaken = Json.text(rules, "result").equals("taken");
+            reply.line(
+                    (othersTaken ? "rules reloaded in part: " : "rules not reloaded: ") + Json.text(rules, "left_out"));
+        } else {
+            result(reply, "rules", rules, "hash " + Json.text(rules, "rule_hash"));
+        }
+        if (rules.hasNonNull("paused")) {
+            reply.line("  edits are not shared now: " + Json.text(rules, "paused"));
+        }
         List<String> differing = Json.texts(rules.path("differing_files"));
-        if (!differing.isEmpty()) {
+        if (!differing.isEmpty() && !leftOut) {
             reply.line("  not in force, as another member has changed them: "
                     + Text.cut(String.join(", ", differing), 200));
             reply.line("  \"tocsin rules pull\" updates your files, and \"tocsin rules push\" puts them in force");

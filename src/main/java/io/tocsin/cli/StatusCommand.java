@@ -263,6 +263,7 @@ final class StatusCommand extends RemoteCommand {
             }
             note("", Json.text(sharing, "waiting"));
             note("the edit of this member is refused: ", Json.text(sharing, "refused"));
+            note("", Json.text(sharing, "left_out"));
             note("the shared rules are not in force here: ", Json.text(sharing, "not_followed"));
             note(
                     sharing.path("unpublished").asBoolean()

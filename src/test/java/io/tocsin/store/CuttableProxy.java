@@ -12,14 +12,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A proxy to a server on this host that can be cut silently: connections stay open and data never arrives. */
-final class CuttableProxy implements AutoCloseable {
+public final class CuttableProxy implements AutoCloseable {
     private final ServerSocket near = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final int far;
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private boolean whole = true;
     private volatile Duration delay = Duration.ZERO;
 
-    CuttableProxy(int far) throws IOException {
+    public CuttableProxy(int far) throws IOException {
         this.far = far;
         thread(() -> {
             while (true) {
@@ -38,7 +38,7 @@ final class CuttableProxy implements AutoCloseable {
     }
 
     /** The settings of a database, through this proxy. */
-    PostgresSettings to(PostgresSettings s) {
+    public PostgresSettings to(PostgresSettings s) {
         return new PostgresSettings(
                 s.host(),
                 near.getLocalPort(),
@@ -58,17 +58,17 @@ final class CuttableProxy implements AutoCloseable {
     }
 
     /** Ends all present connections. */
-    void disconnect() throws IOException {
+    public void disconnect() throws IOException {
         for (Socket socket : sockets) {
             socket.close();
         }
     }
 
-    synchronized void cut() {
+    public synchronized void cut() {
         whole = false;
     }
 
-    synchronized void mend() {
+    public synchronized void mend() {
         whole = true;
     }
 

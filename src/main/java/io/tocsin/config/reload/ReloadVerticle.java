@@ -207,14 +207,22 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
                 });
     }
 
-    /** Adds the files that a reload has left out, as other members have changed them. */
-    private Future<Result> withDifferences(Result result) {
-        if (sharedRules == null || result.document().containsKey("error")) {
+    /** Adds what of the folder is not in force on all members. A change that is left out is no success, whatever else was taken. */
+    private Future<Result> withSharing(Result result) {
+        if (sharedRules == null) {
             return Future.succeededFuture(result);
         }
-        return vertx.executeBlocking(rules.shared().sharing()::differences, false)
-                .map(files ->
-                        new Result(result.status(), result.document().put("differing_files", new JsonArray(files))));
+        return vertx.executeBlocking(rules.shared().sharing()::afterReload, false)
+                .map(sharing -> {
+                    if (result.document().containsKey("error")) {
+                        // the files differ because of the error
+                        sharing.remove("differing_files");
+                    }
+                    int status = sharing.getString("left_out") == null
+                            ? result.status()
+                            : Math.max(result.status(), Failure.UNPROCESSABLE);
+                    return new Result(status, result.document().mergeIn(sharing));
+                });
     }
 
     @Override
@@ -350,7 +358,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
                     return reloadNow(parts, trigger, force, all, MAX_READS);
                 })
                 .compose(this::onceShared)
-                .compose(this::withDifferences)
+                .compose(this::withSharing)
                 .recover(failure -> Refusals.failed(Failure.BUSY, "not reloaded: " + failure.getMessage()));
     }
 

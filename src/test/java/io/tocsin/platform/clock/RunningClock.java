@@ -5,13 +5,16 @@ import java.time.Instant;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /** Time that runs as the real one does, except that a test may skip some; for a whole appliance, which has many timers. */
 public final class RunningClock implements AutoCloseable {
     private static final long TICK_MS = 10;
+    private static final int SLOWER = 6;
     private static final Duration STEP = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(40);
 
@@ -21,6 +24,7 @@ public final class RunningClock implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
+    private final AtomicInteger slowCalls = new AtomicInteger();
     private long lastTick = System.nanoTime();
 
     public RunningClock() {
@@ -29,7 +33,7 @@ public final class RunningClock implements AutoCloseable {
 
     private void tick() {
         long now = System.nanoTime();
-        Duration passed = Duration.ofNanos(now - lastTick);
+        Duration passed = Duration.ofNanos(now - lastTick).dividedBy(slowCalls.get() > 0 ? SLOWER : 1);
         lastTick = now;
         try {
             clock.advance(passed);
@@ -43,6 +47,16 @@ public final class RunningClock implements AutoCloseable {
     /** The clock to start the appliance with. */
     public TimerClock clock() {
         return clock;
+    }
+
+    /** Makes a call while time runs so slowly that a limit of ten seconds lasts a minute, for work that must meet it on any machine. */
+    public <T> T slowly(Supplier<T> call) {
+        slowCalls.incrementAndGet();
+        try {
+            return call.get();
+        } finally {
+            slowCalls.decrementAndGet();
+        }
     }
 
     /**
