@@ -240,7 +240,17 @@ public final class AlertEvidence {
                                 || !FactLookup.namesAllSeries(one)
                                 || one.facts().stream()
                                         .anyMatch(fact -> Because.series(fact) != null
-                                                && session.lookup().reportedSince(fact, since.minus(together))));
+                                                && session.lookup().reportedSince(fact, since.minus(together))
+                                                && !isInDoubt(fact)));
+    }
+
+    /**
+     * Whether a sender has ended a posted alert, and no other has repeated it since. {@link AlertSenders} then makes a new reading of
+     * it, which confirms nothing.
+     */
+    private boolean isInDoubt(Object fact) {
+        List<Posting.Sender> senders = Posting.sendersOf(session.lookup().reading(Because.series(fact)));
+        return !senders.isEmpty() && senders.stream().allMatch(Posting.Sender::doubted);
     }
 
     private static Instant began(Reading reading) {

@@ -214,17 +214,11 @@ class OneOutageTest extends SharedRulesFixture {
         boolean down = false;
         Integer sent = null;
         for (int second = 0; second <= until; second++) {
-            List<Telemetry> batch = new ArrayList<>();
-            for (int number = 1; number <= 3; number++) {
-                if (second % SCRAPE == number * 4) {
-                    boolean cutOff = number < 3 && second >= BEGIN && second < 400;
-                    batch.add(scrape("web-" + number, second, cutOff ? Connection.NONE : null));
-                }
-            }
+            List<Telemetry> batch = new ArrayList<>(scrapesOfLongOutage(second));
             down = second % interval == scrapePhase ? second >= BEGIN && second < downUntil : down;
             if (second % interval == rulePhase && second >= 180) {
                 if (down ? sent == null || second > sent + 60 : sent != null) {
-                    batch.add(posted(type, second, !down));
+                    batch.add(posted("", type, second, !down));
                     sent = down ? second : null;
                 }
             }
@@ -234,10 +228,21 @@ class OneOutageTest extends SharedRulesFixture {
         }
     }
 
-    private static ExternalAlert posted(String type, int second, boolean ended) {
+    private static List<Telemetry> scrapesOfLongOutage(int second) {
+        List<Telemetry> scrapes = new ArrayList<>();
+        for (int number = 1; number <= 3; number++) {
+            if (second % SCRAPE == number * 4) {
+                boolean cutOff = number < 3 && second >= BEGIN && second < 400;
+                scrapes.add(scrape("web-" + number, second, cutOff ? Connection.NONE : null));
+            }
+        }
+        return scrapes;
+    }
+
+    private static ExternalAlert posted(String server, String type, int second, boolean ended) {
         Head head = head("web-1", second, Duration.ofMinutes(4)).labelled(target("web-1"));
-        Posting posting = new Posting(MonitorFixture.at(180), true, List.of(new Posting.Sender("", false, false)));
-        return new ExternalAlert(head, type, Severity.CRITICAL, null, Map.of(), "", ended, posting);
+        Posting posting = new Posting(MonitorFixture.at(180), true, List.of(new Posting.Sender(server, false, false)));
+        return new ExternalAlert(head, type, Severity.CRITICAL, null, Map.of(), server, ended, posting);
     }
 
     /** One minute is the default of Prometheus for both intervals, so it may see the end two minutes after Tocsin. */
@@ -267,6 +272,67 @@ class OneOutageTest extends SharedRulesFixture {
                             "RESOLVED nodes_unreachable null",
                             "FIRED AppServerDown web-1");
         }
+    }
+
+    /** Plays the outage of web-1 and web-2 until second 400, with the alerts that are posted and the restarts at some seconds. */
+    private void playWith(Map<Integer, ExternalAlert> posts, Set<Integer> restarts, int until) {
+        for (int second = 0; second <= until; second++) {
+            if (restarts.contains(second)) {
+                fixture.restart(second);
+            }
+            List<Telemetry> batch = new ArrayList<>(scrapesOfLongOutage(second));
+            if (posts.containsKey(second)) {
+                batch.add(posts.get(second));
+            }
+            fixture.put(second, batch);
+        }
+    }
+
+    /** Adds what one server of a pair posts: the alert at some seconds, and its end unless that is negative. */
+    private static void post(Map<Integer, ExternalAlert> posts, String server, List<Integer> repetitions, int end) {
+        repetitions.forEach(second -> posts.put(second, posted(server, "InstanceDown", second, false)));
+        if (end >= 0) {
+            posts.put(end, posted(server, "InstanceDown", end, true));
+        }
+    }
+
+    /** The seconds at which Slack is told that InstanceDown fires. */
+    private List<Long> instanceDownNotifiedAt() {
+        return fixture.notifications.stream()
+                .filter(one -> one.receiver().equals("slack") && one.state() == NotificationState.PENDING)
+                .filter(one -> one.change() != ChangeKind.RESOLVED
+                        && one.alert().alertType().equals("InstanceDown"))
+                .map(one -> Duration.between(MonitorFixture.at(0), one.alert().updatedAt())
+                        .toSeconds())
+                .toList();
+    }
+
+    @Test
+    void endFromOnePrometheusOfAPairDoesNotConfirmTheAlert() {
+        Map<Integer, ExternalAlert> posts = new HashMap<>();
+        post(posts, "a:9090", List.of(200, 320, 440), 500);
+        post(posts, "b:9090", List.of(210, 330, 450), 510);
+        playWith(posts, Set.of(), 620);
+        assertThat(messages()).containsExactly("FIRED nodes_unreachable null", "RESOLVED nodes_unreachable null");
+        assertThat(fixture.alerts()).isEmpty();
+    }
+
+    @Test
+    void prometheusThatGoesOnAfterItsPartnerHasEndedTheAlertConfirmsIt() {
+        Map<Integer, ExternalAlert> posts = new HashMap<>();
+        post(posts, "a:9090", List.of(200, 320, 440), 500);
+        post(posts, "b:9090", List.of(210, 285, 360, 435, 510, 585), -1);
+        playWith(posts, Set.of(), 620);
+        assertThat(instanceDownNotifiedAt()).containsExactly(510L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {420, 445, 470, 505})
+    void restartNeitherShortensNorProlongsTheWaitForPrometheus(int restart) {
+        Map<Integer, ExternalAlert> posts = new HashMap<>();
+        post(posts, "a:9090", List.of(210, 285, 360, 435, 510, 585), -1);
+        playWith(posts, Set.of(restart), 620);
+        assertThat(instanceDownNotifiedAt()).containsExactly(510L);
     }
 
     /** The second scrape has begun before the end, and fails after it. */
