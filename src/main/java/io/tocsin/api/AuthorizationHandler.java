@@ -145,7 +145,7 @@ final class AuthorizationHandler {
     private void auditWhenDone(RoutingContext ctx, Caller caller, String action) {
         ctx.addEndHandler(done -> {
             int status = ctx.response().getStatusCode();
-            AuditEvent.Outcome outcome = done.failed() || status >= 500
+            AuditEvent.Outcome outcome = done.failed() || status >= 500 || caller.hasFailed()
                     ? AuditEvent.Outcome.FAILED
                     : status >= 400 ? AuditEvent.Outcome.REFUSED : AuditEvent.Outcome.OK;
             String target = caller.target() == null ? ctx.pathParam("id") : caller.target();

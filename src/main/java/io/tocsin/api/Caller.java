@@ -27,6 +27,7 @@ final class Caller {
     private String claimed;
     private String target;
     private String detail;
+    private boolean failed;
 
     private Caller(String client, boolean https) {
         this.client = client;
@@ -92,6 +93,16 @@ final class Caller {
     void auditDetails(String target, String detail) {
         this.target = target;
         this.detail = detail;
+    }
+
+    /** Has the command audited as failed, for a route that reports a failure in the body of a successful response. */
+    void auditFailure(String why) {
+        failed = true;
+        detail = why;
+    }
+
+    boolean hasFailed() {
+        return failed;
     }
 
     /** Whether the request comes from an account. */

@@ -36,7 +36,13 @@ final class ReceiverRoutes {
 
     private void test(RoutingContext ctx) {
         String name = RequestParameters.path(ctx, "name", "receiver", MAX_NAME_LENGTH);
-        Caller.of(ctx).auditDetails(name, null);
-        Responses.send(ctx, tests.send(name));
+        Caller caller = Caller.of(ctx);
+        caller.auditDetails(name, null);
+        Responses.send(ctx, tests.send(name).map(report -> {
+            if (!report.getBoolean("accepted")) {
+                caller.auditFailure(report.getString("answer"));
+            }
+            return report;
+        }));
     }
 }

@@ -197,6 +197,30 @@ class ContactFailuresTest {
     }
 
     @Test
+    void auditLogSaysWhetherATestWasAccepted() throws Exception {
+        smtp.answer("RCPT", "550 5.1.1 no such user");
+        start("ann: {receivers: [ann-mail]}");
+        assertThat(test("ann-mail").json().getBoolean("accepted")).isFalse();
+        eventually(() -> assertThat(auditedTests()).singleElement().satisfies(entry -> {
+            assertThat(entry.getString("target")).isEqualTo("ann-mail");
+            assertThat(entry.getString("outcome")).isEqualTo("failed");
+            assertThat(entry.getString("detail")).contains("550 5.1.1 no such user");
+        }));
+
+        smtp.answer("RCPT", "250 ok");
+        test("ann-mail");
+        eventually(() -> assertThat(auditedTests())
+                .extracting(entry -> entry.getString("outcome"))
+                .containsExactly("ok", "failed"));
+    }
+
+    private List<JsonObject> auditedTests() {
+        return objects("/api/v1/audit", "entries").stream()
+                .filter(entry -> entry.getString("action").equals("test_receiver"))
+                .toList();
+    }
+
+    @Test
     void unreachablePersonIsOneWarningThatSurvivesARestartAndEndsWithThePerson() throws Exception {
         smtp.answer("RCPT", "550 5.1.1 no such user");
         String bob = "bob: {ways: [], receivers: [bob-mail]}";

@@ -30,7 +30,7 @@ public record AuditEvent(
         OK,
         /** It was not allowed or not possible. */
         REFUSED,
-        /** It was started; its result is unknown. */
+        /** It was started, and has failed or has an unknown result. */
         FAILED
     }
 
