@@ -9,23 +9,42 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/** The default rules that route to {@code slack} and {@code pagerduty}, which most installations do not both have. */
+/**
+ * The default rules that name what an installation need not have: the receivers {@code slack} and {@code pagerduty}, and people to
+ * escalate to.
+ */
 final class DefaultRoutes {
     private static final Set<String> RECEIVERS = Set.of("slack", "pagerduty");
+    private static final String RULES = "rules/";
 
     private DefaultRoutes() {}
 
     /** The receivers whose default rule is in a folder as it was shipped, apart from comments and layout. */
     static Set<String> uneditedIn(Path folder) {
+        Set<String> files = uneditedFiles(folder, "routing");
+        return RECEIVERS.stream()
+                .filter(receiver -> files.contains(file(receiver)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The default rules of escalation that are in a folder as they were shipped, such as {@code escalation/quorum_top.drl}. */
+    static Set<String> uneditedEscalationsIn(Path folder) {
+        return uneditedFiles(folder, "escalation");
+    }
+
+    private static Set<String> uneditedFiles(Path folder, String family) {
         Set<String> unedited = new TreeSet<>();
         try {
-            Map<String, byte[]> shipped = ShippedFiles.read("rules/routing");
-            for (String receiver : RECEIVERS) {
-                Path own = folder.resolve(file(receiver));
-                if (Files.isRegularFile(own)
-                        && code(Files.readAllBytes(own)).equals(code(shipped.get("rules/" + file(receiver))))) {
-                    unedited.add(receiver);
+            for (Map.Entry<String, byte[]> shipped :
+                    ShippedFiles.read(RULES + family).entrySet()) {
+                String file = shipped.getKey().substring(RULES.length());
+                Path own = folder.resolve(file);
+                if (file.endsWith(".drl")
+                        && Files.isRegularFile(own)
+                        && code(Files.readAllBytes(own)).equals(code(shipped.getValue()))) {
+                    unedited.add(file);
                 }
             }
         } catch (IOException unreadable) {
@@ -44,8 +63,8 @@ final class DefaultRoutes {
         return "routing/" + receiver + ".drl";
     }
 
-    /** Earlier releases had other comments, and no annotation. */
+    /** Earlier releases had other comments, no annotation, and no escalation to the next person. */
     private static String code(byte[] file) throws IOException {
-        return FileText.decode(file).replaceAll("(?s)/\\*.*?\\*/|@fallback|\\s", "");
+        return FileText.decode(file).replaceAll("(?s)/\\*.*?\\*/|@fallback|\"oncall/next\",|\\s", "");
     }
 }

@@ -71,12 +71,13 @@ final class ReferenceCheck {
 
     /**
      * The broken references, each at the first place that has it; a receiver at each row that names it. The unedited
-     * default routes may name receivers that do not exist.
+     * default routes may name receivers that do not exist. So may the unedited default escalation, until there are people or rotas.
      */
     List<RuleProblem> found(Path folder) {
         Map<String, List<ExternalReference>> missing = new LinkedHashMap<>();
         Set<String> receivers = loaded == null ? Set.of() : receivers(loaded);
         Set<String> optional = DefaultRoutes.uneditedIn(folder);
+        Set<String> unusedEscalations = hasPeopleOrRotas() ? Set.of() : DefaultRoutes.uneditedEscalationsIn(folder);
         for (ExternalReference reference : references) {
             if (reference.kind() == Kind.HOUR) {
                 if (!otherZones.isEmpty()) {
@@ -94,6 +95,7 @@ final class ReferenceCheck {
                                     : recipients(loaded).knows(reference.name()));
             if (!there
                     && !DefaultRoutes.names(reference, optional)
+                    && !(reference.kind() == Kind.ESCALATION && unusedEscalations.contains(reference.file()))
                     && !accompaniesItsRota(reference)
                     && (reference.kind() != Kind.FALLBACK || rulesEscalateTo(reference.name()))) {
                 boolean ofRow = reference.kind() == Kind.ROW || reference.kind() == Kind.FALLBACK;
@@ -103,6 +105,12 @@ final class ReferenceCheck {
             }
         }
         return missing.values().stream().map(places -> found(places, receivers)).toList();
+    }
+
+    private boolean hasPeopleOrRotas() {
+        return loaded != null
+                && !(loaded.settings().onCall().people().isEmpty()
+                        && loaded.settings().onCall().rotas().isEmpty());
     }
 
     /** Whether it names the next person of a rota that rules escalate to as well. Without such a person, the name is left out. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What {@code check} says about the default routes, and about critical alerts that reach nobody. */
 class CriticalAlertCheckTest {
     private static final String CHAT = "receivers: {chat: {type: slack, url: 'https://chat.example.org/x'}}\n";
+    private static final String SLACK = "receivers: {slack: {url: 'https://chat.example.org/x'}}\n";
 
     private final CliFixture cli = new CliFixture();
 
@@ -29,12 +31,11 @@ class CriticalAlertCheckTest {
         assertThat(cli.run("init", project.toString()).code()).isZero();
     }
 
-    /** The warnings, without those about escalation levels that have no rota. */
     private List<String> warnings(String config) throws IOException {
         Files.writeString(project.resolve("config/tocsin.yaml"), config);
         Result result = cli.run("check", project.toString());
         assertThat(result.code()).as(result.out()).isZero();
-        return result.out().lines().filter(line -> !line.contains("oncall")).toList();
+        return result.out().lines().toList();
     }
 
     @Test
@@ -50,7 +51,7 @@ class CriticalAlertCheckTest {
             strings = {
                 "receivers: {slack: {url: 'https://chat.example.org/x'}}",
                 "receivers: {chat: {type: slack, url: 'https://chat.example.org/x', routed_like: pagerduty}}",
-                CHAT + "oncall: {people: {oncall: {receivers: [chat]}}}"
+                CHAT + "oncall: {people: {oncall: {receivers: [chat]}, manager: {receivers: [chat]}}}"
             })
     void oneReceiverThatIsReachedIsEnough(String config) throws IOException {
         assertThat(warnings(config)).isEmpty();
@@ -78,15 +79,45 @@ class CriticalAlertCheckTest {
                 .contains("pagerduty.drl:", "receiver \"pagerduty\" is not configured");
     }
 
+    @Test
+    void whoeverHasPeopleLearnsWhichLevelsReachNobody() throws IOException {
+        assertThat(warnings(SLACK + "oncall: {people: {ann: {receivers: [slack]}}}"))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("\"oncall\" is not a rota, person or receiver"),
+                        line -> assertThat(line).contains("\"manager\" is not a rota, person or receiver"));
+    }
+
+    @Test
+    void editedEscalationStillNamesWhoIsMissing() throws IOException {
+        Path ladder = project.resolve("rules/escalation/ladder_warning.drl");
+        Files.writeString(ladder, Files.readString(ladder).replace("minutes(15)", "minutes(20)"));
+        assertThat(warnings(SLACK))
+                .singleElement()
+                .asString()
+                .contains("ladder_warning.drl:", "\"oncall\" is not a rota, person or receiver");
+    }
+
+    @Test
+    void rowThatReliesOnTheDefaultEscalationLearnsThatItReachesNobody() throws IOException {
+        Files.writeString(project.resolve("rules/routing/teams.csv"), "labels,receivers\nteam=db,slack\n");
+        assertThat(warnings(SLACK)).singleElement().asString().contains("teams.csv:2:", "oncall");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"9947d939", "ccae0988"})
     void routesOfEarlierReleasesCountAsUnedited(String release) throws IOException {
-        for (String file : List.of("rules/routing/slack.drl", "rules/routing/pagerduty.drl")) {
+        List<String> escalations =
+                List.of("escalation/ladder_critical.drl", "escalation/ladder_warning.drl", "escalation/quorum_top.drl");
+        List<String> files = new ArrayList<>(escalations);
+        files.addAll(List.of("routing/slack.drl", "routing/pagerduty.drl"));
+        for (String file : files) {
             Files.copy(
-                    Path.of("src/test/resources/upgrade", release, file),
-                    project.resolve(file),
+                    Path.of("src/test/resources/upgrade", release, "rules", file),
+                    project.resolve("rules").resolve(file),
                     StandardCopyOption.REPLACE_EXISTING);
         }
         assertThat(DefaultRoutes.uneditedIn(project.resolve("rules"))).containsExactly("pagerduty", "slack");
+        assertThat(DefaultRoutes.uneditedEscalationsIn(project.resolve("rules")))
+                .containsExactlyElementsOf(escalations);
     }
 }
