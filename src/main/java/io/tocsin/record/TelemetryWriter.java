@@ -19,9 +19,7 @@ import io.tocsin.model.Timing;
 import io.tocsin.model.Wire;
 import io.tocsin.platform.binary.BinaryWriter;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Encodes the messages of a batch: the number of the series' {@link MessageTemplate}, the times, and the values. */
 final class TelemetryWriter {
@@ -43,7 +41,7 @@ final class TelemetryWriter {
     private final BinaryWriter out;
     private final StringTable strings;
     private final boolean recording;
-    private final Map<MessageTemplate, Integer> templates = new HashMap<>();
+    private final TemplateTable templates = new TemplateTable();
     private Instant lastReceivedAt;
 
     /** @param recording whether it writes a recording; otherwise each message contains its template in full, as series do not repeat */
@@ -60,9 +58,9 @@ final class TelemetryWriter {
 
     void write(Telemetry telemetry, Instant batchAt) {
         MessageTemplate template = MessageTemplate.of(telemetry);
-        Integer known = recording ? templates.putIfAbsent(template, templates.size() + 1) : null;
-        out.writeVarint(known == null ? 0 : known);
-        if (known == null) {
+        int number = recording ? templates.use(template) : TemplateTable.NEW;
+        out.writeVarint(number);
+        if (number == TemplateTable.NEW) {
             template.write(out, strings);
         }
         CounterStep counter = recording && telemetry instanceof Metric metric ? metric.counter() : null;

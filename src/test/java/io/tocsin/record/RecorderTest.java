@@ -51,6 +51,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -203,6 +204,29 @@ class RecorderTest {
             new RecordingEntry.Command(0, T0.plusSeconds(1), "east", "{}", null),
             new RecordingEntry.Closed(0, T0.plusSeconds(2), "east")
         };
+        assertThat(recordAndRead(entries)).containsExactly(entries);
+    }
+
+    @Test
+    void similarSeriesStayApartWhenTheirOrderChanges() throws IOException {
+        Head head = head("n1", T0, T0, Map.of("mount", "/"));
+        List<Telemetry> series = new ArrayList<>(List.of(
+                new Metric(head, "figure", 1),
+                new Metric(head, "figure", 2),
+                new Metric(head, "other", 3),
+                new Timing(head, "figure", 4),
+                new Metric(head("n2", T0, T0, head.labels()), "figure", 5),
+                new Metric(head.labelled(Map.of("mount", "/data")), "figure", 6),
+                new Metric(head.without(Set.of("mount")), "figure", 7),
+                new Metric(head.lasting(Duration.ofHours(1)), "figure", 8)));
+        java.util.Random random = new java.util.Random(5);
+        RecordingEntry[] entries = new RecordingEntry[300];
+        for (int i = 0; i < entries.length; i++) {
+            if (i % 3 == 0) {
+                Collections.shuffle(series, random);
+            }
+            entries[i] = new RecordingEntry.Put(0, T0, "east", series.subList(0, 1 + random.nextInt(series.size())));
+        }
         assertThat(recordAndRead(entries)).containsExactly(entries);
     }
 
