@@ -15,6 +15,7 @@ import io.tocsin.fake.FakeSmtp;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.fake.IssuedCertificate;
 import io.tocsin.fake.TlsServer;
+import io.tocsin.platform.call.Port;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -63,7 +64,7 @@ final class Fleet implements AutoCloseable {
     static final String DOMAIN = ".vie.example.org";
 
     /** A lane that has done nothing for longer takes that for a pause of the process, in which no node counts as silent. */
-    private static final Duration NO_PAUSE = Duration.ofSeconds(5);
+    static final Duration NO_PAUSE = Duration.ofSeconds(5);
 
     /** A reading of the appliance's own host, which keeps the lane at work. */
     private static final String OWN_MEMORY = JsonObject.of(
@@ -111,13 +112,14 @@ final class Fleet implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final Map<String, FleetServer> servers = new LinkedHashMap<>();
     private int deliveredSms;
+    private boolean justStarted;
 
     /** Starts it at {@link #START}, and lets a minute pass in which all is well. */
     static Fleet start(Path folder) throws Exception {
         return start(folder, START, UnaryOperator.identity());
     }
 
-    /** The same at another time, with a change to the text of the configuration. */
+    /** The same at another whole minute, with a change to the text of the configuration. */
     static Fleet start(Path folder, Instant at, UnaryOperator<String> configure) throws Exception {
         Fleet fleet = new Fleet(folder, at, configure);
         fleet.startAppliance();
@@ -231,8 +233,7 @@ final class Fleet implements AutoCloseable {
 
     /**
      * Plays three outages, and returns when all their alerts fire: the exporter of app-1 stops, db-primary-01 dies, and the switch
-     * of web-1 and web-2 fails. Five minutes pass, so that ann and cem are sent their first SMS with time to spare. An attempt can
-     * run into a time limit as the clock leaps, and its repetition would never be due if the clock stood still right after it.
+     * of web-1 and web-2 fails. Five minutes pass, so that the first SMS to ann and cem are due.
      */
     void playThreeOutages() {
         server("app-1").stopExporter();
@@ -257,7 +258,7 @@ final class Fleet implements AutoCloseable {
     }
 
     /**
-     * Lets time pass in steps, each with a scrape of all servers. While a server is cut off, every second step takes the five real
+     * Lets time pass in steps, each of which ends with a scrape of all servers. While a server is cut off, a step takes the five real
      * seconds of its time limit. For hours and days, use {@link #skipTo}.
      */
     void pass(Duration time) {
@@ -267,7 +268,7 @@ final class Fleet implements AutoCloseable {
             try {
                 soon().atMost(LONGEST_SCRAPE).until(this::isScraped);
             } catch (ConditionTimeoutException skipped) {
-                // a target skips its turn while its last scrape still runs, as the first ones may on a slow machine
+                // a target skips its turn while the readings of its last scrape are still being evaluated
                 advanceOneStep();
                 soon().until(this::isScraped);
             }
@@ -280,13 +281,24 @@ final class Fleet implements AutoCloseable {
     }
 
     private void advanceOneStep() {
-        // a scrape is skipped while the readings of the one before are still being evaluated
         awaitLane();
         for (long part = 0; part < STEP.dividedBy(NO_PAUSE); part++) {
-            deliverSms();
-            clock.advance(NO_PAUSE);
+            leap();
+            if (justStarted) {
+                // a start has an early scrape of its own, which must not last until the regular one
+                soon().until(this::isScraped);
+                justStarted = false;
+            }
             awaitLane();
         }
+    }
+
+    /** Waits for the calls between parts of the appliance that would time out, as their repetition might never become due. */
+    private void leap() {
+        soon().until(() -> {
+            deliverSms();
+            return clock.advanceUnlessDue(NO_PAUSE, Port.class);
+        });
     }
 
     private void awaitLane() {
@@ -297,22 +309,14 @@ final class Fleet implements AutoCloseable {
         return await().pollDelay(Duration.ZERO).pollInterval(POLL);
     }
 
-    /** Whether each server has a result of this step; for one that is cut off, a failure that stays fresh is enough. */
+    /** Whether the last scrape of each server has ended at the present time. */
     private boolean isScraped() {
-        Map<String, JsonObject> targets = new TreeMap<>();
-        objects(get("/api/v1/targets"), "targets").forEach(target -> targets.put(target.getString("node"), target));
-        return servers().stream().allMatch(server -> {
-            JsonObject target = targets.get(server.name());
-            if (target == null || target.getString("last_scrape") == null) {
-                return false;
-            }
-            boolean knownAsCutOff = server.isCutOff() && !target.getBoolean("up");
-            Duration age = Duration.between(Instant.parse(target.getString("last_scrape")), clock.instant());
-            return age.compareTo(STEP.multipliedBy(knownAsCutOff ? 2 : 1)) < 0;
-        });
+        return objects(get("/api/v1/targets"), "targets").stream()
+                .map(target -> target.getString("last_scrape"))
+                .allMatch(clock.instant().toString()::equals);
     }
 
-    /** Sets the clock forward while the appliance is stopped, and lets one step pass. Log-ins expire after 12 hours. */
+    /** Sets the clock forward to a whole minute, with the appliance stopped until the last step. Log-ins expire after 12 hours. */
     void skipTo(Instant time) {
         stopAppliance();
         while (clock.instant().isBefore(time.minus(STEP))) {
@@ -325,7 +329,7 @@ final class Fleet implements AutoCloseable {
     }
 
     /** Lets the phones receive what was sent: a receiver sends its next SMS, and stops, only after the receipt of the last one. */
-    void deliverSms() {
+    synchronized void deliverSms() {
         List<FakeTwilio.Sms> all = twilio.messages();
         while (deliveredSms < all.size()) {
             all.get(deliveredSms++).deliver();
@@ -340,6 +344,7 @@ final class Fleet implements AutoCloseable {
     /** Returns when the scrapes have set their timers, so that the next step runs them all. */
     private void startAppliance() {
         tocsin.start();
+        justStarted = true;
         await().until(() -> objects(get("/api/v1/targets"), "targets").size() >= servers.size());
     }
 

@@ -153,6 +153,8 @@ class FleetHistoryIT {
             Page page = tab.page();
             assertThat(page.locator(".consequences li:has-text('ended')")).hasCount(8);
             page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+            // the confirmation is shown for three seconds
+            Browser.stopClock(page);
             page.locator("[data-act=copy]").click();
             assertThat(page.getByText("Copied")).isVisible();
             String markdown = (String) page.evaluate("navigator.clipboard.readText()");

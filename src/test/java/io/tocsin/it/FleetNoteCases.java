@@ -67,6 +67,8 @@ class FleetNoteCases extends FleetCases {
             FleetBrowser.inspect(tab, "note-long");
 
             page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+            // the confirmation is shown for three seconds
+            Browser.stopClock(page);
             page.locator("[data-act=copy]").press("Enter");
             assertThat(page.getByText("Copied")).isVisible();
             String markdown = (String) page.evaluate("navigator.clipboard.readText()");

@@ -13,6 +13,7 @@ class FleetOutageCases extends FleetCases {
     @Test
     void eachTeamHearsOfItsOwnOutages() {
         await().untilAsserted(() -> {
+            fleet.deliverSms();
             assertThat(fleet.slack.get("db-chat").messages().toString()).contains("db-primary-01");
             assertThat(fleet.slack.get("web-chat").messages().toString()).contains("sw1", "app-1");
             assertThat(fleet.ntfy.get("ann").received().toString()).contains("db-primary-01");

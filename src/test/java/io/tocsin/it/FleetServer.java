@@ -25,7 +25,7 @@ final class FleetServer implements AutoCloseable {
 
     private final String name;
     private final Map<String, String> labels;
-    private final int port = FreePorts.free();
+    private final int port = portScrapedAtTheEndOfAStep();
     private final Vertx vertx;
     private final Clock clock;
     private final List<Closeable> blackHole = new ArrayList<>();
@@ -48,6 +48,21 @@ final class FleetServer implements AutoCloseable {
         varPercent = 18 + number * 11 % 43;
         countedUntilMs = clock.millis();
         recover();
+    }
+
+    /**
+     * The time of a scrape within its interval is a hash of job and URL. If it is in the last part of a step, the clock stands still
+     * during the scrape, so that all runs of a test see the same times.
+     */
+    private static int portScrapedAtTheEndOfAStep() {
+        while (true) {
+            int port = FreePorts.free();
+            int hash = ("node http://127.0.0.1:" + port + "/metrics").hashCode();
+            if (Math.floorMod(hash, Fleet.STEP.toMillis())
+                    >= Fleet.STEP.minus(Fleet.NO_PAUSE).toMillis()) {
+                return port;
+            }
+        }
     }
 
     /** The name of its node, such as {@code web-1.vie.example.org}. */

@@ -102,6 +102,20 @@ class PortTest {
     }
 
     @Test
+    void clockOfATestCanWaitForACall(Vertx vertx) throws Exception {
+        Promise<Object> answer = Promise.promise();
+        serve(vertx, argument -> answer.future());
+        Future<Object> call = port.caller().call(1);
+
+        assertThat(clock.advanceUnlessDue(Duration.ofSeconds(5), Port.class)).isTrue();
+        assertThat(clock.advanceUnlessDue(Duration.ofSeconds(5), Port.class)).isFalse();
+        answer.complete("late");
+
+        assertThat(result(call)).isEqualTo("late");
+        assertThat(clock.advanceUnlessDue(Duration.ofSeconds(5), Port.class)).isTrue();
+    }
+
+    @Test
     void refusalKeepsItsReasonAndOtherFailuresMeanTryAgain(Vertx vertx) throws Exception {
         serve(vertx, argument -> Future.failedFuture((Throwable) argument));
 

@@ -123,6 +123,23 @@ public final class ManualClock extends TimerClock {
         }
     }
 
+    /**
+     * Lets time pass, unless that would run a timer of this class. For {@code Port}, these are the time limits of the calls under
+     * way.
+     *
+     * @return whether the time has passed
+     */
+    public synchronized boolean advanceUnlessDue(Duration step, Class<?> owner) {
+        boolean due = waiting.stream()
+                .filter(timer -> timer.action().getClass().getNestHost() == owner)
+                .filter(timer -> timer.context() == null || !timer.isClosed())
+                .anyMatch(timer -> !timer.at().isAfter(now.plus(step)));
+        if (!due) {
+            advance(step);
+        }
+        return !due;
+    }
+
     /** A wait that lets a step of time pass after each look in vain. */
     public ConditionFactory passing(Duration step) {
         return Awaitility.await().pollInterval(Duration.ofMillis(20)).conditionEvaluationListener(look -> {
