@@ -191,6 +191,9 @@ class FleetPlanningCases extends FleetCases {
                 .findFirst()
                 .orElseThrow()
                 .getString("id");
+        // the first search parses all rules; its time limit would come before that of the command, but the clock stands
+        // still
+        fleet.get("/api/v1/rules?inputs=true");
         for (String command : List.of(
                 "alerts",
                 "why " + id,

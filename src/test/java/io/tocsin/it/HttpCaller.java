@@ -8,6 +8,7 @@ import io.tocsin.fake.SignedRequest;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 
@@ -28,6 +29,11 @@ final class HttpCaller extends MemberClient {
     @Override
     protected HttpRequest.Builder request(String path) {
         return token == null ? super.request(path) : super.request(path).header("Authorization", "Bearer " + token);
+    }
+
+    /** A GET with a short time limit, such as the live {@code why-not}; again while the server says that it is too busy. */
+    Answer getOnceNotBusy(String path) {
+        return await().pollDelay(Duration.ZERO).until(() -> get(path), answer -> answer.status() != 503);
     }
 
     Answer delete(String path) {

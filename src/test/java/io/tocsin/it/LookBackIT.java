@@ -44,7 +44,7 @@ class LookBackIT {
     /** Reports, and returns what the live {@code why-not} says then. */
     private static JsonObject report(LocalAppliance tocsin, double percent) {
         tocsin.http().telemetry(SampleMessages.memory("n1", percent).put("ttl", "1h"));
-        JsonObject live = tocsin.http().get(WHY_NOT).json();
+        JsonObject live = tocsin.http().getOnceNotBusy(WHY_NOT).json();
         // what follows must not happen at the same instant
         await().until(() ->
                 tocsin.http().get(WHY_NOT + "&at=" + live.getString("at")).status() == 200);
