@@ -13,6 +13,7 @@ import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePushService;
 import io.tocsin.fake.FakeQueryServer;
 import io.tocsin.membership.MemberPorts;
+import io.tocsin.platform.clock.RunningClock;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.PostgresSettings;
 import io.vertx.core.Vertx;
@@ -74,6 +75,7 @@ class MembersInOneProcessTest {
     private final RuleBlocker blocker = new RuleBlocker();
     private String stuckAfter = "10s";
     private Map<String, String> moreKeys = Map.of();
+    private RunningClock time;
     private Vertx foreign;
     private HazelcastInstance foreignHazelcast;
 
@@ -84,6 +86,9 @@ class MembersInOneProcessTest {
             foreign.close().await();
         }
         members.forEach(Appliance::close);
+        if (time != null) {
+            time.close();
+        }
     }
 
     /** Starts the next of the two members. */
@@ -162,8 +167,9 @@ class MembersInOneProcessTest {
         Path rules = EditedRules.only(folder.resolve("rules"), "threshold/memory", "routing/log")
                 .withTimes("0s", "1h")
                 .folder();
-        HttpCaller first = start(rules, Clock.systemUTC());
-        start(rules, Clock.systemUTC());
+        time = new RunningClock(Instant.parse("2026-03-02T02:00:00Z"));
+        HttpCaller first = start(rules, time.clock());
+        start(rules, time.clock());
         CLUSTERS.forEach(one -> await().untilAsserted(
                         () -> first.telemetry(SampleMessages.memory("n1", 10).put("cluster", one))));
         awaitPlacement();
@@ -171,9 +177,10 @@ class MembersInOneProcessTest {
                 .filter(one -> address(1).equals(owners(first).get(one)))
                 .findFirst()
                 .orElseThrow();
-        first.telemetry(SampleMessages.memory("n1", 90).put("cluster", cluster).put("ttl", "1h"));
+        await().untilAsserted(() -> first.telemetry(
+                SampleMessages.memory("n1", 90).put("cluster", cluster).put("ttl", "1h")));
         String whyNot = "/api/v1/rules/memory%20is%20above/why-not?node=n1&cluster=" + cluster;
-        JsonObject live = first.get(whyNot).json();
+        JsonObject live = first.getOnceNotBusy(whyNot).json();
         String then = whyNot + "&at=" + live.getString("at");
         String readings = "/api/v1/alerts/"
                 + first.alerts("&cluster=" + cluster + "&node=n1").get(0).getString("id") + "/readings";
@@ -182,8 +189,10 @@ class MembersInOneProcessTest {
         assertThat(first.get(then).json().getJsonObject("recording").getString("member"))
                 .isEqualTo(address(1));
         assertThat(first.get(readings).json().getInteger("readings")).isPositive();
-        assertThat(first.get("/api/v1/recordings").json().getJsonArray("members"))
-                .hasSize(2);
+        // a member that takes more than three seconds is listed as unanswered
+        await().untilAsserted(
+                        () -> assertThat(first.get("/api/v1/recordings").json().getJsonArray("members"))
+                                .hasSize(2));
 
         members.remove(1).close();
         await().untilAsserted(() -> assertThat(first.get(then).body()).contains("it may be on " + address(1)));

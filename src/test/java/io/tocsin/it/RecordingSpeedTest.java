@@ -9,6 +9,7 @@ import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.lane.RecordedCluster;
+import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.record.RecordingEntry;
 import io.tocsin.record.RecordingFileReader;
 import io.tocsin.record.RecordingFolder;
@@ -24,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +43,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RecordingSpeedTest {
     private static final boolean FIGURES = Boolean.getBoolean("tocsin.figures");
     private static final Path RULES = PackagedJar.PROJECT.resolve("rules");
+    private static final Instant BEGIN = Instant.parse("2026-03-02T02:00:00Z");
     private static final int SERVERS = 30;
     private static final int SERIES = FIGURES ? 100 : 5;
     private static final int BATCH = FIGURES ? 500 : 5;
@@ -52,6 +53,7 @@ class RecordingSpeedTest {
     @TempDir
     Path folder;
 
+    private final ManualClock clock = new ManualClock(BEGIN.plus(Duration.ofHours(2)));
     private final SplittableRandom random = new SplittableRandom(1);
 
     /** The CPU time of some Java threads; that of compilers and the garbage collector is not among them. */
@@ -74,8 +76,11 @@ class RecordingSpeedTest {
         }
         int warmUp = FIGURES ? 5 : 0;
         int pairs = FIGURES ? 9 : 1;
-        try (LocalAppliance off = new LocalAppliance(folder.resolve("off"), RULES).start();
+        try (LocalAppliance off = new LocalAppliance(folder.resolve("off"), RULES)
+                        .withClock(clock)
+                        .start();
                 LocalAppliance on = new LocalAppliance(folder.resolve("on"), RULES)
+                        .withClock(clock)
                         .set("telemetry.record=true")
                         .start()) {
             List<Double> ratios = new ArrayList<>();
@@ -141,11 +146,12 @@ class RecordingSpeedTest {
     }
 
     /** The CPU time that some requests take, without that of the client and of the recorder. */
-    private static long round(LocalAppliance tocsin, List<byte[]> bodies) {
+    private long round(LocalAppliance tocsin, List<byte[]> bodies) {
         Predicate<String> counted =
                 RECORDER.negate().and(name -> !name.startsWith("HttpClient") && !name.startsWith("awaitility"));
         long before = cpuNanos(counted);
         for (byte[] body : bodies) {
+            clock.advance(Duration.ofMillis(10));
             assertThat(tocsin.http()
                             .post("/api/v1/telemetry", "application/json", body)
                             .status())
@@ -157,13 +163,12 @@ class RecordingSpeedTest {
     /** The time that is asked for is the worst: almost two minutes into a file, so that the one before is replayed too. */
     @Test
     void thirtyServersAreExplainedAtATimeOfThePast() throws Exception {
-        Instant begin = Instant.now().truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(2));
-        try (LocalAppliance tocsin = new LocalAppliance(folder, RULES)) {
+        try (LocalAppliance tocsin = new LocalAppliance(folder, RULES).withClock(clock)) {
             Path recordings = tocsin.data().resolve("recordings");
-            record(recordings, begin);
+            record(recordings);
             tocsin.start();
             String path = "/api/v1/rules/memory%20is%20above/why-not?cluster=east&node=server-7&at="
-                    + begin.plus(Duration.ofMinutes(32)).minusSeconds(1);
+                    + BEGIN.plus(Duration.ofMinutes(32)).minusSeconds(1);
             for (int run = 1; run <= (FIGURES ? 5 : 1); run++) {
                 long cpu = processNanos();
                 long wall = System.nanoTime();
@@ -180,14 +185,14 @@ class RecordingSpeedTest {
         }
     }
 
-    private void record(Path recordings, Instant begin) throws Exception {
+    private void record(Path recordings) throws Exception {
         try (RuleSet rules = RuleSet.loadWithoutDrafts(RULES);
                 Store store = TestStores.sqlite(folder.resolve("recorded"));
                 RecordedCluster cluster =
                         new RecordedCluster(new RecordingSettings(true, recordings, 64, 2048), store, null)) {
-            cluster.start(rules, begin);
+            cluster.start(rules, BEGIN);
             for (int half = 1; half < 33 * 120; half++) {
-                Instant now = begin.plusMillis(500L * half);
+                Instant now = BEGIN.plusMillis(500L * half);
                 cluster.tick(now);
                 cluster.put(scrape(half % SERVERS, now), now);
             }

@@ -18,7 +18,7 @@ public final class RunningClock implements AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(40);
 
-    private final ManualClock clock = new ManualClock(Instant.now());
+    private final ManualClock clock;
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "running-clock");
         thread.setDaemon(true);
@@ -28,6 +28,11 @@ public final class RunningClock implements AutoCloseable {
     private long lastTick = System.nanoTime();
 
     public RunningClock() {
+        this(Instant.now());
+    }
+
+    public RunningClock(Instant begin) {
+        clock = new ManualClock(begin);
         ticker.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
