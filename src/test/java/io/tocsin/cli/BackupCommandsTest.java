@@ -517,6 +517,17 @@ class BackupCommandsTest {
     }
 
     @Test
+    void databaseOfSqliteIsNotRestoredToAServer() {
+        store("main");
+        backUp();
+        Result result = run("restore", backup, "--set", "store.url=postgresql://ann:SECRETMARK@127.0.0.1:1/alerts");
+        assertThat(result.code()).isNotZero();
+        assertThat(result.err())
+                .contains("contains a database of SQLite, and store.url names PostgreSQL", "move-to-postgresql.md")
+                .doesNotContain("SECRETMARK");
+    }
+
+    @Test
     void databaseOfAServerIsLeftToItsOwnProgram() throws IOException {
         String[] server = {"--set", "store.url=postgresql://ann:SECRETMARK@127.0.0.1:1/alerts"};
         Result result = run("backup", backup, server);

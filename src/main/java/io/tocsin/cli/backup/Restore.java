@@ -92,6 +92,12 @@ public final class Restore implements AutoCloseable {
     }
 
     private static void refuseUnplaced(BackupFile backup, FileLocations locations, String name) {
+        if (name.equals(FileLocations.DATABASE) && locations.onServer()) {
+            throw new BackupException(
+                    backup + " contains a database of SQLite, and store.url names PostgreSQL: see"
+                            + " docs/operations/move-to-postgresql.md",
+                    null);
+        }
         if (locations.of(name).isEmpty()) {
             throw new BackupException(
                     backup + " contains the file of " + FileLocations.key(name)
