@@ -7,7 +7,7 @@ import java.util.Map;
  * Numbers the {@link MessageTemplate}s of one file from 1, in the order of their first use.
  *
  * <p>A source mostly sends its series in the same order each time. So the template that followed the previous one last time is
- * compared first. That spares the lookup in a large hash table, which would take more than a third of the recorder's time.
+ * compared first. That spares the lookup in a large hash table, and with it about a third of the recorder's time.
  */
 final class TemplateTable {
     /** Stands in a file for a template that has no number yet, and follows in full. */
