@@ -16,10 +16,10 @@ export function formatDuration(ms) {
   return h % 24 ? `${d} d ${h % 24} h` : `${d} d`;
 }
 
-/** A countdown, with units so that it is not taken for a time of day: "7 s", "4 min 7 s", "1 h 4 min". */
+/** A countdown, with units so that it is not taken for a time of day: "7 s", "4 min 7 s", "12 min", "1 h 4 min". */
 export function formatCountdown(ms) {
   const s = Math.max(0, Math.ceil(ms / 1000));
-  return s >= 60 && s < 3600 ? `${Math.floor(s / 60)} min ${s % 60} s` : formatDuration(s * 1000);
+  return s >= 60 && s < 600 ? `${Math.floor(s / 60)} min ${s % 60} s` : formatDuration(s * 1000);
 }
 
 /** A duration in seconds; "–" for none. */

@@ -88,8 +88,8 @@ async (assets) => {
   // format
   const now = Date.parse('2026-03-29T12:00:00Z');
   check('durations', [-5, 59_999, 60_000, 3_600_000, 4_320_000, 273_600_000].map(format.formatDuration), ['0 s', '59 s', '1 min', '1 h', '1 h 12 min', '3 d 4 h']);
-  check('countdowns', [-1, 6_001, 59_001, 246_001, 3_847_000].map(format.formatCountdown),
-    ['0 s', '7 s', '1 min 0 s', '4 min 7 s', '1 h 4 min']);
+  check('countdowns', [-1, 6_001, 59_001, 246_001, 750_000, 3_847_000].map(format.formatCountdown),
+    ['0 s', '7 s', '1 min 0 s', '4 min 7 s', '12 min', '1 h 4 min']);
   check('numbers', [null, 0.12346, 96.444, 123.46, 12345.6].map(format.formatNumber), ['–', '0.1235', '96.44', '123.5', '12,346']);
   check('words', [format.pluralize(1, 'node'), format.pluralize(1200, 'node'), format.capitalize(format.humanize('cpu_usage'))], ['1 node', '1,200 nodes', 'CPU usage']);
   // summer time began on that day at 01:00 UTC
