@@ -291,7 +291,7 @@ class SeveralMembersTest {
 
     @Test
     void olderMemberIsKnownBeforeItsAnnouncementArrives() throws Exception {
-        HazelcastInstance older = foreign("127.0.0.1", Map.of(MemberAnnouncer.VERSION, "1"));
+        HazelcastInstance older = olderMemberAlone();
         String place = Membership.place(older.getCluster().getLocalMember());
         var announcements = older.<String, Object>getReplicatedMap("tocsin.members");
         CountDownLatch announced = new CountDownLatch(1);
@@ -315,7 +315,7 @@ class SeveralMembersTest {
 
     @Test
     void newcomerBeginsWithTheTimeOfAnOlderMemberThatAnswersLate() throws Exception {
-        HazelcastInstance older = foreign("127.0.0.1", Map.of(MemberAnnouncer.VERSION, "1"));
+        HazelcastInstance older = olderMemberAlone();
         String place = Membership.place(older.getCluster().getLocalMember());
         Instant theirs = Instant.now().plus(Duration.ofDays(1));
         CompletableFuture<Long> firstAsked = new CompletableFuture<>();
@@ -546,14 +546,20 @@ class SeveralMembersTest {
     }
 
     private HazelcastInstance foreign(String member) throws Exception {
-        return foreign(member, Map.of());
+        return foreign(FreePorts.free(), member, Map.of());
     }
 
-    private HazelcastInstance foreign(String member, Map<String, String> attributes) throws Exception {
+    /** It lists itself with its port. Without one, Hazelcast would also try the next two ports, which other tests have. */
+    private HazelcastInstance olderMemberAlone() throws Exception {
+        int port = FreePorts.free();
+        return foreign(port, "127.0.0.1:" + port, Map.of(MemberAnnouncer.VERSION, "1"));
+    }
+
+    private HazelcastInstance foreign(int port, String member, Map<String, String> attributes) throws Exception {
         var config = ConfigUtil.loadConfig();
         attributes.forEach(config.getMemberAttributeConfig()::setAttribute);
         config.setClusterName(name);
-        config.getNetworkConfig().setPort(FreePorts.free());
+        config.getNetworkConfig().setPort(port);
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).addMember(member);
         HazelcastClusterManager manager = new HazelcastClusterManager(config);
