@@ -208,6 +208,8 @@ class ContactFailuresTest {
         }));
 
         smtp.answer("RCPT", "250 ok");
+        // entries of the same instant have no order
+        clock.advance(Duration.ofSeconds(1));
         test("ann-mail");
         eventually(() -> assertThat(auditedTests())
                 .extracting(entry -> entry.getString("outcome"))
