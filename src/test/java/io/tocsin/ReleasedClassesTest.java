@@ -71,6 +71,11 @@ class ReleasedClassesTest {
     }
 
     @Test
+    void signaturesOfTheFourthReleaseAreKept() throws IOException {
+        assertThat(ClassSurface.breaks(released("a869089e"), present)).isEmpty();
+    }
+
+    @Test
     void changedSignatureIsFoundAlsoInAClassThatIsOnlyReached() {
         Set<String> released = listed(Before.class);
         assertThat(ClassSurface.breaks(released, released)).isEmpty();
