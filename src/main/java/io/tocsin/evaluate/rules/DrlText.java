@@ -186,6 +186,31 @@ public final class DrlText {
         return code;
     }
 
+    /** A part of the {@linkplain #code() code}. */
+    String code(Section part) {
+        return code.substring(part.start(), part.end());
+    }
+
+    /** A part on one line: without comments, with single spaces outside strings, and with all strings in double quotes. */
+    String compact(Section part) {
+        StringBuilder line = new StringBuilder();
+        boolean quoted = false;
+        for (int i = skipSpaces(part.start(), part.end()); i < part.end(); i++) {
+            char c = uncommented.charAt(i);
+            if (code.charAt(i) == '"' || code.charAt(i) == '\'') {
+                quoted = !quoted;
+                line.append('"');
+            } else if (quoted && c == '\\') {
+                line.append(c).append(uncommented.charAt(++i));
+            } else if (quoted || !Character.isWhitespace(c)) {
+                line.append(c == '"' ? "\\" : "").append(c);
+            } else if (!Character.isWhitespace(code.charAt(i - 1))) {
+                line.append(' ');
+            }
+        }
+        return line.toString().stripTrailing();
+    }
+
     /** The text with comments blank. */
     public CharSequence uncommented() {
         return uncommented;

@@ -44,7 +44,8 @@ final class ExpressionTypes {
         return of(expression, null);
     }
 
-    private Class<?> of(Section expression, Class<?> fact) {
+    /** The same inside a pattern, where the fields of its fact can be named too. */
+    Class<?> of(Section expression, Class<?> fact) {
         List<Section> choices = AggregateText.parts(text, expression, "?:");
         List<Section> operands = choices.size() > 1
                 ? choices.subList(1, choices.size())

@@ -1,9 +1,13 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.rules.ConstraintTree.Test;
+import io.tocsin.evaluate.rules.DrlText.Section;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.ExprConstraintDescr;
 import org.drools.drl.ast.descr.PatternDescr;
@@ -33,13 +37,13 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
     }
 
     static FactPattern of(DrlText text, RuleFunctions functions, PatternDescr tree, Role role) {
-        int line = text.offset(tree.getLine(), 1);
-        int at =
-                Math.max(line, text.find(tree.getObjectType(), line, text.text().length()));
+        int start = Math.max(text.offset(tree.getLine(), 1), tree.getStartCharacter());
+        int at = Math.max(
+                start, text.find(tree.getObjectType(), start, text.text().length()));
         List<Constraint> constraints = new ArrayList<>();
         for (Object constraint : tree.getDescrs()) {
             if (constraint instanceof ExprConstraintDescr expression) {
-                constraints.add(Constraint.of(text, functions, expression, at));
+                constraints.add(Constraint.of(text, functions, expression));
             }
         }
         return new FactPattern(tree, role, FactTypes.type(tree.getObjectType()), at, constraints);
@@ -50,33 +54,68 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
         return tree.getObjectType();
     }
 
-    /** All comparisons of a field in any constraint. */
+    /** The {@linkplain Constraint#comparisons plain comparisons} of a field in any constraint. */
     Stream<Comparison> comparisons(String field) {
         return constraints.stream()
                 .flatMap(constraint -> constraint.comparisons().stream())
                 .filter(comparison -> comparison.field().equals(field));
     }
 
+    /** A part of a rule {@linkplain DrlText#compact on one line}, with the values of constants in place of their calls. */
+    static String resolved(DrlText text, RuleFunctions functions, Section part) {
+        String line = text.compact(part);
+        return functions.called(text, part.start(), part.end()).isEmpty()
+                ? line
+                : functions.inlined(new DrlText(text.file(), line), 0, line.length());
+    }
+
     /**
      * A constraint of a pattern, which may be several comparisons with {@code &&} or {@code ||} between them.
      *
-     * @param written as written, with the values of constants in place of their calls
+     * @param written on one line, without comments, and with the values of constants in place of their calls
      * @param at where it begins
-     * @param code as written, with the insides of quotes blank
+     * @param code as written, with comments and the insides of quotes blank
      * @param positional whether a semicolon follows it
-     * @param comparisons its comparisons; without those whose left side is more than a field
+     * @param verbatim whether Drools takes it as it is written; it rewrites single quotes, and groups as in {@code a.(b, c)}
+     * @param tree its syntax tree
+     * @param allComparisons the tests of the tree whose left side is a field
      */
-    record Constraint(String written, int at, String code, boolean positional, List<Comparison> comparisons) {
-        private static Constraint of(DrlText text, RuleFunctions functions, ExprConstraintDescr tree, int pattern) {
-            String written = tree.getExpression().strip();
-            int at = Math.max(pattern, text.text().indexOf(written, pattern));
-            int end = Math.min(text.text().length(), at + written.length());
+    record Constraint(
+            String written,
+            int at,
+            String code,
+            boolean positional,
+            boolean verbatim,
+            ConstraintTree tree,
+            List<Comparison> allComparisons) {
+        private static Constraint of(DrlText text, RuleFunctions functions, ExprConstraintDescr parsed) {
+            Section place = new Section(parsed.getStartCharacter(), parsed.getEndCharacter() + 1);
+            String expression = parsed.getExpression().strip();
+            String code = text.code(place);
+            boolean verbatim = text.text().startsWith(expression, place.start());
+            // in a group, the names are not those of the pattern's fields
+            boolean grouped = !verbatim
+                    && !new DrlText("", expression)
+                            .compact(new Section(0, expression.length()))
+                            .equals(text.compact(place));
+            ConstraintTree tree = grouped ? new ConstraintTree.All(List.of()) : ConstraintReader.read(text, place);
+            List<Test> required = tree.required().toList();
             return new Constraint(
-                    functions.inlining(text, at, end).isEmpty() ? written : functions.inlined(text, at, end),
-                    at,
-                    text.code().subSequence(at, end).toString(),
-                    tree.getType() == ExprConstraintDescr.Type.POSITIONAL,
-                    Comparison.of(text, functions, at, end));
+                    resolved(text, functions, place),
+                    place.start(),
+                    code,
+                    parsed.getType() == ExprConstraintDescr.Type.POSITIONAL,
+                    verbatim,
+                    tree,
+                    tree.tests()
+                            .flatMap(test -> Comparison.of(
+                                    text, functions, test, required.contains(test), verbatim && !test.nested()))
+                            .toList());
+        }
+
+        /** The plain comparisons, for which a rule can be refused. Rules with a mistake in another one load with a warning. */
+        List<Comparison> comparisons() {
+            return allComparisons.stream().filter(Comparison::plain).toList();
         }
 
         /** Whether the fact need not fit each of its comparisons. */
@@ -94,45 +133,47 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
      * @param value what the field is compared with, for a constant its value; empty if the field stands alone
      * @param written the same as written
      * @param valueAt where that stands
+     * @param required whether every matching fact passes it
+     * @param plain whether it is not {@linkplain Test#nested nested}, and its constraint is {@linkplain Constraint#verbatim verbatim}
      */
-    record Comparison(String field, int at, String operator, String value, String written, int valueAt) {
+    record Comparison(
+            String field,
+            int at,
+            String operator,
+            String value,
+            String written,
+            int valueAt,
+            boolean required,
+            boolean plain) {
         private static final Pattern NUMBER = Pattern.compile("[+-]?\\d[\\d_]*(\\.\\d+)?([eE][+-]?\\d+)?[dDfFlL]?");
-        private static final Pattern FIELD = Pattern.compile(
-                "\\s*(?:\\$?\\w+\\s*:=?\\s*)?(!\\s*)?([a-z]\\w*)\\s*(?:(==|!=|<=|>=|<|>|matches\\b|in\\b)\\s*)?");
+        private static final Pattern FIELD = Pattern.compile("(!\\s*+)?([a-z]\\w*+)");
+        private static final Set<String> OPERATORS = Set.of("==", "!=", "<=", ">=", "<", ">", "matches", "in");
 
-        private static List<Comparison> of(DrlText text, RuleFunctions functions, int from, int to) {
-            List<Comparison> comparisons = new ArrayList<>();
-            int start = from;
-            int depth = 0;
-            for (int i = from; i <= to; i++) {
-                char c = i < to ? text.code().charAt(i) : '&';
-                depth += "([{".indexOf(c) >= 0 ? 1 : ")]}".indexOf(c) >= 0 ? -1 : 0;
-                if (depth == 0 && (c == '&' || c == '|')) {
-                    add(text, functions, start, i, comparisons);
-                    start = i + 1;
-                }
+        private static Stream<Comparison> of(
+                DrlText text, RuleFunctions functions, Test test, boolean required, boolean plain) {
+            Matcher field = FIELD.matcher(text.code())
+                    .region(test.left().start(), test.left().end());
+            if (!field.matches()) {
+                return Stream.empty();
             }
-            return comparisons;
-        }
-
-        private static void add(DrlText text, RuleFunctions functions, int from, int to, List<Comparison> comparisons) {
-            Matcher found = FIELD.matcher(text.code()).region(from, to);
-            if (!found.lookingAt()) {
-                return;
+            int at = field.start(2);
+            if (test.right().isEmpty()) {
+                return Stream.of(new Comparison(field.group(2), at, "", "", "", at, required, plain));
             }
-            boolean negated = found.group(1) != null;
-            String operator = found.group(3) == null ? "" : found.group(3);
-            String value = text.text().substring(found.end(), to).strip();
-            int at = found.start(2);
-            if (operator.isEmpty() && value.isEmpty()) {
-                boolean binds = text.code().subSequence(from, at).toString().contains(":");
-                if (!binds || negated) {
-                    comparisons.add(new Comparison(found.group(2), at, "", "", "", at));
-                }
-            } else if (!operator.isEmpty() && !value.isEmpty() && !negated) {
-                comparisons.add(
-                        new Comparison(found.group(2), at, operator, functions.resolved(value), value, found.end()));
+            if (field.group(1) != null || !OPERATORS.contains(test.operator())) {
+                return Stream.empty();
             }
+            String values = test.right().stream().map(text::compact).collect(Collectors.joining(", "));
+            String value = test.operator().equals("in") ? "(" + values + ")" : values;
+            return Stream.of(new Comparison(
+                    field.group(2),
+                    at,
+                    test.operator(),
+                    functions.resolved(value),
+                    value,
+                    test.right().get(0).start(),
+                    required,
+                    plain));
         }
 
         /** The value, if it is one text literal, without its quotes; else null. */

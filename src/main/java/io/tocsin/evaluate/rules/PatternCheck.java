@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.drools.drl.ast.descr.AccumulateDescr;
@@ -43,6 +44,19 @@ final class PatternCheck {
             check.problems.add(arithmetic);
         }
         return check.problems;
+    }
+
+    /** The mistakes in comparisons that are not {@linkplain FactPattern.Comparison#plain plain}. */
+    static List<RuleProblem> warnings(RuleOutline rule) {
+        return rule.patterns().stream()
+                .filter(pattern -> pattern.type() != null)
+                .flatMap(pattern -> pattern.constraints().stream()
+                        .flatMap(constraint -> constraint.allComparisons().stream())
+                        .filter(comparison -> !comparison.plain())
+                        .map(comparison -> ComparisonCheck.problem(rule, pattern.type(), comparison)))
+                .filter(Objects::nonNull)
+                .map(RuleProblem::asWarning)
+                .toList();
     }
 
     /** Patterns are connected by {@code and} and {@code or}, never by signs. */
@@ -131,6 +145,9 @@ final class PatternCheck {
                     constraint.at(),
                     "unexpected \";\" after \"" + constraint.written() + "\"",
                     "write , between constraints");
+            return;
+        }
+        if (!constraint.verbatim()) {
             return;
         }
         Matcher freeForm = FREE_FORM.matcher(constraint.code());

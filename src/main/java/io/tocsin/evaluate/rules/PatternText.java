@@ -9,14 +9,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The constraints of a pattern, found in the text alone.
+ * Where the constraints of a pattern stand in the text that {@link DrlRewriter} gets, which has no syntax tree.
  *
  * @param variable the variable of the fact itself; null if it has none
  * @param type the name of its type
  * @param bindings by variable, all that follows its colon in a constraint
  * @param tests the constraints that bind nothing
+ * @param constraints all constraints
+ * @param inside what stands between its brackets
  */
-record PatternText(String variable, String type, Map<String, Section> bindings, List<Section> tests) {
+record PatternText(
+        String variable,
+        String type,
+        Map<String, Section> bindings,
+        List<Section> tests,
+        List<Section> constraints,
+        Section inside) {
     private static final Pattern PATTERN =
             Pattern.compile("(?:(?<![\\w$])([\\w$]++)\\s*+:\\s*+)?(?<![\\w$.])([A-Z]\\w*)\\s*\\(");
     private static final Pattern BINDING = Pattern.compile("\\s*([\\w$]+)\\s*:(?!=)\\s*");
@@ -29,7 +37,8 @@ record PatternText(String variable, String type, Map<String, Section> bindings, 
             Map<String, Section> bindings = new LinkedHashMap<>();
             List<Section> tests = new ArrayList<>();
             Section inside = new Section(pattern.end(), text.closing(pattern.end() - 1, left.end()));
-            for (Section constraint : AggregateText.parts(text, inside)) {
+            List<Section> constraints = AggregateText.parts(text, inside);
+            for (Section constraint : constraints) {
                 Matcher binding = BINDING.matcher(text.code()).region(constraint.start(), constraint.end());
                 if (binding.lookingAt()) {
                     bindings.put(binding.group(1), new Section(binding.end(), constraint.end()));
@@ -37,8 +46,12 @@ record PatternText(String variable, String type, Map<String, Section> bindings, 
                     tests.add(constraint);
                 }
             }
-            found.add(new PatternText(pattern.group(1), pattern.group(2), bindings, tests));
+            found.add(new PatternText(pattern.group(1), pattern.group(2), bindings, tests, constraints, inside));
         }
         return found;
+    }
+
+    boolean isWindowOrTotal() {
+        return type.equals("Window") || type.equals("Total");
     }
 }

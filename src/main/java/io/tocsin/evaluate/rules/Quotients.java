@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Finds the divisions in conditions on the results of aggregates that must not be rounded, although Java would round them if both
- * sides are counts. In {@code $bad / $all > 0.05} nobody means a whole number. In {@code $up < $n / 2 + 1} the author counts on it,
- * and the argument of a call may have to be one.
+ * Finds the divisions that must not be rounded, although Java would round them if both sides are counts. In
+ * {@code $bad / $all > 0.05} nobody means a whole number. In {@code $up < $n / 2 + 1} the author counts on it, and the argument
+ * of a call may have to be one.
  */
 final class Quotients {
     private static final Pattern DECIMAL = Pattern.compile("(?<![\\w$])\\d*\\.\\d");
@@ -40,14 +41,70 @@ final class Quotients {
         List<Integer> found = new ArrayList<>();
         conditions.stream()
                 .filter(one -> !Collections.disjoint(results, AggregateText.names(text, one)))
-                .forEach(one -> add(text, one, found));
+                .forEach(one -> divisions(text, one).stream()
+                        .filter(at -> hasDecimal(text, one) || isNamed(text, divisor(text, at, one)))
+                        .forEach(found::add));
+        if (text.code(left).contains("/")) {
+            found.addAll(ofFields(text, left));
+        }
         return found.stream().distinct().toList();
     }
 
-    private static void add(DrlText text, Section condition, List<Integer> found) {
+    /**
+     * The counts of windows and totals are divided like those of aggregates. The whole numbers of other facts are divided exactly
+     * where the comparison has a decimal number.
+     */
+    private static List<Integer> ofFields(DrlText text, Section left) {
+        ExpressionTypes types = new ExpressionTypes(text, left);
+        Set<String> ofWindows = new HashSet<>();
+        List<Integer> found = new ArrayList<>();
+        for (PatternText pattern : PatternText.in(text, left)) {
+            if (pattern.isWindowOrTotal()) {
+                ofWindows.add(pattern.variable());
+                ofWindows.addAll(pattern.bindings().keySet());
+            }
+            for (Section part : calculations(text, pattern)) {
+                boolean counted =
+                        pattern.isWindowOrTotal() || !Collections.disjoint(ofWindows, AggregateText.names(text, part));
+                for (int at : divisions(text, part)) {
+                    Section divisor = divisor(text, at, part);
+                    Class<?> type = types.of(divisor, FactTypes.type(pattern.type()));
+                    if ((type == Integer.class || type == Long.class)
+                            && (hasDecimal(text, part) || counted && isNamed(text, divisor))) {
+                        found.add(at);
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Each comparison of a pattern, and each share that it binds. A remainder needs whole numbers, and a bound
+     * {@code failures * 100 / count} is a whole percentage that a message may show, so these are left out.
+     */
+    private static List<Section> calculations(DrlText text, PatternText pattern) {
+        Stream<Section> compared = pattern.constraints().stream()
+                .filter(constraint -> text.code(constraint).contains("/"))
+                .flatMap(constraint -> ConstraintReader.read(text, constraint).tests())
+                .map(test -> new Section(
+                        test.left().start(),
+                        test.operands().mapToInt(Section::end).max().orElseThrow()));
+        Stream<Section> bound = pattern.bindings().values().stream()
+                .filter(one -> !text.code(one).contains("*"));
+        return Stream.concat(compared, bound)
+                .filter(one -> !text.code(one).contains("%"))
+                .toList();
+    }
+
+    private static boolean hasDecimal(DrlText text, Section condition) {
+        return DECIMAL.matcher(text.code(condition)).find();
+    }
+
+    /** Where each {@code /} stands, outside indexes and the arguments of calls. */
+    private static List<Integer> divisions(DrlText text, Section condition) {
         CharSequence code = text.code();
-        boolean decimal =
-                DECIMAL.matcher(code).region(condition.start(), condition.end()).find();
+        List<Integer> found = new ArrayList<>();
         for (int i = condition.start(); i < condition.end(); i++) {
             char c = code.charAt(i);
             if (c == '['
@@ -55,17 +112,22 @@ final class Quotients {
                             && CALL.matcher(code.subSequence(condition.start(), i))
                                     .matches()) {
                 i = text.closing(i, condition.end());
-            } else if (c == '/' && (decimal || dividesByName(text, i + 1, condition.end()))) {
+            } else if (c == '/') {
                 found.add(i);
             }
         }
+        return found;
     }
 
-    private static boolean dividesByName(DrlText text, int from, int to) {
-        Matcher operand = OPERAND.matcher(text.code()).region(from, to);
-        int end = operand.lookingAt() ? operand.end() : from;
+    private static Section divisor(DrlText text, int division, Section condition) {
+        int to = condition.end();
+        Matcher operand = OPERAND.matcher(text.code()).region(division + 1, to);
+        int end = operand.lookingAt() ? operand.end() : division + 1;
         boolean brackets = end < to && text.code().charAt(end) == '(';
-        return !AggregateText.names(text, new Section(from, brackets ? text.closing(end, to) : end))
-                .isEmpty();
+        return new Section(division + 1, brackets ? Math.min(to, text.closing(end, to) + 1) : end);
+    }
+
+    private static boolean isNamed(DrlText text, Section divisor) {
+        return !AggregateText.names(text, divisor).isEmpty();
     }
 }

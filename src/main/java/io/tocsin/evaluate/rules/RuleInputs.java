@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,34 +28,41 @@ public final class RuleInputs {
     /** A pattern with more alternatives is read without the constraints that would add them. */
     private static final int MOST_ALTERNATIVES = 64;
 
-    private static final String TEXT = "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'";
-    private static final String VALUE = "(?:" + TEXT + "|(?:ResourceType|Percentile)\\.\\w++)";
-    private static final String FIELD = "(?:(?:this\\.)?labels(?:\\(\\))?\\s*(?:\\[|\\.get\\()\\s*(?<label>" + TEXT
-            + ")\\s*[])]|label\\(\\s*this\\s*,\\s*(?<helper>" + TEXT
-            + ")\\s*\\)|(?:this\\.)?(?<field>\\w++)(?:\\(\\))?)";
-    private static final String BINDING = "(?:\\$?\\w+\\s*:=?\\s*)?";
-    private static final List<Pattern> FORMS = Stream.of(
-                    FIELD + "\\s*(?<operator>==|matches|contains|str\\s*\\[\\w+])\\s*(?<values>" + VALUE + ")",
-                    FIELD + "\\s*(?<operator>in)\\s*\\((?<values>(?:\\s*" + VALUE + "\\s*,?)++)\\s*\\)",
-                    FIELD + "\\.(?<operator>\\w+)\\(\\s*(?<values>" + VALUE + ")\\s*\\)",
-                    "(?<values>" + VALUE + ")\\s*(?<operator>==)\\s*" + FIELD,
-                    "(?<values>" + VALUE + ")\\.(?<operator>equals)\\(\\s*" + FIELD + "\\s*\\)")
-            .map(form -> Pattern.compile(BINDING + form))
-            .toList();
+    private static final String TEXT = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
+    private static final Pattern VALUE = Pattern.compile(TEXT + "|(?:ResourceType|Percentile)\\.\\w++");
+
+    /** An operand that is a label or a field. */
+    private static final Pattern FIELD =
+            Pattern.compile("(?:this\\.)?labels(?:\\(\\))?\\s*(?:\\[|\\.get\\()\\s*(?<label>" + TEXT
+                    + ")\\s*[])]|label\\(\\s*this\\s*,\\s*(?<helper>" + TEXT
+                    + ")\\s*\\)|(?:this\\.)?(?<field>\\w++)(?:\\(\\))?");
+
+    /** An operand that compares by a method, such as {@code name.startsWith("a")}. */
+    private static final Pattern METHOD =
+            Pattern.compile("(.+?) ?\\.(equals|matches|contains|startsWith|endsWith)\\( ?(.+?) ?\\)");
 
     /** In such a group, a rule can match without a pattern that stands in an {@code exists}. */
     private static final Pattern GROUP = Pattern.compile("\\b(?:or|forall)\\b|\\bnot\\s*\\(|\\)\\s*\\|\\|\\s*[A-Z]");
 
-    private static final Pattern VALUES = Pattern.compile(VALUE);
-    private static final Pattern LEADING_FIELD = Pattern.compile(BINDING + "(" + FIELD + ")");
     private static final Map<String, Operator> OPERATORS = Map.of(
-            "==", Operator.EQUALS,
-            "in", Operator.EQUALS,
-            "equals", Operator.EQUALS,
-            "matches", Operator.MATCHES,
-            "contains", Operator.CONTAINS,
-            "startsWith", Operator.STARTS_WITH,
-            "endsWith", Operator.ENDS_WITH);
+            "==",
+            Operator.EQUALS,
+            "in",
+            Operator.EQUALS,
+            "equals",
+            Operator.EQUALS,
+            "matches",
+            Operator.MATCHES,
+            "contains",
+            Operator.CONTAINS,
+            "startsWith",
+            Operator.STARTS_WITH,
+            "str[startsWith]",
+            Operator.STARTS_WITH,
+            "endsWith",
+            Operator.ENDS_WITH,
+            "str[endsWith]",
+            Operator.ENDS_WITH);
 
     /** One alternative without a condition. */
     private static final List<List<Condition>> ANY = List.of(List.of());
@@ -97,7 +103,7 @@ public final class RuleInputs {
         return new RuleInput(text, checks ? HealthCheck.class : Reading.class, selectors, false, false, 0);
     }
 
-    private static List<RuleInput> of(RuleOutline rule) {
+    static List<RuleInput> of(RuleOutline rule) {
         Map<String, RuleInput> distinct = new LinkedHashMap<>();
         boolean plain = !GROUP.matcher(rule.text().code())
                 .region(rule.when(), rule.then())
@@ -123,7 +129,8 @@ public final class RuleInputs {
         }
         List<List<Condition>> alternatives = ANY;
         for (FactPattern.Constraint constraint : pattern.constraints()) {
-            alternatives = both(alternatives, constraint.positional() ? ANY : parse(constraint.written(), fact));
+            alternatives =
+                    both(alternatives, constraint.positional() ? ANY : alternatives(rule, constraint.tree(), fact));
         }
         return alternatives.stream()
                 .filter(conditions -> fact != Source.class || !conditions.isEmpty())
@@ -178,45 +185,30 @@ public final class RuleInputs {
     }
 
     /** The alternatives of a constraint, each with the conditions that must all hold. */
-    private static List<List<Condition>> parse(String written, Class<?> fact) {
-        DrlText text = new DrlText("", written);
-        String constraint = text.uncommented().toString().strip();
-        if (text.code().toString().contains("?")) {
-            return ANY;
+    private static List<List<Condition>> alternatives(RuleOutline rule, ConstraintTree tree, Class<?> fact) {
+        if (tree instanceof ConstraintTree.All all) {
+            return all.parts().stream()
+                    .map(part -> alternatives(rule, part, fact))
+                    .reduce(ANY, RuleInputs::both);
         }
-        List<String> either = split(text, "||");
-        if (either.size() > 1) {
-            List<List<Condition>> all =
-                    either.stream().flatMap(one -> parse(one, fact).stream()).toList();
-            return all.contains(List.of()) ? ANY : all;
+        if (tree instanceof ConstraintTree.Any any) {
+            List<List<Condition>> each = any.parts().stream()
+                    .flatMap(part -> alternatives(rule, part, fact).stream())
+                    .toList();
+            return each.isEmpty() || each.contains(List.of()) ? ANY : each;
         }
-        List<String> each = split(text, "&&");
-        if (each.size() > 1) {
-            return each.stream().map(one -> parse(one, fact)).reduce(ANY, RuleInputs::both);
+        ConstraintTree.Test test = (ConstraintTree.Test) tree;
+        List<String> operands = test.operands()
+                .map(operand -> FactPattern.resolved(rule.text(), rule.functions(), operand))
+                .toList();
+        String left = operands.get(0);
+        List<String> right = operands.subList(1, operands.size());
+        if (right.isEmpty()) {
+            Matcher call = METHOD.matcher(left);
+            return call.matches() ? comparison(left, call.group(1), call.group(2), List.of(call.group(3)), fact) : ANY;
         }
-        boolean bracketed = constraint.startsWith("(")
-                && new DrlText("", constraint).closing(0, constraint.length()) == constraint.length() - 1;
-        return bracketed ? parse(constraint.substring(1, constraint.length() - 1), fact) : comparison(constraint, fact);
-    }
-
-    /** The parts between the operators outside of brackets. In {@code name == "a" || == "b"}, each part gets the field. */
-    private static List<String> split(DrlText text, String operator) {
-        String code = text.code().toString();
-        List<String> parts = new ArrayList<>();
-        int start = 0;
-        int depth = 0;
-        for (int i = 0; i <= code.length(); i++) {
-            if (i == code.length() || depth == 0 && code.startsWith(operator, i)) {
-                String part =
-                        text.uncommented().subSequence(start, i).toString().strip();
-                Matcher former = LEADING_FIELD.matcher(parts.isEmpty() ? "" : parts.get(parts.size() - 1));
-                parts.add(part.startsWith("==") && former.lookingAt() ? former.group(1) + " " + part : part);
-                start = ++i + 1;
-            } else {
-                depth += "([{".indexOf(code.charAt(i)) >= 0 ? 1 : ")]}".indexOf(code.charAt(i)) >= 0 ? -1 : 0;
-            }
-        }
-        return parts;
+        String values = test.operator().equals("in") ? "(" + String.join(", ", right) + ")" : right.get(0);
+        return comparison(left + " " + test.operator() + " " + values, left, test.operator(), right, fact);
     }
 
     private static List<List<Condition>> both(List<List<Condition>> left, List<List<Condition>> right) {
@@ -230,22 +222,18 @@ public final class RuleInputs {
                 .toList();
     }
 
-    private static List<List<Condition>> comparison(String written, Class<?> fact) {
-        Matcher found = FORMS.stream()
-                .map(form -> form.matcher(written))
-                .filter(Matcher::matches)
-                .findFirst()
-                .orElse(null);
-        String field = found == null ? null : field(found, fact);
-        Operator operator =
-                field == null ? null : OPERATORS.get(found.group("operator").replaceAll("^str\\s*\\[|]$", ""));
-        if (operator == null) {
+    private static List<List<Condition>> comparison(
+            String written, String left, String sign, List<String> right, Class<?> fact) {
+        Operator operator = OPERATORS.get(sign);
+        boolean reversed = operator == Operator.EQUALS
+                && right.size() == 1
+                && VALUE.matcher(left).matches();
+        List<String> values = reversed ? List.of(left) : right;
+        Matcher found = FIELD.matcher(reversed ? right.get(0) : left);
+        String field = found.matches() ? field(found, fact) : null;
+        if (operator == null || field == null || !values.stream().allMatch(VALUE.asMatchPredicate())) {
             return ANY;
         }
-        List<String> values = VALUES.matcher(found.group("values"))
-                .results()
-                .map(MatchResult::group)
-                .toList();
         String label = found.group("label") != null ? found.group("label") : found.group("helper");
         InputSelector selector = new InputSelector(
                 field,
@@ -265,7 +253,7 @@ public final class RuleInputs {
                             found.group("field") + " == " + one, InputSelector.equalTo(field, value(one)))))
                     .toList();
         }
-        return List.of(List.of(new Condition(RuleElement.oneLine(written.replaceFirst(BINDING, "")), selector)));
+        return List.of(List.of(new Condition(written, selector)));
     }
 
     /** The field of a reading that a comparison is about; null if no series is chosen by it. */
@@ -282,7 +270,7 @@ public final class RuleInputs {
 
     /** The text that a literal stands for, or the name of a constant. */
     private static String value(String written) {
-        return written.startsWith("\"") || written.startsWith("'")
+        return written.startsWith("\"")
                 ? written.substring(1, written.length() - 1).replaceAll("\\\\([\\\\\"'])", "$1")
                 : written.substring(written.indexOf('.') + 1);
     }

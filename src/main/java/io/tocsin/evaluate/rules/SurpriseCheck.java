@@ -77,9 +77,11 @@ final class SurpriseCheck {
     }
 
     private boolean contains(String regex) {
-        return Pattern.compile(regex)
-                .matcher(functions.inlined(text, start, end).replaceAll("//.*", ""))
-                .find();
+        return Pattern.compile(regex).matcher(resolved(start, end)).find();
+    }
+
+    private String resolved(int from, int to) {
+        return FactPattern.resolved(text, functions, new DrlText.Section(from, to));
     }
 
     private void checkLabels() {
@@ -123,7 +125,7 @@ final class SurpriseCheck {
             } else if (last < to && text.code().charAt(last) == '(') {
                 last = Math.min(to, text.closing(last, to) + 1);
             }
-            String divisor = RuleElement.oneLine(text.text().substring(division.start(1), last));
+            String divisor = text.compact(new DrlText.Section(division.start(1), last));
             if (mayBeZero(divisor)) {
                 add(
                         division.start(),
@@ -163,7 +165,7 @@ final class SurpriseCheck {
         while (open > start && (text.code().charAt(open) != '(' || text.closing(open, end) < bound.start())) {
             open--;
         }
-        String pattern = functions.inlined(text, open, text.closing(open, end));
+        String pattern = resolved(open, text.closing(open, end));
         return Pattern.compile(ALONE + bound.group(1) + test).matcher(pattern).find();
     }
 

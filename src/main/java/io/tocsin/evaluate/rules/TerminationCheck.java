@@ -138,7 +138,7 @@ final class TerminationCheck {
             return all.stream().anyMatch(excludes);
         }
         boolean allKnown = constraint.code().indexOf('&') < 0
-                && all.size() == constraint.code().split("\\|\\|").length;
+                && all.size() == constraint.tree().tests().count();
         return allKnown && all.stream().allMatch(excludes);
     }
 

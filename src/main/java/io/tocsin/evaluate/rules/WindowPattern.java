@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,9 +24,7 @@ import java.util.stream.Stream;
 final class WindowPattern {
     private static final Pattern NAMING =
             Pattern.compile("(?<![\\w$.])(?:this\\s*\\.\\s*)?(metric|where|by|over)(?![\\w$])");
-    private static final Pattern BINDING = Pattern.compile("\\s*\\$?\\w+\\s*:\\s*\\w+\\s*");
     private static final Pattern FIELD = Pattern.compile("(?<![\\w$.])(?:(\\$?\\w+)\\s*\\.\\s*)?([a-z]\\w*)");
-    private static final Pattern OPENING = Pattern.compile("(?<![\\w$.])(Window|Total)\\s*\\(");
     private static final Map<String, String> EXAMPLES =
             Map.of("metric", "restarts_per_second", "where", "code=~5..", "by", "service", "over", "1h");
 
@@ -54,19 +52,26 @@ final class WindowPattern {
     }
 
     private void read(Constraint constraint) {
-        Matcher field = NAMING.matcher(constraint.code());
-        while (!BINDING.matcher(constraint.code()).matches() && field.find()) {
+        List<MatchResult> mentions = constraint
+                .tree()
+                .tests()
+                .flatMap(ConstraintTree.Test::operands)
+                .flatMap(operand -> NAMING.matcher(text.code())
+                        .region(operand.start(), operand.end())
+                        .results())
+                .toList();
+        for (MatchResult field : mentions) {
             String name = field.group(1);
-            int at = constraint.at() + field.start(1);
-            Comparison comparison = constraint.comparisons().stream()
+            int at = field.start(1);
+            Comparison comparison = constraint.allComparisons().stream()
                     .filter(one -> one.at() == at && one.operator().equals("==") && one.literal() != null)
                     .findFirst()
                     .orElse(null);
-            if (comparison == null || constraint.alternatives()) {
+            if (comparison == null || !comparison.required()) {
                 problems.add(text.problem(
                         at,
                         name + " says which " + pattern.name() + " is kept, so it has to equal one text, but found "
-                                + Text.quoted(RuleElement.oneLine(constraint.written()), 80),
+                                + Text.quoted(constraint.written(), 80),
                         "write " + example(name) + " as a constraint of its own"));
                 return;
             }
@@ -171,17 +176,20 @@ final class WindowPattern {
     /** The edits by which a {@code where}, {@code by} or {@code over} that a pattern leaves out means none, and not any. */
     static List<TextEdit> completions(DrlText text, DrlText.Section left) {
         List<TextEdit> edits = new ArrayList<>();
-        Matcher opening = OPENING.matcher(text.code()).region(left.start(), left.end());
-        while (opening.find()) {
-            CharSequence inside = text.code().subSequence(opening.end(), text.closing(opening.end() - 1, left.end()));
-            String omitted = (opening.group(1).equals("Total") ? List.of("where", "by", "over") : List.of("where"))
-                    .stream()
-                            .filter(field -> !Pattern.compile("(?<![\\w$.])" + field + "\\s*==")
-                                    .matcher(inside)
-                                    .find())
-                            .map(field -> field + " == \"\", ")
-                            .collect(Collectors.joining());
-            edits.add(new TextEdit(opening.end(), opening.end(), omitted));
+        for (PatternText pattern : PatternText.in(text, left)) {
+            if (!pattern.isWindowOrTotal()) {
+                continue;
+            }
+            Set<String> named = pattern.constraints().stream()
+                    .flatMap(constraint ->
+                            ConstraintReader.read(text, constraint).required())
+                    .map(test -> text.code(test.left()))
+                    .collect(Collectors.toSet());
+            String omitted = (pattern.type().equals("Total") ? Stream.of("where", "by", "over") : Stream.of("where"))
+                    .filter(field -> !named.contains(field))
+                    .map(field -> field + " == \"\", ")
+                    .collect(Collectors.joining());
+            edits.add(new TextEdit(pattern.inside().start(), pattern.inside().start(), omitted));
         }
         return edits;
     }
