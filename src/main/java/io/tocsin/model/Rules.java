@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -248,6 +249,16 @@ public final class Rules {
     public static String port(Map<String, String> labels) {
         Matcher port = PORT.matcher(labels.getOrDefault("instance", ""));
         return port.find() ? port.group(1) : "";
+    }
+
+    /**
+     * Whether two sets of labels agree in {@code job}, {@code instance} and {@code target}, so that they are about the same
+     * instance of a service. Compare the nodes too, because an {@code instance} that only repeats the node is left out.
+     */
+    public static boolean sameTarget(Map<String, String> labels, Map<String, String> other) {
+        return Objects.equals(labels.get("instance"), other.get("instance"))
+                && Objects.equals(labels.get("job"), other.get("job"))
+                && Objects.equals(labels.get("target"), other.get("target"));
     }
 
     /** Whether two alerts began within {@link Incident#ONE_OUTAGE} of one another. */
