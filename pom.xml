@@ -1206,6 +1206,13 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
       </build>
     </profile>
     <profile>
+      <!-- breaks and repairs Debian's servers, and saves their exporters' pages; docs/development/drills.md -->
+      <id>drills</id>
+      <properties>
+        <test>*Drill</test>
+      </properties>
+    </profile>
+    <profile>
       <id>figures</id>
       <activation>
         <property>
