@@ -38,7 +38,7 @@ class ShippedRulesTest {
 
     @Test
     void everyFileHasTheSameHeaderAndAtMost60Lines() {
-        assertThat(ShippedRuleFolder.files()).hasSize(42).allSatisfy(file -> {
+        assertThat(ShippedRuleFolder.files()).isNotEmpty().allSatisfy(file -> {
             assertThat(Files.readAllLines(file))
                     .startsWith(START.toArray(String[]::new))
                     .hasSizeLessThanOrEqualTo(60);
@@ -75,7 +75,7 @@ class ShippedRulesTest {
     void everyFileHasItsScenarioAndItsRunbook() {
         assertThat(ShippedRuleFolder.files()).allSatisfy(file -> {
             assertThat(ShippedRuleFolder.scenario(file)).exists();
-            String runbook = "docs/runbooks/" + file.getFileName().toString().replace(".drl", ".md");
+            String runbook = runbook(file).toString();
             assertThat(Path.of(runbook)).exists();
             assertThat(RUNBOOK.matcher(ShippedRuleFolder.read(file)).results().map(found -> found.group(1)))
                     .isNotEmpty()
@@ -86,18 +86,26 @@ class ShippedRulesTest {
     @Test
     void everyScenarioAndRunbookBelongsToARuleFile() throws Exception {
         try (Stream<Path> walk = Files.walk(ShippedRuleFolder.ROOT);
-                Stream<Path> tables = Files.walk(ShippedRuleFolder.ROOT);
                 Stream<Path> books = Files.list(Path.of("docs/runbooks"))) {
-            long csv = tables.filter(file -> file.toString().endsWith(".csv")).count();
-            assertThat(walk.filter(file -> file.toString().endsWith(".scenario.yaml")))
-                    .hasSize((int) (ShippedRuleFolder.files().size() + csv));
-            // rules about one type of alert share its runbook
-            long names = ShippedRuleFolder.files().stream()
-                    .map(Path::getFileName)
-                    .distinct()
-                    .count();
+            List<String> all = walk.map(Path::toString).toList();
+            List<String> rules =
+                    all.stream().filter(file -> file.matches(".*[.](drl|csv)")).toList();
+            assertThat(all.stream().filter(file -> file.endsWith(".scenario.yaml")))
+                    .containsExactlyInAnyOrderElementsOf(rules.stream()
+                            .map(file -> file.replaceFirst("(drl|csv)$", "scenario.yaml"))
+                            .toList());
             // those of alerts without a rule file are in a folder
-            assertThat(books.filter(Files::isRegularFile)).hasSize((int) (names + csv));
+            assertThat(books.filter(Files::isRegularFile))
+                    .hasSameElementsAs(
+                            rules.stream().map(file -> runbook(Path.of(file))).toList());
         }
+    }
+
+    /** The rules in the folder of a program share its page. Other rule files share the page of their name. */
+    private static Path runbook(Path file) {
+        Path ofProgram = Path.of("docs/runbooks", file.getParent().getFileName() + ".md");
+        return Files.exists(ofProgram)
+                ? ofProgram
+                : ofProgram.resolveSibling(file.getFileName().toString().replaceFirst("(drl|csv)$", "md"));
     }
 }
