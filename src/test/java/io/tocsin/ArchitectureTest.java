@@ -148,6 +148,7 @@ class ArchitectureTest {
             store.outbox     | model                                  |                                         | what a receiver is told is decided without SQL, threads and clock
             oncall           | model silence platform.settings        |                                         | who is notified at a time is a pure function
             evaluate..       | model oncall silence platform.binary   | org.kie.. org.drools..                  | rules decide by facts alone: no bus, no store, no clock
+            evaluate.exceptions | model                               |                                         | which exceptions apply depends on names and labels alone
             evaluate.routes  | model oncall silence                   |                                         | which rows fit an alert at a time is a pure function
             monitor.alert    | model                                  |                                         | the lifecycle is a pure function
             monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
@@ -181,10 +182,10 @@ class ArchitectureTest {
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            evaluate.rules  | evaluate.routes                            | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
-            evaluate.engine | evaluate.rules                             | org.kie.. org.drools..               | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
-            evaluate.why    | evaluate.rules evaluate.engine             | org.kie.api.. org.drools.model..     | explains a rule by its model
-            evaluate        | evaluate.routes evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
+            evaluate.rules  | evaluate.routes evaluate.exceptions        | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
+            evaluate.engine | evaluate.rules evaluate.exceptions         | org.kie.. org.drools..               | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
+            evaluate.why    | evaluate.rules evaluate.engine evaluate.exceptions | org.kie.api.. org.drools.model..     | explains a rule by its model
+            evaluate        | evaluate.routes evaluate.exceptions evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
             """)
     void evaluateIsLayered(String area, String ours, String drools, String reason) {
         List<String> allowed =

@@ -123,6 +123,30 @@ public final class BenchRules {
         return this;
     }
 
+    /** Marks the limits of the threshold rules, as the default rules do. */
+    BenchRules marked() {
+        files.compute(
+                "threshold/figures.drl",
+                (name, text) -> text.replaceAll("value > (\\d+)", "value > limit($1)")
+                        .replaceAll("max\\(\\d+\\)", "max(limit())"));
+        return this;
+    }
+
+    /**
+     * Adds exceptions for marked rules with a hold of 30 seconds, which select by node, by wildcard and by a regular expression in
+     * turn. They repeat the rules' own values, so that the same readings raise the same alerts as without them.
+     */
+    BenchRules excepted(int rows) {
+        List<String> selectors = List.of("node-%05d,", "node-*%03d,", ",node=~.*-0%04d");
+        StringBuilder table = new StringBuilder("alert,node,labels,limit,hold\n");
+        for (int row = 0; row < rows; row++) {
+            String selector = selectors.get(row % selectors.size()).formatted(row);
+            table.append("%s_high,%s,%d,30s\n".formatted(name(row % COUNT), selector, limit(row % COUNT)));
+        }
+        files.put("site/exceptions.csv", table.toString());
+        return this;
+    }
+
     /** Adds a rule that routes every alert to the log. */
     public BenchRules routed() {
         return routed("log");

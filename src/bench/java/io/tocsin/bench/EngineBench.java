@@ -21,6 +21,7 @@ public final class EngineBench {
     private static final int FEW_ALERTS = 5000;
     private static final int SILENCES = 10_000;
     private static final int ROUTE_ROWS = 1000;
+    private static final int EXCEPTIONS = 1000;
     private static final int ROUTE_PAIRS = 30;
     private static final int SUM_STEPS = 10_000;
     private static final int MB = 1 << 20;
@@ -78,6 +79,12 @@ public final class EngineBench {
 
     private void measureRates(String suffix, int series) {
         try (RuleSet withHold = BenchRules.thresholds("warning", "30s").compiled();
+                RuleSet marked =
+                        BenchRules.thresholds("warning", "30s").marked().compiled();
+                RuleSet excepted = BenchRules.thresholds("warning", "30s")
+                        .marked()
+                        .excepted(EXCEPTIONS)
+                        .compiled();
                 RuleSet withoutHold =
                         BenchRules.thresholds("warning", "0s").routed().compiled()) {
             AlternatingRuns runs = new AlternatingRuns(Duration.ofSeconds(seconds), progress);
@@ -93,6 +100,12 @@ public final class EngineBench {
                         "session_firing",
                         "the whole session; every alert fires and resolves",
                         new WholeSession(withoutHold),
+                        series);
+                runs.add("marked", "as session, with marked limits", new WholeSession(marked), series);
+                runs.add(
+                        "exceptions",
+                        "as marked, with " + EXCEPTIONS + " exceptions",
+                        new WholeSession(excepted),
                         series);
             }
             results.addAll(runs.run(Measurement.TIMES_PLAIN, Measurement.TIMES_DROOLS));

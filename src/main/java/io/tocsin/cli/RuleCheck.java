@@ -28,6 +28,7 @@ public final class RuleCheck {
                         .computeIfAbsent(rule.ref().file(), file -> new ScenarioCheck(folder, file))
                         .add(review.drl(rule)));
         review.routeTables().forEach(file -> scenarios.put(file, ScenarioCheck.optional(folder, file)));
+        review.exceptionTables().forEach(file -> scenarios.put(file, ScenarioCheck.optional(folder, file)));
         return new ProductServices.CheckResult(
                 Stream.concat(
                                 review.problems().stream(),

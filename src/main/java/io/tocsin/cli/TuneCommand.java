@@ -39,10 +39,7 @@ final class TuneCommand extends RemoteCommand {
     @Option(names = "--hold", paramLabel = "DURATION", description = "Try only this hold, and show its edit.")
     private String hold;
 
-    @Option(
-            names = "--limit",
-            paramLabel = "NUMBER",
-            description = "Try only this limit in a limit table, and show its edit.")
+    @Option(names = "--limit", paramLabel = "NUMBER", description = "Try only this limit, and show its edit.")
     private Double limit;
 
     @Option(names = "--diff", description = "Print only the edit, for patch. The report goes to stderr.")

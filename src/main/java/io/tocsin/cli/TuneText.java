@@ -81,12 +81,13 @@ final class TuneText {
         if (chosen != null && !diffOnly) {
             line("");
             line("No file was changed. To save this edit, repeat the command with: --diff | " + patchCommand);
-            line("Then ./tocsin test shows the scenarios that still expect the old value.");
         }
-        if (!report.path("rules_in_drl").isEmpty() && !diffOnly) {
+        if (!report.path("rules_in_drl").isEmpty()
+                && !report.path("limit_is_marked").asBoolean()
+                && !diffOnly) {
             line("");
             line("The limit is in DRL (" + String.join(", ", Json.texts(report.path("rules_in_drl")))
-                    + "). To try another one:");
+                    + "). Mark it as in limit(85) to have it tuned, or try another one yourself:");
             line("  cp -r " + folder + " rules.new    # then change the limit in rules.new");
             line("  ./tocsin replay --rules rules.new --against " + folder + " data/recordings");
         }

@@ -337,6 +337,7 @@ final class WhyCommand extends RemoteCommand {
             field("id", Json.text(alert, "id"));
             field("since", when(Json.text(alert, "since")));
             field("value", value(alert));
+            field("changed", Json.text(alert.path("context"), "changed_by_exception"));
             String then = Json.text(alert, "fired_message");
             field("fired", then.equals(Json.text(alert, "message")) ? "" : then);
             field("level", Json.text(alert, "escalation_level") + next(Json.text(alert, "next_escalation_at")));

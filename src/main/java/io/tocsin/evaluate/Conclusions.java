@@ -3,6 +3,7 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.engine.AccumulatedFacts;
 import io.tocsin.evaluate.engine.MatchConclusions;
 import io.tocsin.evaluate.engine.StaleMatchCleaner;
+import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Finding;
@@ -185,6 +186,18 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         findings.keysOf(series).forEach(this::mark);
     }
 
+    /** Marks the keys with findings that exceptions may change, among those about some nodes. The node of a finding may be null. */
+    void markSelected(ExceptionTable exceptions, Predicate<String> nodes) {
+        for (AlertKey key : exceptions.rows().isEmpty() ? Set.<AlertKey>of() : findings.keys()) {
+            for (Standing one : findings.get(key)) {
+                if (nodes.test(one.finding().node())
+                        && exceptions.selects(key.alertType(), one.finding().severity())) {
+                    markedKeys.add(key);
+                }
+            }
+        }
+    }
+
     /** Whether a finding is on a series. */
     boolean hasFindings(String series) {
         return !findings.keysOf(series).isEmpty();
@@ -255,6 +268,8 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
 
     /** Other rules conclude from the next {@link #restart} on. */
     void use(RuleSet other) {
+        markSelected(rules.exceptions(), node -> true);
+        markSelected(other.exceptions(), node -> true);
         rules = other;
         firingCounts.clear();
         previous = new PreviousConclusions(findings.copy(), alerts);

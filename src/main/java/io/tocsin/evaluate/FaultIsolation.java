@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.exceptions.MarkedLimits;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,7 +41,7 @@ record FaultIsolation(RuleSet rules, SessionFacts facts, AlertFacts alerts) {
         try {
             facts.copyInto(trial);
             alerts.copyInto(trial);
-            trial.fireAllRules(RuleSession.FIRINGS_PER_SLICE);
+            MarkedLimits.under(facts.exceptions(), () -> trial.fireAllRules(RuleSession.FIRINGS_PER_SLICE));
             return false;
         } catch (RuntimeException | StackOverflowError fault) {
             return true;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -80,6 +81,21 @@ public final class NodeLabelTable {
     public List<Map<String, String>> of(String node) {
         Node known = nodes.get(node);
         return known == null ? null : known.sets;
+    }
+
+    /**
+     * The label sets that an exception has to fit to apply to a node. Any exception can take a page away, so it must also fit without
+     * the labels that {@link #combine} would not trust to mute the node.
+     */
+    List<Map<String, String>> forExceptions(String name) {
+        Node node = nodes.get(name);
+        if (node == null || node.stored.size() < 2) {
+            return node == null ? List.of() : node.sets;
+        }
+        Set<Map<String, String>> sets = new LinkedHashSet<>(node.sets);
+        List<Map<String, String>> trusted = labelSets(node, (label, value) -> true);
+        sets.addAll(trusted.isEmpty() ? List.of(Map.of()) : trusted);
+        return List.copyOf(sets);
     }
 
     /** Goes on with other tables of routes, which decide on the labels that could mute a node. */
@@ -295,19 +311,25 @@ public final class NodeLabelTable {
      * a label only if its other labelled sources have one of that name too.
      */
     private void combine(Node node) {
-        Map<String, Map<String, String>> given = new TreeMap<>(node.stored);
-        given.replaceAll((source, labels) -> LabelSources.isInferred(source) ? harmless(labels, node) : labels);
-        List<Map<String, String>> sets = LabelSets.of(given.values());
+        List<Map<String, String>> sets = labelSets(node, routes::canMute);
         if (!sets.equals(node.sets)) {
             node.sets = sets;
             changed.add(node.name);
         }
     }
 
-    private Map<String, String> harmless(Map<String, String> labels, Node node) {
+    private static List<Map<String, String>> labelSets(Node node, BiPredicate<String, String> canMute) {
+        Map<String, Map<String, String>> given = new TreeMap<>(node.stored);
+        given.replaceAll(
+                (source, labels) -> LabelSources.isInferred(source) ? harmless(labels, node, canMute) : labels);
+        return LabelSets.of(given.values());
+    }
+
+    private static Map<String, String> harmless(
+            Map<String, String> labels, Node node, BiPredicate<String, String> canMute) {
         Map<String, String> left = new HashMap<>(labels);
         left.entrySet()
-                .removeIf(label -> routes.canMute(label.getKey(), label.getValue())
+                .removeIf(label -> canMute.test(label.getKey(), label.getValue())
                         && node.stored.values().stream()
                                 .anyMatch(other -> !other.isEmpty() && !other.containsKey(label.getKey())));
         return Map.copyOf(left);

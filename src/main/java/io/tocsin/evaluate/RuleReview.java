@@ -23,6 +23,7 @@ import java.util.Set;
  * @param drl the rules that a row of a table stands for, by the name of the row
  * @param files the names of the files
  * @param routeTables the names of those that are tables of routes
+ * @param exceptionTables the names of those that are tables of exceptions
  * @param functionFiles the names of those that have functions and no rule
  * @param references the receivers and runbooks that rules name
  */
@@ -32,6 +33,7 @@ public record RuleReview(
         Map<String, String> drl,
         List<String> files,
         Set<String> routeTables,
+        Set<String> exceptionTables,
         Set<String> functionFiles,
         List<ExternalReference> references) {
 
@@ -80,6 +82,7 @@ public record RuleReview(
                 Map.copyOf(files.drl()),
                 files.names(),
                 files.routeTables(),
+                files.exceptionTables(),
                 files.functionFiles(),
                 files.references());
     }

@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.RunningRules;
+import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ClusterHealth;
@@ -8,6 +9,7 @@ import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;
 import io.tocsin.model.SeenSource;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Topology;
 import java.time.Duration;
@@ -402,6 +404,7 @@ public final class RuleSession implements AutoCloseable {
         if (!nodes.isEmpty()) {
             nodes.forEach(node -> relabelled.addAll(alerts.about(node)));
             relabelled.addAll(alerts.about(null));
+            facts.reapplyExceptions(nodes);
         }
     }
 
@@ -435,13 +438,18 @@ public final class RuleSession implements AutoCloseable {
         return facts.sources().silentNodes().nextEndOfSilence();
     }
 
+    /** The engine tests constraints only while it fires, however early their facts have gone in. */
+    private int fireSlice() {
+        return MarkedLimits.under(exceptions(), () -> session.fireAllRules(FIRINGS_PER_SLICE));
+    }
+
     private void fireAll() throws RuleFault {
         try {
             updateLabels();
             facts.sources().countSilentNodes(relabelled);
             facts.noteReturnedNodes();
             facts.windows().publish();
-            if (session.fireAllRules(FIRINGS_PER_SLICE) < FIRINGS_PER_SLICE) {
+            if (fireSlice() < FIRINGS_PER_SLICE) {
                 return;
             }
             Map<String, Long> before = new HashMap<>();
@@ -449,7 +457,7 @@ public final class RuleSession implements AutoCloseable {
             long limit = Math.max(
                     MIN_FIRING_LIMIT,
                     (long) MAX_FIRINGS_PER_FACT * (facts.series().size() + alerts.size()));
-            while (session.fireAllRules(FIRINGS_PER_SLICE) >= FIRINGS_PER_SLICE) {
+            while (fireSlice() >= FIRINGS_PER_SLICE) {
                 for (Map.Entry<String, long[]> count :
                         conclusions.firingCounts().entrySet()) {
                     long times = count.getValue()[0] - before.getOrDefault(count.getKey(), 0L);
@@ -529,9 +537,19 @@ public final class RuleSession implements AutoCloseable {
         return quarantined;
     }
 
-    /** The findings for a key. */
+    /** The findings for a key, as exceptions change them. */
     public List<Standing> findings(AlertKey key) {
-        return conclusions.findings(key);
+        return findings(key, null);
+    }
+
+    /** The same for an alert that has fired with a severity, up to which no exception makes a hold longer; null if it has not. */
+    public List<Standing> findings(AlertKey key, Severity reached) {
+        return exceptions().apply(conclusions.findings(key), false, reached);
+    }
+
+    /** Applies the tables of exceptions. */
+    public SessionExceptions exceptions() {
+        return facts.exceptions();
     }
 
     /** What rules conclude about alerts. Do not keep it: {@link #quarantine} and {@link #reload} begin another one. */

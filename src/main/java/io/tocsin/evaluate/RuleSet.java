@@ -6,6 +6,7 @@ import io.tocsin.evaluate.engine.NumericComparisons;
 import io.tocsin.evaluate.engine.RuleBases;
 import io.tocsin.evaluate.engine.RuleCompiler;
 import io.tocsin.evaluate.engine.RunningRules;
+import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.DrlText;
 import io.tocsin.evaluate.rules.LimitDrl;
@@ -79,6 +80,7 @@ public final class RuleSet implements AutoCloseable {
     private final Map<String, LimitGroup> groups = new HashMap<>();
 
     private final RouteTable routes;
+    private final ExceptionTable exceptions;
 
     private final List<RuleProblem> reviewProblems;
     private final Set<Class<?>> factTypes;
@@ -125,11 +127,12 @@ public final class RuleSet implements AutoCloseable {
         this.recoveryActions = files.recoveryActions();
         this.drafts = drafts;
         this.routes = files.routes();
+        this.exceptions = files.exceptions();
         this.bases = new ConcurrentHashMap<>();
         this.alphaFilters = new ConcurrentHashMap<>();
     }
 
-    private RuleSet(RuleSet other, RouteTable routes, Map<String, RuleInfo> rules) {
+    private RuleSet(RuleSet other, RouteTable routes, ExceptionTable exceptions, Map<String, RuleInfo> rules) {
         this.compiled = other.compiled;
         this.hash = other.hash;
         this.texts = other.texts;
@@ -147,13 +150,41 @@ public final class RuleSet implements AutoCloseable {
         this.recoveryActions = other.recoveryActions;
         this.drafts = other.drafts;
         this.routes = routes;
+        this.exceptions = exceptions;
         this.bases = other.bases;
         this.alphaFilters = other.alphaFilters;
     }
 
     /** The same rules, in whose sessions no row of a table of routes applies. Shares what is compiled; close only this one. */
     public RuleSet withoutRouteTables() {
-        return routes.rows().isEmpty() ? this : new RuleSet(this, RouteTable.EMPTY, rules);
+        return routes.rows().isEmpty() ? this : new RuleSet(this, RouteTable.EMPTY, exceptions, rules);
+    }
+
+    /** The same rules, in whose sessions no exception applies. Shares what is compiled; close only this one. */
+    public RuleSet withoutExceptions() {
+        return exceptions.rows().isEmpty() ? this : new RuleSet(this, routes, ExceptionTable.EMPTY, rules);
+    }
+
+    /**
+     * The same rules with further or changed tables of exceptions, for simulations. Compiles nothing, and keeps the {@link #hash} and
+     * the {@link #texts}. Close only this one.
+     *
+     * @param tables their texts by file name
+     * @throws RuleProblems with the errors of their rows
+     */
+    public RuleSet withExceptions(Map<String, String> tables) throws RuleProblems {
+        Map<String, String> all = new TreeMap<>(texts);
+        all.putAll(tables);
+        RuleFiles files = new RuleFiles(all);
+        if (!files.errors().isEmpty()) {
+            throw new RuleProblems(files.errors());
+        }
+        return new RuleSet(this, routes, files.exceptions(), rules);
+    }
+
+    /** The rows of all tables of exceptions. */
+    public ExceptionTable exceptions() {
+        return exceptions;
     }
 
     /**
@@ -164,7 +195,7 @@ public final class RuleSet implements AutoCloseable {
         Map<String, RuleInfo> all = new HashMap<>(rules);
         all.values().removeIf(this::isRouteRow);
         tables.rules().forEach(row -> all.put(row.ref().name(), row));
-        return new RuleSet(this, tables.table(), all);
+        return new RuleSet(this, tables.table(), exceptions, all);
     }
 
     /** The rows of all tables of routes. */

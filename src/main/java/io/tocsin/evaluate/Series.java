@@ -93,6 +93,9 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
     /** Null until a reading is added to its trend. */
     TrendFacts.SeriesTrend trend;
 
+    /** The exceptions that apply to it, as far as rules have asked for them; null if they have not. */
+    SessionExceptions.KnownRows exceptions;
+
     /** Whether it had more than one reading, or may have had one before the session began. */
     boolean repeated;
 

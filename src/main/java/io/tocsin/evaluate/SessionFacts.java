@@ -35,6 +35,7 @@ final class SessionFacts {
     private final SeriesMap series = new SeriesMap();
     private final ExpiryWheel expiries = new ExpiryWheel();
     private final SourceTable sources;
+    private final SessionExceptions exceptions;
     private final VaryingLabels varyingLabels = new VaryingLabels(expiries);
 
     /** Series that were removed because their node or label is gone; nothing waits for their readings. */
@@ -70,6 +71,7 @@ final class SessionFacts {
                         Head.of(settings.cluster(), null, null, null), null, null, null, null, null, null, null)
                 .key();
         this.sources = new SourceTable(settings, expiries);
+        this.exceptions = new SessionExceptions(settings.cluster(), series, sources.labels());
         this.timeOfDay = new TimeOfDayFact(settings.zone(), expiries);
         this.windows = new WindowFacts(settings, conclusions, evidence, state, key -> {
             forgotten.add(key);
@@ -80,7 +82,7 @@ final class SessionFacts {
 
     void attach(KieSession session, AlphaFilter filter) {
         this.session = session;
-        this.readings = filter.in(session);
+        this.readings = filter.in(session, exceptions::limitsOf);
         sources.attach(session);
         trends.attach(session);
         windows.attach(session);
@@ -100,6 +102,7 @@ final class SessionFacts {
 
     /** Provides the facts that the rules of a set ask for. */
     void use(RuleSet rules, Instant now) {
+        exceptions.use(rules.exceptions());
         trends.dropUnwanted(rules, series.all());
         windows.use(rules, series);
         timeOfDay.use(rules, now.toEpochMilli());
@@ -282,6 +285,10 @@ final class SessionFacts {
         }
         if (one.takeLabels()) {
             sources.labels().seriesRelabelled(one);
+            one.exceptions = null;
+        } else if (one.node == null || reading instanceof ExternalAlert) {
+            // it is not among the series of the node that it names, which follow a change of that node's labels
+            one.exceptions = null;
         }
         series.markChanged(one);
         one.updateSources();
@@ -301,6 +308,23 @@ final class SessionFacts {
         } else {
             sources.evidenceChanged(one, evidence, before);
         }
+    }
+
+    /** Has the readings and findings of nodes judged again, as other exceptions may apply to their new labels. */
+    void reapplyExceptions(List<String> nodes) {
+        if (exceptions.table().rows().isEmpty()) {
+            return;
+        }
+        for (String node : nodes) {
+            for (Series one : sources.seriesOf(node)) {
+                if (one.exceptions != null) {
+                    one.exceptions = null;
+                    readings.update(one);
+                }
+            }
+        }
+        Set<String> names = new HashSet<>(nodes);
+        conclusions.markSelected(exceptions.table(), names::contains);
     }
 
     /** Takes the next message of an alert, which may come from another system; a change of its senders is stored. */
@@ -490,6 +514,10 @@ final class SessionFacts {
 
     SeriesMap series() {
         return series;
+    }
+
+    SessionExceptions exceptions() {
+        return exceptions;
     }
 
     SourceTable sources() {

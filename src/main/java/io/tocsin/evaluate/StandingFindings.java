@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.kie.api.runtime.rule.Match;
@@ -164,8 +165,10 @@ final class StandingFindings {
     /** The facts that were counted or otherwise accumulated for a finding, at present. */
     List<AccumulatedFacts> accumulated(Standing standing) {
         Finding finding = standing.finding();
+        // an exception changes a finding, but neither its rule nor its message
         return findings.getOrDefault(new AlertKey(cluster, finding.alertType(), finding.subject()), List.of()).stream()
-                .filter(one -> one.finding.equals(finding))
+                .filter(one -> one.finding.equals(finding)
+                        || one.rule.equals(standing.rule()) && Objects.equals(one.finding.message(), finding.message()))
                 .flatMap(one -> AccumulatedFacts.of(one.match).stream())
                 .toList();
     }

@@ -14,6 +14,7 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Life;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Reading;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.StateHistory;
@@ -135,6 +136,9 @@ public final class AlertEvidence {
                         || !other.rule(rule.ref().name()).text().equals(rule.text()))
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toSet());
+        if (!rules.exceptions().rows().isEmpty() || !other.exceptions().rows().isEmpty()) {
+            changedInternalKeys.addAll(internal.keySet());
+        }
         rules = other;
         replace(Set.of(InternalFindings.QUARANTINED), List.of());
     }
@@ -148,8 +152,31 @@ public final class AlertEvidence {
 
     /** The findings of a key. */
     List<Standing> standing(AlertKey key) {
+        return standing(key, null);
+    }
+
+    /** The findings of an alert, with the holds that count in its present state. */
+    private List<Standing> standing(Life life) {
+        Alert alert = life.alert();
+        boolean hasFired = alert.state() != AlertState.PENDING
+                && !life.tracking().history().flapsAndIsClear();
+        return standing(alert.key(), hasFired ? alert.severity() : null);
+    }
+
+    private List<Standing> standing(AlertKey key, Severity reached) {
         Standing own = internal.get(key);
-        return own == null ? session.findings(key) : List.of(own);
+        return own == null
+                ? session.findings(key, reached)
+                : session.exceptions().apply(List.of(own), true, reached);
+    }
+
+    /** Whether exceptions switch off all reasons of an alert, so that it ends without waiting for a reading. */
+    private boolean isOff(Life life) {
+        return !life.because().isEmpty() && life.because().stream().allMatch(reason -> isOff(life, reason));
+    }
+
+    private boolean isOff(Life life, Because reason) {
+        return session.exceptions().isOff(life.alert(), reason, InternalFindings.isInternal(life.alert()));
     }
 
     /** Everything that {@link Lifecycle} needs to know of an alert's findings. */
@@ -158,9 +185,9 @@ public final class AlertEvidence {
         if (repeatedBy != null && !repeatedBy.isAfter(now)) {
             setInternal(life.alert().key(), null);
         }
-        List<Standing> standing = standing(life.alert().key());
+        List<Standing> standing = standing(life);
         Instant noReadingsUntil = now.isBefore(pausedUntil) ? pausedUntil : restoredAt;
-        Cause effective = effectiveCause(life, cause);
+        Cause effective = standing.isEmpty() && isOff(life) ? Cause.RULES : effectiveCause(life, cause);
         LostEvidence evidence = new LostEvidence(
                 rules,
                 changedRules,
@@ -170,6 +197,9 @@ public final class AlertEvidence {
                 settings.session().defaultTtl(),
                 settings.session().staleAfter());
         List<Because> lost = evidence.find(life, standing, effective, now);
+        if (!lost.isEmpty()) {
+            lost = lost.stream().filter(reason -> !isOff(life, reason)).toList();
+        }
         Boolean fresh = standing.isEmpty() && onlyLackCoverage(lost) ? Boolean.TRUE : fresh(standing);
         Instant limit = staleDeadline(life, standing);
         boolean expired = limit != null && !limit.isAfter(now)
@@ -356,6 +386,7 @@ public final class AlertEvidence {
             return false;
         }
         return life.alert().alertType().equals(InternalFindings.QUARANTINED)
+                || isOff(life)
                 || anyRuleChanged(life) && (reproducible(life) || allRulesRemoved(life));
     }
 
@@ -409,7 +440,7 @@ public final class AlertEvidence {
     /** When an alert may change without new telemetry; null if never. */
     Instant nextDeadline(Life life, Instant now) {
         Alert alert = life.alert();
-        List<Standing> standing = standing(alert.key());
+        List<Standing> standing = standing(life);
         Instant next = Lifecycle.nextHoldEnd(life, standing, now);
         if (now.isBefore(pausedUntil)) {
             next = Deadlines.earliest(next, pausedUntil);

@@ -42,7 +42,7 @@ export function matchingSeries(alert, allSeries) {
 /** The limits to draw: the alert's own, or else those that its rules set for the series. */
 export function limitsFor(alert, series) {
   if (typeof alert.limit === 'number') {
-    return [{ limit: alert.limit, limit_type: alert.limit_type, severity: alert.severity }];
+    return [{ limit: alert.limit, limit_type: alert.limit_type, severity: alert.severity, set_by: alert.context?.limit_set_by }];
   }
   const rules = ruleNames(alert);
   return (series?.limits ?? []).filter((limit) => rules.has(limit.rule) && typeof limit.limit === 'number');

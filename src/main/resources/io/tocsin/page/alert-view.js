@@ -18,6 +18,7 @@ import { limitsFor, matchingSeries, seriesAround, seriesOfWindow, windowsOf } fr
 import { isExternal, sourceUrl } from './alert-text.js';
 import { isRecovery, timeline, whoKnows } from './alert-timeline.js';
 import { seriesTitle } from './cluster-charts.js';
+import { exceptionOffer } from './exceptions.js';
 import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime } from './format.js';
 import { iconLabel } from './icons.js';
 import { jsonTree } from './json-tree.js';
@@ -62,7 +63,7 @@ export function view() {
         ${why.data ? copyButton(alert, why.data, notesOf(alert), consequences) : nothing}</div>
         ${why.data ? html`${timeline(alert, why.data)}${recoveryStop(alert, why.data.transitions)}` : loading}</section>
       <section class="panel pad" aria-labelledby="reasons-title"><h2 id="reasons-title">${alert.fired_at ? 'Why it fired' : 'Reasons'}</h2>
-        ${why.data ? html`${suppressions(why.data.suppressed_by)}${reasons(alert, why.data)}${routing(alert, why.data.routed_by)}` : loading}</section>
+        ${why.data ? html`${suppressions(why.data.suppressed_by)}${reasons(alert, why.data)}${exceptionOffer(alert)}${routing(alert, why.data.routed_by)}` : loading}</section>
     </div>
     <div class="columns">${otherOccurrences(alert)}${details(alert)}</div>
   </article>`;
@@ -89,6 +90,7 @@ function header(alert) {
       ${property('Since', html`<time datetime=${startedAt(alert)}>${formatTime(startedAt(alert), serverNow())}</time> (${alert.state === 'resolved'
     ? `lasted ${duration(alert)}` : `${formatDuration(serverNow() - Date.parse(startedAt(alert)))} ago`})`)}
       ${alert.value === null || countsItsNodes(alert) ? nothing : property('Value', html`<b>${formatNumber(alert.value)}</b>${limitText(alert) ? ` (${limitText(alert)})` : ''}`)}
+      ${alert.context?.changed_by_exception ? property('Exception', capitalize(String(alert.context.changed_by_exception))) : nothing}
       ${messageWhenFired(alert) ? property('When it fired', messageWhenFired(alert)) : nothing}
       ${status(alert)}
     </dl>

@@ -4,6 +4,7 @@
  */
 import { html, nothing } from './lib/lit-html.js';
 import { exactSearch } from './alert-filter.js';
+import { exceptionsOf, exceptionTable } from './exceptions.js';
 import { capitalize, formatCount, formatDuration, formatTime, humanize, pluralize } from './format.js';
 import { icon, iconLabel, toneClass } from './icons.js';
 import { cachedGet } from './query-cache.js';
@@ -74,6 +75,7 @@ function ruleList(ruleSet) {
     ${quarantineNotice(ruleSet.rules.filter((rule) => rule.state !== 'active'))}
     ${inputNotices(rules.filter(lacksInput))}
     ${warningNotice(ruleSet.warnings)}
+    ${exceptionTable((ruleSet.exceptions ?? []).filter((row) => Object.values(row).join(' ').toLowerCase().includes(search.toLowerCase())))}
     ${families.map((family) => familyTable(family, rules.filter((rule) => rule.family === family)))}
     ${rules.length ? nothing : html`<p class="muted">No matching rules.</p>`}</div>`;
 }
@@ -205,13 +207,14 @@ function ruleDetails(ruleSet) {
         ${property('State', iconLabel(listed ? shownState(listed) : 'unknown'))}
         ${INPUT_STATES[rule.input_state] ? property('Input', inputLabel(rule)) : nothing}
         ${property('File', html`<code>${rule.file}:${rule.line}</code>`)}
+        ${typeof rule.raises?.[0]?.limit === 'number' ? property('Limit without exceptions', rule.raises[0].limit) : nothing}
         ${alertsFired(rule) === null ? nothing : property('Fired', `${pluralize(alertsFired(rule), 'alert')} in 24 h`)}
         ${listed?.last_fired ? property('Last matched', formatTime(listed.last_fired, serverNow())) : nothing}
         ${property('Alerts', html`<a href=${linkTo('now', '', { q: exactSearch('rule', rule.name) })}>Show open alerts</a>`)}
         ${rule.family === 'routing' && rule.file?.endsWith('.csv') ? nothing
     : property('Why no alert?', html`<a href=${linkTo('why-not', rule.name)}>Explain, now or in the past</a>`)}
         ${listed?.last_error ? property('Error', html`<span class="tone-crit">${listed.last_error}</span>`) : nothing}</dl></header>
-    ${warningNotice(warningsAbout(rule, ruleSet))}${inputList(rule)}
+    ${warningNotice(warningsAbout(rule, ruleSet))}${exceptionTable(exceptionsOf(rule, ruleSet.exceptions))}${inputList(rule)}
     <div class="columns wide-first">
       <section class="panel pad" aria-labelledby="definition-title"><h2 id="definition-title">Definition</h2>${rule.doc ? html`<p class="doc">${rule.doc}</p>` : nothing}
         ${rule.drl ? ruleText(rule.drl, rule.line) : html`<p class="muted">${loadingText(response, 'The rule text is not available here. See the file.')}</p>`}</section>

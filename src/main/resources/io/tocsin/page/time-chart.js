@@ -128,11 +128,11 @@ class TimeChart extends HTMLElement {
     ctx.save();
     ctx.font = font.replace('11px', `${11 * scale}px`);
     const labels = [];
-    for (const { limit, severity } of this.#data.limits ?? []) {
+    for (const { limit, severity, set_by: row } of this.#data.limits ?? []) {
       const y = plot.valToPos(limit, 'y', true);
       const ink = colour(severity === 'critical' ? '--crit' : '--warn');
       drawLine(ctx, ink, [5 * scale, 4 * scale], [bbox.left, y, right, y]);
-      labels.push({ text: `limit ${formatNumber(limit)}`, ink, x: bbox.left + 5 * scale, y: y - bbox.top > 16 * scale ? y - 4 * scale : y + 13 * scale });
+      labels.push({ text: `limit ${formatNumber(limit)}${row ? ` (${row})` : ''}`, ink, x: bbox.left + 5 * scale, y: y - bbox.top > 16 * scale ? y - 4 * scale : y + 13 * scale });
     }
     for (const { at, text } of this.#data.events ?? []) {
       const x = plot.valToPos(at / 1000, 'x', true);

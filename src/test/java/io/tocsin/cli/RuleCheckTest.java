@@ -98,7 +98,7 @@ class RuleCheckTest {
     @Test
     void errorsOfRulesAndScenariosAreReportedTogether() throws IOException {
         Path rule = folder.resolve("threshold/network.drl");
-        Files.writeString(rule, Files.readString(rule).replace("usagePercent > 80", "usagePercnt > 80"));
+        Files.writeString(rule, Files.readString(rule).replace("usagePercent > limit(80)", "usagePercnt > limit(80)"));
         Files.writeString(folder.resolve("threshold/limits.csv"), "metric\n");
         assertThat(check())
                 .containsExactlyInAnyOrder(

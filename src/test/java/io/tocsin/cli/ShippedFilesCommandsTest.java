@@ -36,22 +36,22 @@ class ShippedFilesCommandsTest {
 
         Path memory = rules.resolve("threshold/memory.drl");
         String shipped = Files.readString(memory);
-        Files.writeString(memory, shipped.replace("usagePercent > 85)", "usagePercent > 70)"));
+        Files.writeString(memory, shipped.replace("usagePercent > limit(85))", "usagePercent > limit(70))"));
         Files.delete(rules.resolve("threshold/cpu.drl"));
         Files.writeString(rules.resolve("threshold/own.csv"), "metric,node\n");
         var diff = cli.run("rules", "diff", "--rules", rules.toString());
         assertThat(diff.code()).isEqualTo(1);
         assertThat(diff.out())
-                .contains("threshold/memory.drl  differs", "usagePercent > 70)")
-                .containsPattern("(?m)^-.*usagePercent > 85\\)")
-                .containsPattern("(?m)^\\+.*usagePercent > 70\\)")
+                .contains("threshold/memory.drl  differs", "usagePercent > limit(70))")
+                .containsPattern("(?m)^-.*usagePercent > limit\\(85\\)")
+                .containsPattern("(?m)^\\+.*usagePercent > limit\\(70\\)")
                 .contains("threshold/cpu.drl  shipped, not in this folder", "threshold/own.csv  in this folder only")
                 .doesNotContain("network.drl");
 
         var again = cli.run("init", target.toString());
         assertThat(again.out()).contains("threshold/cpu.drl").doesNotContain("memory.drl");
         assertThat(again.err()).contains("kept 1 file that differs from the shipped one: rules/threshold/memory.drl");
-        assertThat(Files.readString(memory)).contains("usagePercent > 70)");
+        assertThat(Files.readString(memory)).contains("usagePercent > limit(70))");
     }
 
     @Test

@@ -154,7 +154,7 @@ class AlertLifecycleIT {
         assertThat(why.out())
                 .contains("memory is at 95 percent or more", "threshold/memory.drl:" + line)
                 .containsPattern("usage_percent +97")
-                .contains("usagePercent >= 95")
+                .contains("usagePercent >= limit(95)")
                 .contains("pagerduty", "slack", "log", "sent");
         PackagedJar.Result unknown = command("why", "ffffffffffff-1");
         assertThat(unknown.code()).isEqualTo(1);

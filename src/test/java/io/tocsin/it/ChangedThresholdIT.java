@@ -26,12 +26,8 @@ class ChangedThresholdIT {
             tocsin.stop();
 
             editedRules
-                    .edit("threshold/memory.drl", "usagePercent > 85)", "usagePercent > 92)")
-                    .edit("threshold/memory.drl", ".max(85)", ".max(92)")
-                    .edit(
-                            "threshold/memory.drl",
-                            "usagePercent > 80, usagePercent <= 85",
-                            "usagePercent > 90, usagePercent <= 92");
+                    .edit("threshold/memory.drl", "limit(85)", "limit(92)")
+                    .edit("threshold/memory.drl", "> limit() - 5", "> limit() - 2");
             tocsin.start();
             assertThat(hash(tocsin)).isNotEqualTo(before);
             JsonObject resolved = await().until(() -> alert(tocsin, "n1", "resolved"), found -> found != null);

@@ -87,7 +87,7 @@ class FalsePagesWeekTest {
                             "lost     " + pages.get(REAL).getString("id")
                                     + "  Thu 5 Mar 02:05 UTC  db1 (real): would not fire",
                             "Advice: hold 15m instead of 2m and 5m: 5 of 5 false pages gone, no other page lost, 1 comes 13m later.",
-                            "./tocsin replay --rules rules.new --against");
+                            "+cpu_usage,critical,db1,,,15m,");
             assertThat(cpu).hasContent(original);
 
             nights.patch(advice.out());
@@ -97,7 +97,7 @@ class FalsePagesWeekTest {
             // a guard can also be cut after the correction, from the rules of its night
             assertThat(Files.readString(nights.guard(pages.get(4)))).doesNotContain("known_failure");
             assertThat(nights.run("reload").code()).isZero();
-            undoingIsRefused(cpu, original, tuesday);
+            undoingIsRefused(nights.rules.resolve("site/exceptions.csv"), tuesday);
         }
     }
 
@@ -144,14 +144,14 @@ class FalsePagesWeekTest {
                 .toList();
     }
 
-    private void undoingIsRefused(Path cpu, String original, Path tuesday) throws Exception {
-        String tuned = Files.readString(cpu);
+    private void undoingIsRefused(Path exceptions, Path tuesday) throws Exception {
+        String tuned = Files.readString(exceptions);
         String night = "this edit would bring back a false page: \"cpu_usage on db1, Tue 3 Mar 2026 02:05 UTC\"";
-        Files.writeString(cpu, tuned.replace("\"15m\"", "\"30m\""));
+        Files.writeString(exceptions, tuned.replace("15m", "30m"));
         assertThat(nights.run("reload").out())
                 .contains("would lose a real page: \"cpu_usage on db1, Thu 5 Mar 2026 02:05 UTC\"");
 
-        Files.writeString(cpu, original);
+        Files.delete(exceptions);
         PackagedJar.Result undone = nights.run("reload");
         assertThat(undone.code()).isEqualTo(1);
         assertThat(undone.out()).contains("rules not reloaded", night, "Fri 6 Mar 2026");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinedApplicationIT {
     private static final String VERTX_4 = "4.5.14";
     private static final String MEMORY = "threshold/memory.drl";
-    private static final String LOWER_LIMIT = "usagePercent > 60";
+    private static final String LOWER_LIMIT = "usagePercent > limit(60)";
     private static final Duration PAUSE = TestDuration.of("tocsin.pause", Duration.ofSeconds(20));
 
     /** So many clusters that each member owns some. */
@@ -91,7 +91,7 @@ class JoinedApplicationIT {
             reportInAllClusters(survivor, "lasting", "unhealthy");
             awaitSameAlerts(shop, survivor, 2 * CLUSTERS);
 
-            rules.get(0).edit(MEMORY, "usagePercent > 85", LOWER_LIMIT);
+            rules.get(0).edit(MEMORY, "usagePercent > limit(85)", LOWER_LIMIT);
             awaitLowerLimit(members);
             members.get(0).kill();
             reportInAllClusters(survivor, "failover", "unhealthy");

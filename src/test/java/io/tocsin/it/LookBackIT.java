@@ -62,7 +62,7 @@ class LookBackIT {
             assertThat(tocsin.run("silence", "add", "node=n1", "--for", "1h", "-m", "new <b>memory</b>", "--by", "ann"))
                     .returns(0, PackagedJar.Result::code);
             live.add(report(tocsin, 91));
-            rules.edit("threshold/memory.drl", "usagePercent > 85", "usagePercent > 93");
+            rules.edit("threshold/memory.drl", "usagePercent > limit(85)", "usagePercent > limit(93)");
             assertThat(tocsin.run("reload", "--force")).returns(0, PackagedJar.Result::code);
             live.add(report(tocsin, 92));
             tocsin.stop();

@@ -125,7 +125,7 @@ class ReloadIT {
                         new JsonObject().put("acknowledged_by", "ann").put("ack_message", "on it"));
         String before = rules().getString("rule_hash");
 
-        editedRules.edit(MEMORY, "usagePercent > 85)", "usagePercent > 92)");
+        editedRules.edit(MEMORY, "usagePercent > limit(85))", "usagePercent > limit(92))");
         JsonObject taken = awaitReload("taken");
         assertThat(taken.getString("trigger")).isEqualTo("change");
         assertThat(taken.getString("previous_hash")).isEqualTo(before);
@@ -156,14 +156,14 @@ class ReloadIT {
         assertThat(tocsin.http()
                         .get("/api/v1/alerts/" + first.getString("id") + "/why")
                         .body())
-                .contains("usagePercent > 85)");
+                .contains("usagePercent > limit(85))");
     }
 
     @Test
     void invalidRulesAreRejectedWithAnAlertUntilTheyAreCorrected() throws Exception {
         tocsin.http().telemetry(SampleMessages.memory("n1", 89));
         JsonObject firing = alert("&node=n1", "firing");
-        editedRules.edit(MEMORY, "usagePercent > 85)", "usagePercnt > 92)");
+        editedRules.edit(MEMORY, "usagePercent > limit(85))", "usagePercnt > limit(92))");
         JsonObject refused = awaitReload("refused");
         JsonObject problem = refused.getJsonArray("problems").getJsonObject(0);
         assertThat(problem.getString("file")).endsWith(MEMORY);
@@ -181,7 +181,7 @@ class ReloadIT {
                 .isEqualTo("firing");
         assertThat(tocsin.http().get("/-/ready").status()).isEqualTo(200);
 
-        editedRules.edit(MEMORY, "usagePercnt > 92)", "usagePercent > 92)");
+        editedRules.edit(MEMORY, "usagePercnt > limit(92))", "usagePercent > limit(92))");
         awaitReload("taken");
         alert("&alert_type=rules_rejected", "resolved");
         alert("&node=n1", "resolved");
@@ -189,7 +189,7 @@ class ReloadIT {
 
     @Test
     void editedLimitAppliesAlthoughItsScenarioExpectsTheOldOne() {
-        editedRules.edit(MEMORY, "usagePercent >= 95", "usagePercent >= 98");
+        editedRules.edit(MEMORY, "usagePercent >= limit(95)", "usagePercent >= limit(98)");
         JsonObject taken = awaitReload("taken");
         assertThat(taken.getJsonArray("problems")).isEmpty();
         JsonObject warning = taken.getJsonArray("warnings").getJsonObject(0);
@@ -207,7 +207,7 @@ class ReloadIT {
 
     @Test
     void failedScenarioRejectsNewRulesUnlessForced() {
-        editedRules.edit(MEMORY, ".critical(", ".warning(");
+        editedRules.edit(MEMORY, ".critical(", ".info(");
         JsonObject refused = awaitReload("refused");
         assertThat(refused.getJsonArray("problems").getJsonObject(0).getString("file"))
                 .endsWith("memory.scenario.yaml");

@@ -161,9 +161,9 @@ class StartIT {
     @Test
     void ruleMistakesAreReportedWithFileAndLine() {
         editedRules
-                .edit("threshold/memory.drl", "usagePercent > 85)", "usagePercnt > 85)")
+                .edit("threshold/memory.drl", "usagePercent > limit(85))", "usagePercnt > limit(85))")
                 .edit("routing/log.drl", "then", "than");
-        int unknown = editedRules.line("threshold/memory.drl", "usagePercnt > 85)");
+        int unknown = editedRules.line("threshold/memory.drl", "usagePercnt > limit(85))");
         String reasons = assertStartFails(
                 new LocalAppliance(folder, editedRules.folder()),
                 "threshold/memory.drl:" + unknown,

@@ -39,6 +39,8 @@ class TuneTablesTest {
             "jobs;*;;max;10;;20s;warning;none: a test",
             "logins;*;;max;10;;;warning;none: a test");
 
+    private static final String EXCEPTIONS = "\ufeffalert;severity;node;limit;hold\r\nlogins_high;;other;20;";
+
     private static final String TOTAL = """
             package rules;
             import io.tocsin.model.*;
@@ -64,6 +66,7 @@ class TuneTablesTest {
         Files.delete(rules.resolve("routing/log.scenario.yaml"));
         Files.delete(rules.resolve("absence/node_silent.scenario.yaml"));
         Files.writeString(rules.resolve("limits.csv"), TABLE);
+        Files.writeString(rules.resolve("exceptions.csv"), EXCEPTIONS);
         Files.writeString(rules.resolve("sessions.drl"), TOTAL);
         nights = new RecordedNights(home, rules, Instant.parse("2026-03-02T02:00:00Z"));
     }
@@ -110,17 +113,19 @@ class TuneTablesTest {
                 nights.onRules("tune", "backlog_high", "-o", "json").out());
         assertThat(report.getInteger("unmarked")).isEqualTo(8);
         assertThat(report.getJsonArray("changes")).hasSizeGreaterThan(6);
-        Path table = nights.rules.resolve("limits.csv");
+        Path table = nights.rules.resolve("exceptions.csv");
         for (Object each : report.getJsonArray("changes")) {
             JsonObject change = (JsonObject) each;
             nights.patch(change.getJsonArray("diff").stream()
                     .map(line -> line + "\n")
                     .collect(Collectors.joining()));
             String[] lines = Files.readString(table).split("\r\n");
-            Files.writeString(table, TABLE);
-            assertThat(lines[1]).isEqualTo("backlog;batch-*;;max;5000;;30s;warning;none: a test");
-            double limit = Double.parseDouble(lines[2].split(";")[4]);
-            String hold = lines[2].split(";")[6];
+            Files.writeString(table, EXCEPTIONS);
+            assertThat(lines[2]).isIn("backlog_high;warning;batch-*;5000;", "backlog_high;warning;batch-*;;30s");
+            assertThat(lines[3]).startsWith("backlog_high;warning;;");
+            String[] cells = lines[3].split(";", -1);
+            double limit = cells[3].isEmpty() ? 100 : Double.parseDouble(cells[3]);
+            String hold = cells[4].isEmpty() ? "30s" : cells[4];
             long seconds = Duration.parse("PT" + hold).toSeconds();
             Map<Boolean, Set<String>> silent = spikes.stream()
                     .filter(one -> one.value <= limit || one.seconds < seconds)
@@ -217,7 +222,7 @@ class TuneTablesTest {
         nights.play(Duration.ofSeconds(40), second -> List.of(metric("disk1", "free", 2)));
         PackagedJar.Result tried = nights.onRules("tune", "free_low", "--hold", "5m");
         assertThat(tried.out())
-                .contains("1 other page may be lost", "+free;*;;min;10;;5m;warning")
+                .contains("1 other page may be lost", "+free_low;warning;disk1;;5m")
                 .doesNotContain("no other page lost");
         assertThat(nights.onRules("tune", "free_low", "--limit", "50").err())
                 .contains("no row of a limit table has a stricter limit than 50");
@@ -322,7 +327,7 @@ class TuneTablesTest {
         assertThat(refused.code()).as(refused.all()).isEqualTo(1);
         assertThat(refused.err()).contains("it rests on 5000 series", "replay --against");
         assertThat(nights.onRules("tune", "sessions", "--hold", "1m").out())
-                .contains("1 other page lost", "Finding.of(\"sessions\", $t).holdFor(\"1m\").warning");
+                .contains("1 other page lost", "+sessions;warning;;;1m");
     }
 
     @Test

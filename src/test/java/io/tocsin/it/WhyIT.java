@@ -114,7 +114,7 @@ class WhyIT {
         assertThat(silent.code()).as(silent.all()).isZero();
         assertThat(silent.out())
                 .contains("✗ does not hold  rule \"memory is above 85 percent\" for n3  threshold/memory.drl:")
-                .contains("usagePercent > 85: is 71.2, 13.8 short", "key    default/memory_usage/n3")
+                .contains("usagePercent > limit(85): is 71.2, 13.8 short", "key    default/memory_usage/n3")
                 .doesNotContain("\u001b");
     }
 

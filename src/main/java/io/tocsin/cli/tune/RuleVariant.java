@@ -1,30 +1,29 @@
 package io.tocsin.cli.tune;
 
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import io.tocsin.evaluate.rules.ExceptionAdvice;
+import io.tocsin.evaluate.rules.ExceptionAdvice.Column;
 
 /**
  * The rules in force with another hold or limit.
  *
- * @param kind {@code hold} or {@code limit}
- * @param value the new value as written
- * @param former the values that it replaces, such as {@code 2m and 5m}
+ * @param column which of both it changes
+ * @param amount the new value, in the unit of the column
+ * @param node the only node that it changes; null if there may be several
+ * @param change the rows of exceptions that do so
  */
-record RuleVariant(String kind, String value, String former, List<LineEdit> edits) {
-    /** {@code hold 5m instead of 30s}. */
-    String title() {
-        return kind + " " + value + " instead of " + former;
+record RuleVariant(Column column, double amount, String node, ExceptionAdvice.Change change) {
+    /** {@code hold} or {@code limit}. */
+    String kind() {
+        return column.title();
     }
 
-    /** The texts of all rule files after the edits. */
-    Map<String, String> applyTo(Map<String, String> texts) {
-        Map<String, String> edited = new TreeMap<>(texts);
-        for (LineEdit edit : edits) {
-            String[] lines = edited.get(edit.file()).split("\n", -1);
-            lines[edit.line() - 1] = edit.after();
-            edited.put(edit.file(), String.join("\n", lines));
-        }
-        return edited;
+    /** The new value as written. */
+    String value() {
+        return column.text(amount);
+    }
+
+    /** {@code hold 5m instead of 30s and 2m}. */
+    String title() {
+        return kind() + " " + value() + " instead of " + String.join(" and ", change.former());
     }
 }

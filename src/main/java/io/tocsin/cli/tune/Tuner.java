@@ -2,6 +2,9 @@ package io.tocsin.cli.tune;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.AlertTypeRules;
+import io.tocsin.evaluate.rules.ExceptionAdvice;
+import io.tocsin.evaluate.rules.ExceptionAdvice.Column;
+import io.tocsin.evaluate.rules.ExceptionFiles;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.Alert;
 import io.tocsin.model.DidYouMean;
@@ -36,6 +39,7 @@ public final class Tuner {
     private final Request request;
     private final Consumer<String> progress;
     private final AlertTypeRules rules;
+    private final ExceptionAdvice advice;
     private final TuningReport report;
     private final Map<Effects, RuleSet> variants = new LinkedHashMap<>();
     private ZoneId zone = ZoneOffset.UTC;
@@ -61,6 +65,7 @@ public final class Tuner {
         this.request = request;
         this.progress = progress;
         this.rules = new AlertTypeRules(present.texts(), request.alertType());
+        this.advice = rules.advice();
         this.report = new TuningReport(rules.dependents());
     }
 
@@ -76,22 +81,18 @@ public final class Tuner {
             report.note(
                     "the rules folder differs from the rules that the member has in force; this report is about the folder");
         }
-        try {
-            compile(toTry(alerts));
-            progress.accept("replaying " + Text.counted(Math.min(MAX_ALERTS, alerts.size()), "alert"));
-            for (int i = 0; i < alerts.size(); i++) {
-                try {
-                    if (i >= MAX_ALERTS) {
-                        throw new CannotReplay("only the newest " + MAX_ALERTS + " alerts are replayed");
-                    }
-                    add(alerts.get(i));
-                } catch (CannotReplay unusable) {
-                    report.notReplayed(alerts.get(i), unusable.getMessage());
-                    addUnreplayed(alerts.get(i));
+        prepare(toTry(alerts));
+        progress.accept("replaying " + Text.counted(Math.min(MAX_ALERTS, alerts.size()), "alert"));
+        for (int i = 0; i < alerts.size(); i++) {
+            try {
+                if (i >= MAX_ALERTS) {
+                    throw new CannotReplay("only the newest " + MAX_ALERTS + " alerts are replayed");
                 }
+                add(alerts.get(i));
+            } catch (CannotReplay unusable) {
+                report.notReplayed(alerts.get(i), unusable.getMessage());
+                addUnreplayed(alerts.get(i));
             }
-        } finally {
-            variants.values().forEach(RuleSet::close);
         }
         return JsonObject.of(
                         "alert_type",
@@ -101,10 +102,12 @@ public final class Tuner {
                         "zone",
                         Firing.named(zone).getId())
                 .mergeIn(report.json(
-                        List.copyOf(variants.keySet()), variant -> diff.of(variant.edits(), present.texts())))
+                        List.copyOf(variants.keySet()),
+                        variant -> diff.of(variant.change().tables(), present.texts())))
                 .put(
                         "rules_in_drl",
-                        new JsonArray(rules.inDrl().stream().map(RuleRef::place).toList()));
+                        new JsonArray(rules.inDrl().stream().map(RuleRef::place).toList()))
+                .put("limit_is_marked", advice.side() != null);
     }
 
     private void requireRulesAndAlerts(List<MarkedAlert> alerts) {
@@ -129,7 +132,11 @@ public final class Tuner {
                 .toList();
         List<Alert> targets =
                 noise.isEmpty() ? alerts.stream().map(MarkedAlert::alert).toList() : noise;
-        Variants possible = new Variants(present.texts(), rules, targets);
+        List<Alert> real = alerts.stream()
+                .filter(one -> !one.noise())
+                .map(MarkedAlert::alert)
+                .toList();
+        Variants possible = new Variants(advice, targets, real);
         if (request.hold() != null || request.limit() != null) {
             return List.of(requested(possible, request.hold(), request.limit()));
         }
@@ -141,18 +148,19 @@ public final class Tuner {
         if (variant == null) {
             throw new CannotReplay((hold != null
                             ? "no rule of these alerts has a fixed hold that is shorter than " + Text.duration(hold)
-                            : "no row of a limit table has a stricter limit than " + AlertTypeRules.number(limit)
-                                    + " for these alerts")
+                            : "no marked rule and no row of a limit table has a stricter limit than "
+                                    + Column.LIMIT.text(limit) + " for these alerts")
                     + "; ./tocsin replay --against tries any other change on the whole recording");
         }
         return variant;
     }
 
-    private void compile(List<RuleVariant> all) {
+    private void prepare(List<RuleVariant> all) {
         for (RuleVariant variant : all) {
-            progress.accept("compiling the rules with " + variant.title());
             try {
-                variants.put(new Effects(variant), RuleSet.of(variant.applyTo(present.texts())));
+                variants.put(
+                        new Effects(variant),
+                        present.withExceptions(variant.change().tables()));
             } catch (RuleProblems invalid) {
                 report.note(variant.title() + " was not tried, as it makes the rules invalid: "
                         + invalid.problems().get(0));
@@ -163,7 +171,7 @@ public final class Tuner {
     /** Without its readings, the stored alert may still show that a change would probably have lost it. */
     private void addUnreplayed(MarkedAlert marked) {
         if (!marked.noise()) {
-            LikelyLoss likely = new LikelyLoss(rules, marked.alert());
+            LikelyLoss likely = new LikelyLoss(advice, marked.alert());
             variants.keySet()
                     .forEach(effects -> likely.under(effects.variant()).ifPresent(why -> effects.mayLose(marked, why)));
         }
@@ -187,7 +195,8 @@ public final class Tuner {
         Map<String, String> then = RecordedAlerts.rulesAt(excerpt, alert.firedAt());
         boolean sameRules = then.isEmpty()
                 || rules.files().stream()
-                        .allMatch(file -> present.texts().get(file).equals(then.get(file)));
+                                .allMatch(file -> present.texts().get(file).equals(then.get(file)))
+                        && exceptionTables(then).equals(exceptionTables(present.texts()));
         if (sameRules
                 && (before == null
                         || Duration.between(before.at(), alert.firedAt()).abs().compareTo(TOLERANCE) > 0)) {
@@ -214,6 +223,12 @@ public final class Tuner {
         });
         additions.forEach(Runnable::run);
         report.replayed(marked, outcome.readings());
+    }
+
+    private static Map<String, String> exceptionTables(Map<String, String> texts) {
+        Map<String, String> tables = new LinkedHashMap<>(texts);
+        tables.entrySet().removeIf(file -> !ExceptionFiles.isTable(file.getKey(), file.getValue()));
+        return tables;
     }
 
     private static ReplayOutcome play(Excerpt excerpt, RuleSet under) {

@@ -1,22 +1,16 @@
 package io.tocsin.cli.tune;
 
-import io.tocsin.evaluate.rules.AlertTypeRules;
-import io.tocsin.evaluate.rules.AlertTypeRules.Hold;
-import io.tocsin.evaluate.rules.AlertTypeRules.Place;
-import io.tocsin.evaluate.rules.AlertTypeRules.RowLimit;
+import io.tocsin.evaluate.rules.ExceptionAdvice;
+import io.tocsin.evaluate.rules.ExceptionAdvice.Column;
 import io.tocsin.model.Alert;
+import io.tocsin.model.LimitType;
 import io.tocsin.model.Text;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -33,17 +27,28 @@ final class Variants {
     /** By which shares of the worst false value a limit lies beyond it. */
     private static final double[] MARGINS = {0.05, 0.25, 0.5};
 
-    private final Map<String, String> texts;
-    private final List<Hold> holds;
-    private final List<RowLimit> limits;
+    private final ExceptionAdvice advice;
     private final List<Alert> noise;
 
-    /** @param noise the alerts to get rid of; of a table, only the rows that apply to them are changed */
-    Variants(Map<String, String> texts, AlertTypeRules rules, List<Alert> noise) {
-        this.texts = texts;
-        this.holds = rules.holds(noise);
-        this.limits = rules.limits(noise);
+    /** The only node whose alerts are changed; null for all. */
+    private final String node;
+
+    /**
+     * Changes one node if all false pages are its own. If only other nodes have had real alerts, it changes them too, since those alerts
+     * would otherwise say nothing about the cost.
+     *
+     * @param noise the alerts to get rid of
+     * @param real the other alerts
+     */
+    Variants(ExceptionAdvice advice, List<Alert> noise, List<Alert> real) {
+        this.advice = advice;
         this.noise = noise;
+        String first = noise.get(0).node();
+        boolean oneNode = first != null
+                && first.matches("[^*?,|=\"]+")
+                && noise.stream().allMatch(alert -> first.equals(alert.node()))
+                && (real.isEmpty() || real.stream().anyMatch(alert -> first.equals(alert.node())));
+        this.node = oneNode ? first : null;
     }
 
     /** A few holds and then a few limits, each from the smallest change to the largest. */
@@ -57,35 +62,20 @@ final class Variants {
 
     /** With this hold in place of every shorter one; null if there is none. */
     RuleVariant hold(Duration hold) {
-        List<Hold> shorter = holds.stream()
-                .filter(one -> one.value().compareTo(hold) < 0)
-                .sorted(Comparator.comparing(Hold::value))
-                .toList();
-        return variant(
-                "hold",
-                Text.duration(hold),
-                shorter.stream().map(one -> Text.duration(one.value())),
-                shorter.stream().map(Hold::place).toList());
+        return variant(Column.HOLD, hold.toMillis());
     }
 
     /** With this limit in place of every stricter one; null if there is none. */
     RuleVariant limit(double limit) {
-        List<RowLimit> stricter = limits.stream()
-                .filter(one -> one.maximum() ? one.value() < limit : one.value() > limit)
-                .toList();
-        return variant(
-                "limit",
-                AlertTypeRules.number(limit),
-                stricter.stream().map(one -> AlertTypeRules.number(one.value())),
-                stricter.stream().map(RowLimit::place).toList());
+        return variant(Column.LIMIT, limit);
     }
 
     /** Round numbers just beyond the median of the false values, and further and further beyond the worst. */
     private DoubleStream limitsToTry() {
-        if (limits.isEmpty()) {
+        if (advice.side() == null) {
             return DoubleStream.empty();
         }
-        int sign = limits.get(0).maximum() ? 1 : -1;
+        int sign = advice.side() == LimitType.MAX ? 1 : -1;
         double[] bad = noise.stream()
                 .map(Alert::firedValue)
                 .filter(value -> value != null && Math.abs(value) < 1e300)
@@ -108,26 +98,8 @@ final class Variants {
                 .doubleValue();
     }
 
-    private RuleVariant variant(String kind, String value, Stream<String> former, List<Place> places) {
-        if (places.isEmpty()) {
-            return null;
-        }
-        Map<String, LineEdit> edits = new LinkedHashMap<>();
-        List<Place> ordered = new ArrayList<>(places);
-        // from the right within a line, so that the offsets of the others stay valid
-        ordered.sort(
-                Comparator.comparing(Place::file).thenComparing(Place::line).thenComparing(place -> -place.from()));
-        for (Place place : ordered) {
-            String before = texts.get(place.file()).split("\n", -1)[place.line() - 1];
-            edits.compute(
-                    place.file() + ":" + place.line(),
-                    (key, edit) -> new LineEdit(
-                            place.file(),
-                            place.line(),
-                            before,
-                            place.replace(edit == null ? before : edit.after(), value)));
-        }
-        return new RuleVariant(
-                kind, value, former.distinct().collect(Collectors.joining(" and ")), List.copyOf(edits.values()));
+    private RuleVariant variant(Column column, double value) {
+        ExceptionAdvice.Change change = advice.loosen(column, value, noise, node);
+        return change == null ? null : new RuleVariant(column, value, node, change);
     }
 }

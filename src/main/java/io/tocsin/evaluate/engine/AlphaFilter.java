@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LatencyMetric;
@@ -83,19 +84,25 @@ public final class AlphaFilter {
         this.types = on ? ((InternalRuleBase) rules).getRete().getObjectTypeNodes() : null;
     }
 
-    /** The readings of one session, which must be of this filter's rule base. */
-    public SessionReadings in(KieSession session) {
-        return new SessionReadings(session);
+    /**
+     * The readings of one session, which must be of this filter's rule base.
+     *
+     * @param limits gives the exceptions under which the engine will test a reading; null if no limit differs from the written one
+     */
+    public SessionReadings in(KieSession session, Function<ReadingFact, MarkedLimits.Lookup> limits) {
+        return new SessionReadings(session, limits);
     }
 
     /** Passes readings on to one session as far as they can change a match. Belongs to the session's thread. */
     public final class SessionReadings {
         private final KieSession session;
         private final ValueResolver resolver;
+        private final Function<ReadingFact, MarkedLimits.Lookup> limits;
         private DefaultFactHandle probe = new DefaultFactHandle();
         private int probed;
 
-        private SessionReadings(KieSession session) {
+        private SessionReadings(KieSession session, Function<ReadingFact, MarkedLimits.Lookup> limits) {
+            this.limits = limits;
             this.session = session;
             this.resolver = types == null ? null : (ValueResolver) session;
         }
@@ -125,6 +132,11 @@ public final class AlphaFilter {
             if (fact.tests.always) {
                 return true;
             }
+            MarkedLimits.Lookup exceptions = fact.tests.nodes.length == 0 ? null : limits.apply(fact);
+            return exceptions == null ? passesAny(fact) : MarkedLimits.under(exceptions, () -> passesAny(fact));
+        }
+
+        private boolean passesAny(ReadingFact fact) {
             if (++probed == PROBE_USES) {
                 probe = new DefaultFactHandle();
                 probed = 0;

@@ -1,6 +1,8 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.evaluate.rules.DrlRewriter;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Sha256;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +42,8 @@ public final class RuleCompiler {
 
     /** What {@link DrlRewriter} writes into rules. The files of a package share their imports. */
     private static final String IMPORTS = "package rules; import " + AggregateResults.class.getName() + "; import "
-            + AggregateArgument.class.getName() + ";";
+            + AggregateArgument.class.getName() + "; import " + MarkedLimits.class.getName() + "; import "
+            + Severity.class.getName() + ";";
 
     private RuleCompiler() {}
 

@@ -109,13 +109,15 @@ final class CompilerInput {
                     .filter(one -> one.text().file().equals(file.name()))
                     .toList();
             if (!own.isEmpty() || !defined.isEmpty()) {
-                texts.put(file.name(), text(file.text(), own, defined));
+                texts.put(file.name(), text(file, own, defined));
             }
         }
         return texts;
     }
 
-    private String text(DrlText text, List<RuleOutline> rules, List<RuleFunction> defined) {
+    private String text(RuleFile file, List<RuleOutline> rules, List<RuleFunction> defined) {
+        DrlText text = file.text();
+        LimitMarks marks = new LimitMarks(file, functions);
         List<DrlText.Section> others = new ArrayList<>(text.rules());
         others.removeAll(Set.copyOf(rules.stream().map(RuleOutline::section).toList()));
         StringBuilder kept = new StringBuilder(text.without(others));
@@ -127,6 +129,7 @@ final class CompilerInput {
         for (RuleOutline rule : rules) {
             edits.addAll(functions.inlining(text, rule.when(), rule.then()));
             ShownLimit.of(rule).forEach(limit -> edits.add(limit.correction()));
+            marks.compile(rule, edits);
         }
         Matcher named = ANY_PACKAGE.matcher(text.code());
         if (!named.lookingAt()) {

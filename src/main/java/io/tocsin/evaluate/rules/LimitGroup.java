@@ -1,5 +1,7 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.exceptions.AppliedExceptions;
+import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Metric;
@@ -87,7 +89,9 @@ public final class LimitGroup {
 
     /** Whether rows of this severity or a higher one may have raised an alert. */
     public boolean opened(Alert alert) {
-        return alert.alertType().equals(alertType()) && alert.severity().compareTo(first.severity()) >= 0;
+        return alert.alertType().equals(alertType())
+                && (alert.severity().compareTo(first.severity()) >= 0
+                        || AppliedExceptions.ruleSeverity(alert).compareTo(first.severity()) >= 0);
     }
 
     /** The finding for a reading or window beyond its limit. */
@@ -166,7 +170,13 @@ public final class LimitGroup {
         } else if (fact instanceof Reading reading && measures(reading)) {
             row = first(reading.node(), name -> WindowSpec.label(reading, name));
         }
-        return row == null || disabled.contains(row.rule().name()) ? null : row;
+        return row == null || disabled.contains(row.rule().name()) ? null : inForce(row, fact);
+    }
+
+    /** A row with the limit that an exception sets for a reading or window. */
+    private LimitRow inForce(LimitRow row, Object fact) {
+        double limit = MarkedLimits.inForce(row.limit(), alertType, row.severity(), fact);
+        return limit == row.limit() || row.direction().shown == null ? row : row.withLimit(limit);
     }
 
     private LimitRow first(String node, UnaryOperator<String> labels) {

@@ -7,6 +7,7 @@ import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.Window;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -66,6 +67,16 @@ record LimitRow(
         RuleRef named = new RuleRef(series + " " + bad + ", " + severity.wire(), rule.file(), rule.line());
         return new LimitRow(
                 named, metric, node, labels, window, direction, limit, clear, hold, severity, runbook, text);
+    }
+
+    /** The same with another limit; the value at which it clears moves by as much. */
+    LimitRow withLimit(double other) {
+        // in decimals, so that 0.3 less a distance of 0.1 is 0.2
+        double moved = BigDecimal.valueOf(other)
+                .add(BigDecimal.valueOf(clear))
+                .subtract(BigDecimal.valueOf(limit))
+                .doubleValue();
+        return new LimitRow(rule, metric, node, labels, window, direction, other, moved, hold, severity, runbook, text);
     }
 
     /** The windows that the engine keeps for it; it must have a window. */

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.FactPattern.Comparison;
 import io.tocsin.model.RuleInfo;
@@ -25,6 +26,9 @@ public final class RuleFiles {
     private final List<RuleProblem> reviewProblems = new ArrayList<>();
     private final Set<String> routeTables;
     private final RouteFiles routes;
+    private final List<RaisedAlert> raised = new ArrayList<>();
+    private final Map<String, String> exceptionTexts = new HashMap<>();
+    private final ExceptionFiles exceptions;
     private final ConflictCheck conflicts;
     private final RuleFunctions functions;
     private final CompilerInput input;
@@ -48,7 +52,9 @@ public final class RuleFiles {
         functions.all().forEach(this::add);
         Map<String, String> routeTexts = new HashMap<>();
         texts.forEach((name, text) -> {
-            if (RouteFiles.isTable(name, text)) {
+            if (ExceptionFiles.isTable(name, text)) {
+                exceptionTexts.put(name, text);
+            } else if (RouteFiles.isTable(name, text)) {
                 routeTexts.put(name, text);
             } else if (RuleFolder.isTable(name)) {
                 add(new LimitTable(name, RuleFolder.normal(text)));
@@ -62,6 +68,9 @@ public final class RuleFiles {
         routes = new RouteFiles(routeTexts);
         routes.problems().forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
         routes.rules().forEach(this::add);
+        limits().forEach(group -> group.rows().forEach(row -> raised.add(RaisedAlert.of(row))));
+        exceptions = new ExceptionFiles(exceptionTexts, raised);
+        exceptions.problems().forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
         conflicts = new ConflictCheck(enabled().toList(), tables);
         reviewProblems.addAll(conflicts.problems());
         input = new CompilerInput(files.values(), functions, errors);
@@ -114,7 +123,12 @@ public final class RuleFiles {
                 && !file.text().code().toString().isBlank()) {
             errors.addAll(HeaderCheck.problems(file));
         }
+        LimitMarks marks = new LimitMarks(file, functions);
+        errors.addAll(marks.problems());
         for (RuleOutline rule : file.rules()) {
+            if (!RuleAttributes.isDisabled(rule.info())) {
+                raised.addAll(RaisedAlert.of(rule, marks));
+            }
             outlines.add(rule);
             add(rule.info());
             errors.addAll(RuleLint.problems(rule));
@@ -262,6 +276,21 @@ public final class RuleFiles {
                 .filter(text -> text.rules().isEmpty())
                 .map(DrlText::file)
                 .collect(Collectors.toSet());
+    }
+
+    /** The rows of all tables of exceptions. */
+    public ExceptionTable exceptions() {
+        return exceptions.table();
+    }
+
+    /** The names of the files that are tables of exceptions. */
+    public Set<String> exceptionTables() {
+        return exceptionTexts.keySet();
+    }
+
+    /** What the enabled rules and the rows of limit tables raise. */
+    List<RaisedAlert> raised() {
+        return raised;
     }
 
     /** The rows of all tables of routes. */

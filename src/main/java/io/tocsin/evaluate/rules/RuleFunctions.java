@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,8 @@ final class RuleFunctions {
     private final Map<String, String> constants = new HashMap<>();
     private final Map<String, Set<String>> callees = new HashMap<>();
 
+    private final Set<String> filesWithMarks = new HashSet<>();
+
     RuleFunctions(Collection<DrlText> files) {
         files.forEach(file -> file.functions().forEach(section -> all.add(RuleFunction.of(file, section))));
         all.stream()
@@ -37,6 +40,12 @@ final class RuleFunctions {
             constants.put(name, one.constant());
             callees.put(name, called(one.text(), one.parameters(), one.section().end()));
         });
+        files.stream().filter(file -> LimitMarks.areIn(file, this)).forEach(file -> filesWithMarks.add(file.file()));
+    }
+
+    /** Whether {@code limit} is the {@linkplain LimitMarks mark of a limit} in a file, and so no function. */
+    boolean marksLimits(String file) {
+        return filesWithMarks.contains(file);
     }
 
     /** Every function as written, also those with errors. */
@@ -87,6 +96,7 @@ final class RuleFunctions {
                 .useTransparentBounds(true)
                 .results()
                 .filter(call -> byName.containsKey(call.group(1)) && !isMethod(text, call.start()))
+                .filter(call -> !(call.group(1).equals(LimitMarks.NAME) && marksLimits(text.file())))
                 .toList();
     }
 

@@ -152,6 +152,10 @@ public final class RuleSymbols {
     }
 
     private RuleProblem checkCall(String name, int at) {
+        if (name.equals(LimitMarks.NAME)
+                && rule.functions().marksLimits(rule.text().file())) {
+            return null;
+        }
         RuleFunction function = rule.functions().get(name);
         if (function != null && fields.contains(name)) {
             return unknown(

@@ -139,7 +139,9 @@ public record ConstraintCheck(
         }
         boolean upperLimit = operator.startsWith("<");
         String amount = ", " + Text.number(difference);
-        String limit = right instanceof Number number && !text.endsWith(ValueText.text(number))
+        String limit = right instanceof Number number
+                        && !text.endsWith(ValueText.text(number))
+                        && !text.endsWith("limit(" + ValueText.text(number) + ")")
                 ? Text.number(number.doubleValue())
                 : "";
         if (holds()) {

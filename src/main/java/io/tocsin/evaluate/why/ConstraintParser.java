@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.why;
 
+import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.model.Rules;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
@@ -234,6 +235,9 @@ final class ConstraintParser {
     }
 
     private static Class<?> modelType(String name) {
+        if (name.equals(MarkedLimits.class.getSimpleName())) {
+            return MarkedLimits.class;
+        }
         try {
             return Class.forName("io.tocsin.model." + name);
         } catch (ClassNotFoundException | NoClassDefFoundError other) {
@@ -342,6 +346,9 @@ final class ConstraintParser {
 
     /** Calls a method that rules may call: of a fact, a number, a string or a collection. */
     private static Object call(Object owner, String name, Object[] arguments) {
+        if (owner == MarkedLimits.class) {
+            return invoke(MarkedLimits.class, null, name, arguments);
+        }
         if (owner instanceof Collection) {
             return invoke(Collection.class, owner, name, arguments);
         }

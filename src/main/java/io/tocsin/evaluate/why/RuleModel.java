@@ -2,6 +2,7 @@ package io.tocsin.evaluate.why;
 
 import io.tocsin.evaluate.engine.AggregateModel;
 import io.tocsin.evaluate.rules.DrlRewriter;
+import io.tocsin.evaluate.rules.LimitMarks;
 import io.tocsin.evaluate.rules.RuleElement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,7 +97,7 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
      *
      * @param constraint as compiled
      * @param text as written, on one line
-     * @param tokens of the text
+     * @param tokens of the text, in which each marked limit is the call that finds its value
      * @param line its line in the file
      * @param order sorts the constraints of an element as they are written
      * @param selector whether it only {@linkplain SeriesSelector selects series}
@@ -109,13 +110,14 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
             int order,
             boolean selector) {
         private static Term of(Constraint constraint, RuleElement element) {
-            String text = written(constraint);
+            String withLimits = written(constraint);
+            String text = LimitMarks.asWritten(withLimits);
             int offset = element.offset(text);
             int order = offset < 0 ? Integer.MAX_VALUE : offset;
             return new Term(
                     constraint,
                     text,
-                    ConstraintParser.tokens(text),
+                    ConstraintParser.tokens(withLimits),
                     element.line(offset),
                     order,
                     SeriesSelector.is(text));

@@ -66,7 +66,8 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
 
     /**
      * The holds after a change of rules. A finding of a new rule takes over the hold of a rule that no longer finds the
-     * same severity for the key: a rule that has its limit in its name is renamed with the limit.
+     * same severity for the key: a rule that has its limit in its name is renamed with the limit. A finding that has
+     * only got another severity keeps the hold of its rule.
      */
     static List<Hold> inherited(List<Hold> before, List<Standing> standing) {
         List<Hold> orphans = before.stream()
@@ -76,8 +77,10 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
         List<Hold> holds = new ArrayList<>(before);
         for (Standing one : standing) {
             if (find(holds, one) == null) {
-                orphans.stream()
-                        .filter(hold -> hold.severity() == one.finding().severity())
+                before.stream()
+                        .filter(hold -> hold.rule().equals(one.rule().name())
+                                || orphans.contains(hold)
+                                        && hold.severity() == one.finding().severity())
                         .map(Hold::since)
                         .min(Comparator.naturalOrder())
                         .ifPresent(since -> holds.add(

@@ -256,6 +256,7 @@ public final class LaneQueries {
                     .put("line", rule.ref().line())
                     .put("state", error == null ? "active" : "quarantined")
                     .put("enabled", !RuleAttributes.isDisabled(rule))
+                    .put("raises", ExceptionJson.raisedBy(name, rules.exceptions()))
                     .put("fired", fired)
                     .put(
                             "last_fired",
@@ -270,6 +271,7 @@ public final class LaneQueries {
                 .put("rule_hash", rules.hash())
                 .put("files", files)
                 .put("rules", json)
+                .put("exceptions", ExceptionJson.rows(rules.exceptions()))
                 .put("warnings", warnings(rules));
     }
 

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.evaluate.exceptions.AppliedExceptions;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LatencyMetric;
@@ -118,7 +119,8 @@ final class SeriesChart {
 
     /** The limit of a finding as JSON. */
     static JsonObject limit(Standing standing) {
-        return new JsonObject()
+        String setBy = AppliedExceptions.limitSetBy(standing.finding());
+        return (setBy == null ? new JsonObject() : JsonObject.of("set_by", setBy))
                 .put("rule", standing.rule().name())
                 .put("limit", standing.finding().limit())
                 .put("limit_type", wire(standing.finding().limitType()))

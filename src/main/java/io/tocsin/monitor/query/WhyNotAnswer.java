@@ -92,12 +92,12 @@ final class WhyNotAnswer {
 
     private String phrase(MatchTrace attempt, List<WhyNotOutcome> outcomes) {
         if (!attempt.holds()) {
-            return phrases.attempt(attempt, outcomes.get(0));
+            return outcomes.get(0).withExceptions(phrases.attempt(attempt, outcomes.get(0)));
         }
         return !enabled
                 ? "it would hold if it were enabled"
                 : outcomes.stream()
-                        .map(outcome -> phrases.attempt(attempt, outcome))
+                        .map(outcome -> outcome.withExceptions(phrases.attempt(attempt, outcome)))
                         .distinct()
                         .collect(Collectors.joining("; "));
     }

@@ -3,6 +3,7 @@ package io.tocsin.monitor.query;
 import static io.tocsin.model.Rules.time;
 
 import io.tocsin.bus.AlertJson;
+import io.tocsin.evaluate.exceptions.AppliedExceptions;
 import io.tocsin.evaluate.why.MatchTrace;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
@@ -49,7 +50,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
 
     private static WhyNotOutcome of(WhyNotRequest request, MatchTrace attempt) {
         if (attempt.conclusion() instanceof Finding finding) {
-            return of(request, finding, attempt.holds());
+            return underExceptions(request, finding, attempt);
         }
         if (attempt.conclusion() instanceof Escalation escalation) {
             Life life = find(request, escalation.alertId());
@@ -82,6 +83,28 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
             return about(find(request, flapping.alertId()), conclusion);
         }
         return about(attempt.holds() ? null : findByAlertType(request), null);
+    }
+
+    private static WhyNotOutcome underExceptions(WhyNotRequest request, Finding drawn, MatchTrace attempt) {
+        AppliedExceptions rows =
+                request.exceptions().find(drawn, attempt.about() == null ? List.of() : List.of(attempt.about()), false);
+        Double written =
+                request.exceptions().table().writtenLimit(request.rule().ref().name());
+        WhyNotOutcome outcome = of(request, rows.change(drawn, written, null), attempt.holds());
+        String changes = rows.describe(drawn, written);
+        if (!changes.isEmpty()) {
+            outcome.conclusion.put(AppliedExceptions.DESCRIPTION, changes);
+        }
+        return rows.off() && attempt.holds()
+                ? new WhyNotOutcome(
+                        outcome.key, outcome.conclusion, null, List.of(suppressed("muted", "it is " + changes)))
+                : outcome;
+    }
+
+    /** Adds to a sentence about the finding what exceptions change, unless it says so already. */
+    String withExceptions(String sentence) {
+        String changes = conclusion == null ? null : conclusion.getString(AppliedExceptions.DESCRIPTION);
+        return changes == null || sentence.contains(changes) ? sentence : sentence + "; " + changes;
     }
 
     private static WhyNotOutcome about(Life life, JsonObject conclusion) {

@@ -1,5 +1,6 @@
 package io.tocsin.monitor.query;
 
+import io.tocsin.evaluate.ExceptionLookup;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.WhyNot;
@@ -34,6 +35,7 @@ import java.util.Set;
  * @param fault why the rule is quarantined; null if it is not
  * @param recipients the receivers behind the names that rules use
  * @param ttl how long a reading without a time to live of its own is fresh
+ * @param exceptions finds the rows of exceptions for the facts
  */
 record WhyNotRequest(
         RuleInfo rule,
@@ -48,12 +50,15 @@ record WhyNotRequest(
         Set<AlertKey> muted,
         String fault,
         Recipients recipients,
-        Duration ttl) {
+        Duration ttl,
+        ExceptionLookup exceptions) {
     static final int MAX_FACTS = 200_000;
 
     static WhyNotRequest of(RuleInfo rule, WhyNot whyNot, String node, ClusterMonitor monitor, RuleSet rules) {
         String name = rule.ref().name();
         boolean quarantined = monitor.session().quarantined().contains(name);
+        List<Object> facts = monitor.session().lookup().facts(whyNot.factTypes(), MAX_FACTS);
+        List<String> nodes = monitor.session().nodesWithReadings();
         return new WhyNotRequest(
                 rule,
                 rules.drl(name),
@@ -61,13 +66,14 @@ record WhyNotRequest(
                 monitor.cluster(),
                 node,
                 monitor.now(),
-                monitor.session().lookup().facts(whyNot.factTypes(), MAX_FACTS),
-                monitor.session().nodesWithReadings(),
+                facts,
+                nodes,
                 monitor.registry().byKey(),
                 monitor.registry().mutedKeys(),
                 quarantined ? monitor.counters().faults().getOrDefault(name, "it failed") : null,
                 monitor.recipients(),
-                monitor.settings().session().defaultTtl());
+                monitor.settings().session().defaultTtl(),
+                monitor.session().exceptions().snapshot(facts, nodes));
     }
 
     /** The facts by their names. The engine has them in a random order, which would choose among those that are equally near. */

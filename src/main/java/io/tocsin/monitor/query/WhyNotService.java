@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleFinder;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.exceptions.MarkedLimits;
+import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
@@ -88,7 +90,9 @@ public final class WhyNotService {
     }
 
     private static JsonObject answer(WhyNotRequest request, WhyNot whyNot) {
-        return new WhyNotAnswer(request, whyNot.explain(request.sortedFacts(), request.node())).json();
+        Explanation explanation =
+                MarkedLimits.under(request.exceptions(), () -> whyNot.explain(request.sortedFacts(), request.node()));
+        return new WhyNotAnswer(request, explanation).json();
     }
 
     private static Future<Object> notAnswered(Throwable fault) {

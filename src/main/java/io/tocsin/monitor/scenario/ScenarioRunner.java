@@ -33,8 +33,8 @@ public final class ScenarioRunner {
     private final CaseThreads threads;
     private final Set<String> receivers = new TreeSet<>(SHIPPED_RECEIVERS);
 
-    /** The shipped scenarios expect the shipped routing, which rows replace, so they run without tables of routes. */
-    private final List<String> withoutRouteTables;
+    /** The shipped scenarios expect the shipped routing and limits, so they run without tables of routes and exceptions. */
+    private final List<String> withoutSiteTables;
 
     /** Runs cases against these rules. A case fails if a rule does not return within ten seconds. */
     public ScenarioRunner(RuleSet rules) {
@@ -45,7 +45,10 @@ public final class ScenarioRunner {
         this.rules = rules;
         this.threads = threads;
         this.index = new RuleIndex(rules);
-        this.withoutRouteTables = rules.routes().rows().isEmpty() ? List.of() : ScenarioFile.shipped();
+        this.withoutSiteTables =
+                rules.routes().rows().isEmpty() && rules.exceptions().rows().isEmpty()
+                        ? List.of()
+                        : ScenarioFile.shipped();
         receivers.addAll(rules.routedReceivers());
     }
 
@@ -149,8 +152,8 @@ public final class ScenarioRunner {
 
     private RuleSet rulesFor(String scenario) {
         String path = new File(scenario).getAbsolutePath().replace('\\', '/');
-        return withoutRouteTables.stream().anyMatch(name -> path.endsWith("/" + name))
-                ? rules.withoutRouteTables()
+        return withoutSiteTables.stream().anyMatch(name -> path.endsWith("/" + name))
+                ? rules.withoutRouteTables().withoutExceptions()
                 : rules;
     }
 

@@ -32,7 +32,8 @@ class ReplaySpeedTest {
         Path other = folder.resolve("rules");
         copy(FIGURES ? "" : "threshold/memory", other);
         Path memory = other.resolve("threshold/memory.drl");
-        Files.writeString(memory, Files.readString(memory).replace("usagePercent > 85", "usagePercent > 90"));
+        Files.writeString(
+                memory, Files.readString(memory).replace("usagePercent > limit(85)", "usagePercent > limit(90)"));
 
         JsonObject one = replay(recordings, RULES, null);
         JsonObject both = replay(recordings, other, RULES);

@@ -3,11 +3,14 @@ package io.tocsin.cli.tune;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.rules.AlertTypeRules;
-import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.model.RuleRef;
+import io.tocsin.monitor.MonitorFixture;
+import io.tocsin.monitor.SampleTelemetry;
+import io.tocsin.monitor.SharedRulesFixture;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,41 +19,47 @@ class VariantsTest {
     private static final Map<String, String> DEFAULT_RULES =
             RuleFolder.read(Path.of("rules"), false).texts();
 
-    private static RuleVariant hold(String type, Duration hold) {
-        return new Variants(DEFAULT_RULES, new AlertTypeRules(DEFAULT_RULES, type), List.of()).hold(hold);
+    private static final String TABLE = "site/exceptions.csv";
+
+    /** The variants for a false page about the memory of db1, with a table of exceptions unless that is null. */
+    private static Variants variants(String table) throws Exception {
+        Map<String, String> texts = new HashMap<>(Map.of("memory.drl", DEFAULT_RULES.get("threshold/memory.drl")));
+        texts.compute(TABLE, (name, none) -> table);
+        try (MonitorFixture fixture = new MonitorFixture(SharedRulesFixture.shipped())) {
+            fixture.put(0, SampleTelemetry.memory("db1", 0, 90));
+            return new Variants(new AlertTypeRules(texts, "memory_usage").advice(), fixture.alerts(), List.of());
+        }
     }
 
     @Test
-    void ruleThatOnlyKeepsAnOpenAlertGetsNoHold() {
-        assertThat(hold("memory_usage", Duration.ofMinutes(5)).edits())
-                .isNotEmpty()
-                .allMatch(edit -> edit.before().contains("holdFor"));
+    void holdOfARuleThatOnlyKeepsAnOpenAlertDoesNotCount() throws Exception {
+        assertThat(variants(null).hold(Duration.ofMinutes(5)).title()).isEqualTo("hold 5m instead of 30s");
     }
 
     @Test
-    void holdIsFoundOrAddedWhereverAFindingIsWritten() {
-        Map<String, String> texts = Map.of("a.drl", """
-                package rules;
-                import io.tocsin.model.*;
-                function String usual() { return "1m"; }
-                rule "three findings"
-                when
-                    $m : Metric(value > 1)
-                then
-                    // .holdFor("9m")
-                    insertLogical(Finding.of("a", $m).warning("(")); insertLogical(Finding.of("a", $m).critical("x").holdFor( usual() ));
-                    insertLogical(Finding.of("b", $m).warning("x").holdFor("1m"));
-                end
-                """);
-        assertThat(new RuleFiles(texts).errors()).isEmpty();
-        RuleVariant variant =
-                new Variants(texts, new AlertTypeRules(texts, "a"), List.of()).hold(Duration.ofMinutes(5));
-        assertThat(variant.title()).isEqualTo("hold 5m instead of 0s and 1m");
-        assertThat(variant.edits())
-                .singleElement()
-                .extracting(LineEdit::after)
-                .isEqualTo(
-                        "    insertLogical(Finding.of(\"a\", $m).holdFor(\"5m\").warning(\"(\")); insertLogical(Finding.of(\"a\", $m).critical(\"x\").holdFor( \"5m\" ));");
+    void markedLimitGetsARowInANewTable() throws Exception {
+        assertThat(variants(null).limit(92).change().tables())
+                .isEqualTo(Map.of(
+                        TABLE, "alert,severity,node,labels,limit,hold,becomes\nmemory_usage,warning,db1,,92,,\n"));
+    }
+
+    @Test
+    void rowThatSetsTheValueIsChanged() throws Exception {
+        RuleVariant variant = variants("limit;alert;severity;node;comment\n88;memory_usage;warning;db1;\"a;b\"")
+                .limit(92);
+        assertThat(variant.title()).isEqualTo("limit 92 instead of 88");
+        assertThat(variant.change().tables().get(TABLE))
+                .isEqualTo("limit;alert;severity;node;comment\n92;memory_usage;warning;db1;\"a;b\"\n");
+    }
+
+    @Test
+    void rowGoesAboveAMoreGeneralOneWithTheColumnsThatItNeeds() throws Exception {
+        assertThat(variants("severity,hold\ncritical,1h\n,1m\n")
+                        .hold(Duration.ofMinutes(5))
+                        .change()
+                        .tables()
+                        .get(TABLE))
+                .isEqualTo("alert,node,severity,hold\n,,critical,1h\nmemory_usage,db1,warning,5m\n,,,1m\n");
     }
 
     @Test

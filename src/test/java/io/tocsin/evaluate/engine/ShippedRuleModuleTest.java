@@ -45,7 +45,7 @@ class ShippedRuleModuleTest {
 
     @Test
     void changedRulesAreNotShipped() {
-        texts.computeIfPresent("threshold/memory.drl", (name, text) -> text.replace("> 85", "> 86"));
+        texts.computeIfPresent("threshold/memory.drl", (name, text) -> text.replace("(85", "(86"));
         assertThat(ShippedRuleModule.contains(new RuleFiles(texts).compilable()))
                 .isFalse();
     }

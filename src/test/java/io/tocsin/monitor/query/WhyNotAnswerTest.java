@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.evaluate.ExceptionLookup;
 import io.tocsin.evaluate.RandomFacts;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.model.AlertBuilder;
@@ -174,7 +176,7 @@ class WhyNotAnswerTest {
     @Test
     void failingConstraintIsExplainedWithItsFigures() {
         JsonObject answer = ask("memory is above 85 percent", "n1", healthy(), List.of("n1"));
-        assertThat(answer.getString("says")).isEqualTo("usagePercent > 85: is 71.2, 13.8 short");
+        assertThat(answer.getString("says")).isEqualTo("usagePercent > limit(85): is 71.2, 13.8 short");
         JsonObject attempt = answer.getJsonArray("attempts").getJsonObject(0);
         assertThat(attempt.getString("key")).isEqualTo("main/memory_usage/n1");
         assertThat(attempt.getJsonObject("would_say").getString("message")).isEqualTo("memory at 71.2 %");
@@ -209,7 +211,8 @@ class WhyNotAnswerTest {
                         + " nodes is [n1, n2, n3], quorum is 2,"
                         + " $silent is empty, $unhealthy is empty, $failed is empty, $reports is empty");
         assertThat(summary("health check fails")).startsWith("result == CheckResult.FAIL: is pass");
-        assertThat(summary("memory alert stays until 80 percent")).isEqualTo("usagePercent > 80: is 71.2, 8.8 short");
+        assertThat(summary("memory alert stays until 80 percent"))
+                .isEqualTo("usagePercent > limit() - 5: is 71.2, 8.8 short of 80");
     }
 
     @Test
@@ -217,7 +220,7 @@ class WhyNotAnswerTest {
         ResourceUsage old = new ResourceUsage(head("n1").fresh(false), ResourceType.MEMORY, 71, null, null);
         assertThat(ask("memory is above 85 percent", "n1", List.of(old), List.of("n1"))
                         .getString("says"))
-                .isEqualTo("usagePercent > 85: is 71, 14 short (the reading expired at 2026-03-01T12:01:00Z)");
+                .isEqualTo("usagePercent > limit(85): is 71, 14 short (the reading expired at 2026-03-01T12:01:00Z)");
     }
 
     @Test
@@ -390,7 +393,8 @@ class WhyNotAnswerTest {
                 Set.of(),
                 fault,
                 new Recipients(Set.of("log")),
-                Duration.ofSeconds(60));
+                Duration.ofSeconds(60),
+                new ExceptionLookup(ExceptionTable.EMPTY, "default", any -> List.of(), any -> null));
     }
 
     private static Head head(String node) {

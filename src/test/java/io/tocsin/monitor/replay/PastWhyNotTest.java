@@ -351,7 +351,7 @@ class PastWhyNotTest {
         JsonObject answer = ask(question, new RecordingSettings(false, released, 64, 2048), rules, 1000)
                 .getJsonObject("answer");
 
-        assertThat(answer.getString("says")).contains("usagePercent >= 95: is 89.5, 5.5 short");
+        assertThat(answer.getString("says")).contains("usagePercent >= limit(95): is 89.5, 5.5 short");
         assertThat(answer.getJsonArray("notes").getString(0))
                 .contains("an earlier version wrote this recording", "these are the rules in force now");
     }

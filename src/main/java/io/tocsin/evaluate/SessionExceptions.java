@@ -1,0 +1,179 @@
+package io.tocsin.evaluate;
+
+import io.tocsin.evaluate.engine.ReadingFact;
+import io.tocsin.evaluate.exceptions.AppliedExceptions;
+import io.tocsin.evaluate.exceptions.ExceptionTable;
+import io.tocsin.evaluate.exceptions.MarkedLimits;
+import io.tocsin.model.Alert;
+import io.tocsin.model.Because;
+import io.tocsin.model.Finding;
+import io.tocsin.model.Reading;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Standing;
+import io.tocsin.model.Trend;
+import io.tocsin.model.Window;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Applies the tables of exceptions in one session: limits while its rules are evaluated, and holds and severities to their findings.
+ *
+ * <p>Each series remembers its rows, so the size of the table adds nothing to the cost of a reading. It forgets them only when its
+ * reading goes to the engine again, which guarantees that the engine and the filter before it have used the same limit.
+ */
+public final class SessionExceptions implements MarkedLimits.Lookup {
+    private final String cluster;
+    private final SeriesMap series;
+    private final NodeLabelTable labels;
+
+    /** Most series have the same rows as many others. Sharing them saves memory, and keeps them in the processor's cache. */
+    private final Map<KnownRows, KnownRows> shared = new HashMap<>();
+
+    private ExceptionLookup lookup;
+
+    /** The series that the filter has asked for last, which spares it the search by key. */
+    private Series filtered;
+
+    /** The rows of a series for one type and severity, as a link of the list for all that rules have asked for. */
+    record KnownRows(String alertType, Severity severity, AppliedExceptions rows, KnownRows next) {}
+
+    SessionExceptions(String cluster, SeriesMap series, NodeLabelTable labels) {
+        this.cluster = cluster;
+        this.series = series;
+        this.labels = labels;
+        use(ExceptionTable.EMPTY);
+    }
+
+    /** Goes on with another table. All facts have to go into a new session afterwards. */
+    void use(ExceptionTable table) {
+        lookup = new ExceptionLookup(table, cluster, labels::forExceptions, this::reading);
+        shared.clear();
+        series.all().forEach(one -> one.exceptions = null);
+    }
+
+    private Reading reading(String key) {
+        Series one = series.get(key);
+        return one == null ? null : one.reading;
+    }
+
+    /** The rows in force. */
+    public ExceptionTable table() {
+        return lookup.table();
+    }
+
+    /** The limits under which the filter tests a reading; null if they are all as written. */
+    MarkedLimits.Lookup limitsOf(ReadingFact fact) {
+        if (!table().setsLimits()) {
+            return null;
+        }
+        filtered = (Series) fact;
+        return this;
+    }
+
+    @Override
+    public AppliedExceptions find(String alertType, Severity severity, Object about) {
+        Series one = filtered;
+        if (one == null || one.reading != about) {
+            if (!table().selects(alertType, severity)) {
+                return AppliedExceptions.NONE;
+            }
+            one = seriesOf(about);
+        }
+        return one == null ? lookup.find(alertType, severity, about) : rowsOf(one, alertType, severity);
+    }
+
+    private Series seriesOf(Object fact) {
+        boolean ofOneSeries = fact instanceof Reading || fact instanceof Window || fact instanceof Trend;
+        String key = ofOneSeries ? Because.series(fact) : null;
+        return key == null ? null : series.get(key);
+    }
+
+    private AppliedExceptions rowsOf(Series one, String alertType, Severity severity) {
+        for (KnownRows known = one.exceptions; known != null; known = known.next) {
+            if (known.severity == severity && known.alertType.equals(alertType)) {
+                return known.rows;
+            }
+        }
+        if (shared.size() > series.size()) {
+            shared.clear();
+        }
+        AppliedExceptions rows = lookup.find(alertType, severity, one.reading);
+        one.exceptions = shared.computeIfAbsent(new KnownRows(alertType, severity, rows, one.exceptions), same -> same);
+        return rows;
+    }
+
+    /**
+     * The findings of one alert as the rows change them, without those that are off.
+     *
+     * @param builtIn whether Tocsin has drawn them without a rule
+     * @param reached the severity with which the alert has fired; null if it has not
+     */
+    public List<Standing> apply(List<Standing> findings, boolean builtIn, Severity reached) {
+        if (findings.isEmpty() || table().rows().isEmpty()) {
+            return findings;
+        }
+        List<Standing> changed = new ArrayList<>(findings.size());
+        for (Standing one : findings) {
+            AppliedExceptions rows = rowsOf(one, builtIn);
+            if (!rows.off()) {
+                Finding finding = rows.change(
+                        one.finding(), table().writtenLimit(one.rule().name()), reached);
+                changed.add(new Standing(finding, one.rule(), one.facts(), one.omitted(), one.counted()));
+            }
+        }
+        return changed;
+    }
+
+    private AppliedExceptions rowsOf(Standing one, boolean builtIn) {
+        Finding finding = one.finding();
+        // the usual finding is just about its reading, whose series knows the rows
+        return one.facts().size() == 1
+                        && one.facts().get(0) instanceof Reading reading
+                        && finding.node() != null
+                        && finding.labels().equals(reading.labels())
+                        && finding.subject().equals(reading.subject())
+                ? find(finding.alertType(), finding.severity(), reading)
+                : lookup.find(finding, one.facts(), builtIn);
+    }
+
+    /** Whether a row switches off a stored reason of an alert, whose rule may find nothing at present for lack of readings. */
+    public boolean isOff(Alert alert, Because reason, boolean builtIn) {
+        Severity own =
+                reason.severity() == alert.severity() ? AppliedExceptions.ruleSeverity(alert) : reason.severity();
+        if (!table().selects(alert.alertType(), own)) {
+            return false;
+        }
+        Finding stored = new Finding(
+                alert.alertType(),
+                alert.subject(),
+                alert.node(),
+                own,
+                reason.message(),
+                null,
+                null,
+                null,
+                Map.of(),
+                alert.ownLabels(),
+                reason.holdFor(),
+                reason.quietFor(),
+                null);
+        return lookup.find(stored, reason.facts(), builtIn).off();
+    }
+
+    /** A copy of all that decides on the exceptions for some facts and nodes, which any thread may use. */
+    public ExceptionLookup snapshot(List<Object> facts, List<String> nodes) {
+        Map<String, List<Map<String, String>>> ofNodes = new HashMap<>();
+        Map<String, Reading> ofTrends = new HashMap<>();
+        if (!table().rows().isEmpty()) {
+            nodes.forEach(node -> ofNodes.put(node, labels.forExceptions(node)));
+            for (Object fact : facts) {
+                if (fact instanceof Trend trend) {
+                    ofTrends.put(trend.key(), reading(trend.key()));
+                }
+            }
+        }
+        return new ExceptionLookup(table(), cluster, node -> ofNodes.getOrDefault(node, List.of()), ofTrends::get);
+    }
+}

@@ -1,0 +1,57 @@
+package io.tocsin.evaluate.exceptions;
+
+import io.tocsin.model.Severity;
+import java.util.function.Supplier;
+
+/**
+ * Gives compiled rules the limit in force: {@code limit(85)} and {@code limit()} are compiled to calls of this class.
+ *
+ * <p>All sessions share the compiled rules, so whoever evaluates them sets the exceptions for its thread meanwhile. If the limits
+ * were facts instead, each comparison would be a join, and every healthy reading would have to go through the engine.
+ */
+public final class MarkedLimits {
+    private static final ThreadLocal<Lookup[]> CURRENT = ThreadLocal.withInitial(() -> new Lookup[1]);
+
+    private MarkedLimits() {}
+
+    /** Finds the exceptions for what a rule is looking at. */
+    @FunctionalInterface
+    public interface Lookup {
+        /**
+         * The rows that apply; never null.
+         *
+         * @param about the fact, or the name of the node, that the finding would be about; null for the cluster
+         */
+        AppliedExceptions find(String alertType, Severity severity, Object about);
+    }
+
+    /** Evaluates rules on this thread under some exceptions. */
+    public static <T> T under(Lookup exceptions, Supplier<T> evaluation) {
+        Lookup[] current = CURRENT.get();
+        Lookup before = current[0];
+        current[0] = exceptions;
+        try {
+            return evaluation.get();
+        } finally {
+            current[0] = before;
+        }
+    }
+
+    /**
+     * Stands for {@code limit()}. Outside of {@link #under}, it is the written limit.
+     *
+     * @param about as for {@link Lookup#find}
+     */
+    public static double inForce(double written, String alertType, Severity severity, Object about) {
+        Lookup exceptions = CURRENT.get()[0];
+        ExceptionRow row = exceptions == null
+                ? null
+                : exceptions.find(alertType, severity, about).limit();
+        return row == null ? written : row.limit();
+    }
+
+    /** The same for {@code limit(85)}. Its own name lets explanations show a compiled constraint as it was written. */
+    public static double marked(double written, String alertType, Severity severity, Object about) {
+        return inForce(written, alertType, severity, about);
+    }
+}

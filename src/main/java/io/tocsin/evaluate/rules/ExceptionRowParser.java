@@ -1,0 +1,137 @@
+package io.tocsin.evaluate.rules;
+
+import io.tocsin.evaluate.exceptions.ExceptionRow;
+import io.tocsin.evaluate.routes.RowCondition;
+import io.tocsin.model.DidYouMean;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Text;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Reads the columns of one line of a table of exceptions, and reports each that is wrong. */
+final class ExceptionRowParser {
+    private static final int LONGEST_CELL = 4000;
+    private static final String OFF = "off";
+    private static final List<String> SEVERITIES = List.of("info", "warning", "critical");
+    private static final List<String> OUTCOMES = List.of("info", "warning", "critical", OFF);
+
+    private final TableLine line;
+    private final List<String> columns;
+    private final Consumer<RuleProblem> problems;
+    private boolean failed;
+
+    /** @param columns the names in the header */
+    ExceptionRowParser(TableLine line, List<String> columns, Consumer<RuleProblem> problems) {
+        this.line = line;
+        this.columns = columns;
+        this.problems = problems;
+    }
+
+    /** The row; empty if it has an error. */
+    Optional<ExceptionRow> row() {
+        ExceptionSelector selector = new ExceptionSelector(
+                read("alert", ExceptionSelector.ANY, ExceptionRowParser::pattern),
+                read("severity", null, cell -> cell.equals("*") ? null : severity(cell, SEVERITIES)),
+                read("node", ExceptionSelector.ANY, ExceptionRowParser::pattern),
+                read("labels", LimitLabels.ANY, ExceptionRowParser::labels));
+        boolean off = cell("becomes").equalsIgnoreCase(OFF);
+        ExceptionRow row = new ExceptionRow(
+                line.file(),
+                line.number(),
+                line.text(),
+                selector,
+                read("limit", null, this::number),
+                read("hold", null, cell -> cell.equals("0") ? Duration.ZERO : Text.duration(cell)),
+                off ? null : read("becomes", null, cell -> severity(cell, OUTCOMES)),
+                off);
+        if (!failed) {
+            check(row, selector);
+        }
+        return failed ? Optional.empty() : Optional.of(row);
+    }
+
+    private void check(ExceptionRow row, ExceptionSelector selector) {
+        boolean everywhere = selector.node().equals(ExceptionSelector.ANY)
+                && selector.labels().matchers().stream().allMatch(RowCondition::isAlwaysTrue);
+        if (row.off() && everywhere && selector.alert().equals(ExceptionSelector.ANY)) {
+            fail(
+                    "becomes",
+                    "the row would switch off every type of alert on every node; name an alert, a node or labels");
+        } else if (row.limit() != null && !selector.namesType()) {
+            fail("limit", "a limit belongs to one type of alert; name it in the column alert, without a wildcard");
+        } else if (selector.alert().text().equals("recovery_off")) {
+            fail("alert", "recovery_off cannot be changed, as this alert is what keeps recovery actions from its node");
+        } else if (row.limit() == null && row.hold() == null && !row.setsSeverity()) {
+            problems.accept(line.problem(0, "the row changes nothing", "fill in limit, hold or becomes")
+                    .asWarning());
+        }
+    }
+
+    private static NodePattern pattern(String cell) {
+        if (cell.matches("(?>.*?[,|=\"]).*|(?>.*?[-_]\\.\\*).*|\\.\\*.*")) {
+            throw new IllegalArgumentException(
+                    Text.quoted(cell, 60)
+                            + " is not one name; write a row for each, or * for any characters; matchers belong in the column labels");
+        }
+        return cell.matches("\\*++\\??+\\**+|\\?\\*++") ? ExceptionSelector.ANY : new NodePattern(cell);
+    }
+
+    private static LimitLabels labels(String cell) {
+        LimitLabels labels = LimitLabels.of(cell);
+        if (labels.matchers().stream()
+                .anyMatch(one -> List.of("alertname", "severity").contains(one.name()))) {
+            throw new IllegalArgumentException(
+                    "alertname and severity are no labels here; use the columns alert and severity");
+        }
+        return labels;
+    }
+
+    private static Severity severity(String cell, List<String> allowed) {
+        String word = cell.toLowerCase(Locale.ROOT);
+        if (!SEVERITIES.contains(word)) {
+            throw new IllegalArgumentException(
+                    Text.quoted(cell, 60) + " is unknown" + DidYouMean.hintWithAll(word, allowed));
+        }
+        return Severity.valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    private Double number(String cell) {
+        String plain = CsvNumber.plain(cell, line.separator());
+        if (plain == null || !Double.isFinite(Double.parseDouble(plain))) {
+            throw new IllegalArgumentException(
+                    Text.quoted(cell, 60) + " is not a number; write one without a unit, such as 92");
+        }
+        return Double.valueOf(plain);
+    }
+
+    /** The value of a cell; {@code otherwise} if it is empty or, after reporting that, invalid. */
+    private <T> T read(String column, T otherwise, Function<String, T> reader) {
+        String cell = cell(column);
+        try {
+            if (cell.length() > LONGEST_CELL) {
+                throw new IllegalArgumentException(cell.length() + " characters; allowed: at most " + LONGEST_CELL);
+            }
+            return cell.isEmpty() ? otherwise : reader.apply(cell);
+        } catch (IllegalArgumentException invalid) {
+            fail(column, column + ": " + invalid.getMessage());
+            return otherwise;
+        }
+    }
+
+    private String cell(String column) {
+        return columns.contains(column)
+                ? line.cell(columns.indexOf(column)).replaceAll("\\h", " ").strip()
+                : "";
+    }
+
+    /** Reports an error whose message has the form {@code what; hint}, or no hint. */
+    private void fail(String column, String message) {
+        String[] parts = message.split("; ", 2);
+        problems.accept(line.problem(columns.indexOf(column), parts[0], parts.length > 1 ? parts[1] : ""));
+        failed = true;
+    }
+}
