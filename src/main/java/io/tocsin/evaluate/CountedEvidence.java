@@ -76,7 +76,9 @@ public final class CountedEvidence {
     }
 
     private List<String> notForgotten(List<String> keys) {
-        return keys.stream().filter(key -> !facts.forgotten(key)).toList();
+        return keys.stream()
+                .filter(key -> !facts.forgotten(key) && !facts.ended(key))
+                .toList();
     }
 
     private boolean isEvidence(CountedSeries counted, String rule, List<Standing> again, long lostAt, Instant now) {

@@ -38,6 +38,9 @@ final class Course extends Savable implements ExpiryWheel.Target {
 
     boolean fresh;
 
+    /** Whether a healthy source no longer reports its series. */
+    boolean ended;
+
     private long lastAt = NEVER;
     private long freshUntil = NEVER;
     private double value = Double.NaN;

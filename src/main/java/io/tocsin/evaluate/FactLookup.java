@@ -77,6 +77,27 @@ public final class FactLookup {
         }
     }
 
+    /** The newest reading of each series that a node reports. */
+    public List<Reading> readingsOf(String node) {
+        return facts.sources().seriesOf(node).stream().map(one -> one.reading).toList();
+    }
+
+    /** Whether the series of a fact has {@linkplain Reading#ended ended} by now, or all series of a total. */
+    public boolean ended(Object fact) {
+        String key = Because.series(fact);
+        return key != null && (facts.ended(key) || fact instanceof Reading last && last.ended() && !contains(key));
+    }
+
+    /** Whether a reason had series in sums or counts, and all of them have ended by now. */
+    public boolean allCountedEnded(Because because) {
+        List<String> counted = because.counted() == null
+                ? List.of()
+                : because.counted().readings().stream()
+                        .filter(key -> !because.reads(key))
+                        .toList();
+        return !counted.isEmpty() && counted.stream().allMatch(facts::ended);
+    }
+
     /** Whether a series is known. */
     public boolean contains(String key) {
         return series(key) != null;

@@ -215,7 +215,7 @@ final class PeriodTally extends Tally {
         out.writeSigned(eventsUntil - lastAt);
         out.writeDouble(value);
         out.writeDouble(previous);
-        out.writeByte((ended ? 1 : 0) | (hidden ? 2 : 0));
+        out.writeByte((ended || owner.spec.total() && allSeriesEnded() ? 1 : 0) | (hidden ? 2 : 0));
         buckets.write(out);
         if (contributors != null) {
             contributors.write(out);

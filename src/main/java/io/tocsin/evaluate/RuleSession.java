@@ -317,6 +317,11 @@ public final class RuleSession implements AutoCloseable {
                 keys.stream().map(facts.series()::get).filter(Objects::nonNull).toList());
     }
 
+    /** Ends a series that a healthy source no longer reports; see {@link Reading#ended}. A later reading begins it again. */
+    public void end(String series) {
+        facts.end(series, clock.getCurrentTime());
+    }
+
     /** Ends {@link #forget}, and what an ended alert has removed, after the alerts were assessed. */
     public void endForgetting() {
         facts.endForgetting();

@@ -9,6 +9,7 @@ import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.rules.DrlText;
+import io.tocsin.evaluate.rules.EndedPatterns;
 import io.tocsin.evaluate.rules.LimitDrl;
 import io.tocsin.evaluate.rules.LimitGroup;
 import io.tocsin.evaluate.rules.RightSide;
@@ -111,9 +112,10 @@ public final class RuleSet implements AutoCloseable {
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toUnmodifiableSet());
         this.onStaleReadings = rules.values().stream()
-                .filter(rule -> rule.text().contains("fresh"))
-                .filter(rule -> STALE.matcher(new DrlText("", rule.text()).withoutAnnotations())
-                        .find())
+                .filter(rule -> EndedPatterns.asksForEnded(rule.text())
+                        || rule.text().contains("fresh")
+                                && STALE.matcher(new DrlText("", rule.text()).withoutAnnotations())
+                                        .find())
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toUnmodifiableSet());
         this.trends = Set.copyOf(files.trends());
@@ -334,6 +336,11 @@ public final class RuleSet implements AutoCloseable {
     /** Whether a rule matches readings because they are not fresh, so that silence is its evidence. */
     public boolean asksForStaleReadings(String rule) {
         return onStaleReadings.contains(rule);
+    }
+
+    /** Whether such a rule may match a trend. */
+    boolean asksForStaleTrends() {
+        return onStaleReadings.stream().anyMatch(rule -> rules.get(rule).text().contains("Trend"));
     }
 
     /** The text of a rule in DRL, for a row of a limit table the rules that it stands for, for one of routes its line; null if there is none. */

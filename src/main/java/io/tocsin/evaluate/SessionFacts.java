@@ -44,6 +44,9 @@ final class SessionFacts {
     /** Restored series that were removed because they go on under another key. */
     private final Set<String> renamed = new HashSet<>();
 
+    /** Series and totals that have ended while only the reasons of restored alerts knew them. */
+    private final Set<String> endedUnknown = new HashSet<>();
+
     private final Set<Series> failedNodes = new LinkedHashSet<>();
     private final FormerSeries formerSeries = new FormerSeries();
 
@@ -55,6 +58,9 @@ final class SessionFacts {
     private final RecurrenceFacts recurrences = new RecurrenceFacts(expiries);
     private final TimeOfDayFact timeOfDay;
     private final WindowFacts windows;
+    /** Whether a rule may notice by its trend that a series has vanished. */
+    private boolean keepsEndedTrends;
+
     private KieSession session;
     private AlphaFilter.SessionReadings readings;
 
@@ -104,6 +110,7 @@ final class SessionFacts {
     void use(RuleSet rules, Instant now) {
         exceptions.use(rules.exceptions());
         trends.dropUnwanted(rules, series.all());
+        keepsEndedTrends = rules.asksForStaleTrends();
         windows.use(rules, series);
         timeOfDay.use(rules, now.toEpochMilli());
         recurrences.use(rules);
@@ -155,11 +162,11 @@ final class SessionFacts {
         }
     }
 
-    /** Whether a reading is older than this session and no longer fresh. */
+    /** Whether a reading is older than this session and no longer fresh, or the last one of a series that has ended. */
     boolean isHistory(Reading reading, long now) {
         long received = reading.receivedAt().toEpochMilli();
         Duration ttl = Objects.requireNonNullElse(reading.head().ttl(), settings.defaultTtl());
-        return received < begin && received + ttl.toMillis() <= now;
+        return reading.ended() || received < begin && received + ttl.toMillis() <= now;
     }
 
     /** Begins a series with a fresh reading. */
@@ -189,6 +196,7 @@ final class SessionFacts {
 
     private Series insert(Reading reading) {
         Series added = new Series(reading.key());
+        endedUnknown.remove(added.key);
         added.take(reading, settings.defaultTtl());
         added.takeLabels();
         added.repeated = added.lastReport < begin;
@@ -379,6 +387,9 @@ final class SessionFacts {
             readings.update(one);
             trends.stale(one);
             windows.stale(one);
+            if (one.reading.ended()) {
+                withdraw(one);
+            }
             sources.stale(one, at);
             conclusions.markKeysOf(one.key);
             one.expiry = expiries.push(Math.max(removal, at), one);
@@ -388,6 +399,49 @@ final class SessionFacts {
             remove(one);
             evidence.removed(one.key);
         }
+    }
+
+    /** Ends a series. Its last reading stays a fact for the rules that ask for it, as long as a stale one would. */
+    void end(String key, long now) {
+        Series one = series.get(key);
+        if (one == null ? !evidence.awaits(key) && !conclusions.hasFindings(key) : one.reading.ended()) {
+            return;
+        }
+        if (one == null) {
+            endedUnknown.add(key);
+        } else {
+            one.reading = one.reading.with(one.reading.head().asEnded());
+            series.markChanged(one);
+            if (one.fresh) {
+                // before it turns stale, which a total would take for missing data
+                windows.end(one);
+                one.expiresAt = Math.min(one.expiresAt, now);
+                expiries.cancel(one.expiry);
+                expire(one, now);
+            } else {
+                readings.update(one);
+                withdraw(one);
+            }
+        }
+        conclusions.markKeysOf(key);
+        evidence.removed(key);
+    }
+
+    private void withdraw(Series ended) {
+        windows.end(ended);
+        if (!keepsEndedTrends) {
+            trends.withdraw(ended);
+        }
+    }
+
+    /** Whether a series has ended, or all series of a total. */
+    boolean ended(String key) {
+        Series one = series.get(key);
+        if (one != null) {
+            return one.reading.ended();
+        }
+        Tally group = windows.group(key);
+        return group == null || group.members == 0 ? endedUnknown.contains(key) : group.allSeriesEnded();
     }
 
     private void remove(Series one) {

@@ -20,6 +20,9 @@ abstract sealed class Tally implements ExpiryWheel.Target permits PeriodTally, P
 
     int freshMembers;
 
+    /** How many of them have ended. They stay members for as long as the session keeps their last readings. */
+    int endedMembers;
+
     /** When it last got a fresh series after it had none. */
     long freshSince;
 
@@ -72,6 +75,10 @@ abstract sealed class Tally implements ExpiryWheel.Target permits PeriodTally, P
 
     /** Notes that a member is no longer fresh, or leaves. */
     abstract void withdraw(Share share, boolean gone);
+
+    final boolean allSeriesEnded() {
+        return members > 0 && endedMembers == members;
+    }
 
     /** Whether it has no reading to judge by. */
     abstract boolean isEmpty();

@@ -143,6 +143,15 @@ final class TrendFacts {
         }
     }
 
+    /** Takes the trend of a series out of the session until its next reading. */
+    void withdraw(Series series) {
+        if (series.trend != null && series.trend.handle != null) {
+            session.delete(series.trend.handle);
+            series.trend.handle = null;
+            series.trend.newest = null;
+        }
+    }
+
     void remove(Series series) {
         if (series.trend != null) {
             state.remove(series.trend);

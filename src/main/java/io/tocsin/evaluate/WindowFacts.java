@@ -207,6 +207,7 @@ final class WindowFacts {
     private void add(NamedMetric metric, Series series, boolean reloaded) {
         Course course = metric.courses().computeIfAbsent(series.key, key -> new Course(metric.name(), key));
         Reading reading = series.reading;
+        setEnded(course, false);
         if (!Double.isFinite(course.valueOf(reading))) {
             stale(course);
             return;
@@ -277,6 +278,7 @@ final class WindowFacts {
 
     private Share join(Tally tally, Course course, Series series) {
         tally.members++;
+        tally.endedMembers += course.ended ? 1 : 0;
         if (course.fresh) {
             countFresh(tally, series.freshSince);
         }
@@ -314,10 +316,35 @@ final class WindowFacts {
         }
     }
 
+    /** Notes that a series has ended. Its past still counts, and no reading of it is missing. */
+    void end(Series series) {
+        eachMetric(series, metric -> {
+            Course course = metric.courses().get(series.key);
+            if (course != null) {
+                setEnded(course, true);
+                stale(course);
+            }
+        });
+    }
+
+    private void setEnded(Course course, boolean ended) {
+        if (course.ended == ended) {
+            return;
+        }
+        course.ended = ended;
+        for (Tally tally : course.tallies) {
+            tally.endedMembers += ended ? 1 : -1;
+            if (tally.allSeriesEnded()) {
+                tally.markUnsaved();
+                evidence.totalUpdated(tally.key());
+            }
+        }
+    }
+
     private void stale(Course course) {
         for (int i = 0; course != null && course.fresh && i < course.tallies.length; i++) {
             course.tallies[i].freshMembers--;
-            course.tallies[i].withdraw(course.shares[i], false);
+            course.tallies[i].withdraw(course.shares[i], course.ended);
             markChanged(course.tallies[i]);
         }
         if (course != null) {
@@ -351,6 +378,7 @@ final class WindowFacts {
             return;
         }
         tally.members--;
+        tally.endedMembers -= course.ended ? 1 : 0;
         tally.freshMembers -= course.fresh ? 1 : 0;
         tally.withdraw(course.shares[index], gone);
         tally.ended = gone && tally.members == 0;

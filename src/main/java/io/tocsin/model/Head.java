@@ -40,6 +40,9 @@ public record Head(
     /** Among the {@link #infoLabels}, but no label: the reading is a result of a query or an alert about one, and no sign of life of its node. */
     public static final String QUERIED = "__queried__";
 
+    /** Among the {@link #infoLabels}, but no label: the reading is the last one of a series that has {@linkplain Reading#ended ended}. */
+    public static final String ENDED = "__ended__";
+
     public Head {
         cluster = cluster == null ? DEFAULT_CLUSTER : cluster;
         labels = labels == null || labels.isEmpty() ? Map.of() : Map.copyOf(labels);
@@ -92,6 +95,13 @@ public record Head(
     /** The same head, fresh or not. */
     public Head fresh(boolean fresh) {
         return new Head(cluster, node, timestamp, receivedAt, labels, ttl, fresh, key, infoLabels);
+    }
+
+    /** The same head, not fresh and marked as {@link #ENDED}. */
+    public Head asEnded() {
+        Set<String> marked = new HashSet<>(infoLabels);
+        marked.add(ENDED);
+        return new Head(cluster, node, timestamp, receivedAt, labels, ttl, false, key, marked);
     }
 
     /** The same head with another time to live. */

@@ -46,4 +46,9 @@ public sealed interface Reading extends Telemetry
     default boolean fresh() {
         return head().fresh();
     }
+
+    /** Whether a healthy source no longer reports its series. It is then the last reading, and not fresh. */
+    default boolean ended() {
+        return !fresh() && head().infoLabels().contains(Head.ENDED);
+    }
 }

@@ -204,9 +204,30 @@ public final class AlertEvidence {
         Instant limit = staleDeadline(life, standing);
         boolean expired = limit != null && !limit.isAfter(now)
                 || standing.isEmpty() && lost.isEmpty() && evidence.expired(life, now);
-        boolean resolves = standing.isEmpty() && lost.isEmpty() && life.alert().state() != AlertState.PENDING;
-        Double value = resolves ? presentValue(life) : null;
-        return new Signal.Findings(standing, lost, effective, fresh, expired, noReadingsUntil, this::validUntil, value);
+        Signal.Outcome outcome = standing.isEmpty() && lost.isEmpty()
+                ? new Signal.Outcome(presentValue(life), endedReasons(life))
+                : null;
+        return new Signal.Findings(
+                standing, lost, effective, fresh, expired, noReadingsUntil, this::validUntil, outcome);
+    }
+
+    /** See {@link Signal.Outcome#ended}. */
+    private List<Because> endedReasons(Life life) {
+        FactLookup lookup = session.lookup();
+        boolean any = life.because().stream()
+                .filter(because -> !rules.asksForStaleReadings(because.rule().name()))
+                .anyMatch(
+                        because -> because.facts().stream().anyMatch(lookup::ended) || lookup.allCountedEnded(because));
+        return any ? life.because().stream().map(this::withEndsMarked).toList() : List.of();
+    }
+
+    private Because withEndsMarked(Because because) {
+        List<Object> facts = because.facts().stream()
+                .map(fact -> fact instanceof Reading last && session.lookup().ended(last)
+                        ? last.with(last.head().asEnded())
+                        : fact)
+                .toList();
+        return because.lost(because.lostAt(), facts);
     }
 
     /** Whether there are lost reasons, and all of them have fresh readings that cover too little of their periods. */

@@ -20,6 +20,7 @@ import io.tocsin.model.Percentile;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
+import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.SystemState;
@@ -412,6 +413,11 @@ public final class ClusterMonitor implements AutoCloseable {
     }
 
     private void put(SystemState state) {
+        SeriesEnd end = SeriesEnd.of(state);
+        if (end != null) {
+            endSeries(end);
+            return;
+        }
         if (state.snapshotType().equals(SystemState.NO_OPERATIONS)
                 && state.stateData().get("operation") instanceof String operation) {
             endLatency(state, operation);
@@ -424,6 +430,16 @@ public final class ClusterMonitor implements AutoCloseable {
                 && (!state.labels().isEmpty() || state.stateData().containsKey(SystemState.SERIES))
                 && !late.isOutdated(state)) {
             forgetSeries(state);
+        }
+    }
+
+    private void endSeries(SeriesEnd end) {
+        for (String series : new EndedSeries(session, nodeResolver).keys(end, alerts.openLives())) {
+            try {
+                session.end(series);
+            } catch (RuntimeException | StackOverflowError thrown) {
+                settleLoop.quarantine(RuleFault.of(thrown));
+            }
         }
     }
 

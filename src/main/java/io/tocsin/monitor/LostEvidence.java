@@ -13,6 +13,7 @@ import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Statistics;
+import io.tocsin.model.Trend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -169,7 +170,7 @@ record LostEvidence(
                 now,
                 fact -> covered(fact, because, standing)
                         || complete && isCurrent(fact, because)
-                        || forgotten(fact)
+                        || isOver(fact, because)
                         || expired(fact, because, now));
     }
 
@@ -198,7 +199,7 @@ record LostEvidence(
                 because.lostAt(),
                 fact -> covered(fact, because, standing)
                         || hasReported(fact, because)
-                        || forgotten(fact)
+                        || isOver(fact, because)
                         || expired(fact, because, now));
     }
 
@@ -272,14 +273,34 @@ record LostEvidence(
 
     /** Whether no reading of a fact under a reason is missing at present. */
     private boolean isCurrent(Object fact, Because because) {
+        if (showsAbsence(fact, because)) {
+            return fresh(fact);
+        }
         return fact instanceof Statistics one ? lookup.windows().isCurrent(one, because) : fresh(fact);
     }
 
     /** Whether a fact under a lost reason has reported since. */
     private boolean hasReported(Object fact, Because because) {
+        if (showsAbsence(fact, because) && !fresh(fact)) {
+            return false;
+        }
         return fact instanceof Statistics one
                 ? lookup.windows().hasReported(one, because)
                 : lookup.reportedSince(fact, because.lostAt());
+    }
+
+    /** Whether nothing waits for the series of a fact, as it has ended or is gone. */
+    private boolean isOver(Object fact, Because because) {
+        return lookup.ended(fact) ? !showsAbsence(fact, because) : forgotten(fact);
+    }
+
+    /**
+     * Whether a rule has matched a window, total or trend because its series is missing. Unlike a reading, such a fact does not last,
+     * and the end of its series is no evidence against that rule.
+     */
+    private boolean showsAbsence(Object fact, Because because) {
+        return (fact instanceof Statistics one && !one.fresh() || fact instanceof Trend trend && !trend.fresh())
+                && rules.asksForStaleReadings(because.rule().name());
     }
 
     private boolean fresh(Object fact) {

@@ -155,6 +155,12 @@ final class NodeResolver {
                 && which.test(name.equals(reading.node()) ? reading : about(name, reading, null));
     }
 
+    /** A reading under the name of the node with which it has arrived. */
+    static Reading asReported(Reading reading) {
+        String name = reading.labels().get(REPORTED_AS);
+        return name == null ? reading : about(name, reading, null);
+    }
+
     /** Ends the doubt about the name of a node that is gone. */
     void forget(String node) {
         changed |= doubts.remove(node) != null;

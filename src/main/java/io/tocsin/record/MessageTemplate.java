@@ -47,7 +47,7 @@ record MessageTemplate(
     private static final char INFO = '\u0001';
 
     /** Info labels without a label. They are written as labels with an empty value. */
-    private static final List<String> MARKS = List.of(Head.RELAYED, Head.QUERIED);
+    private static final List<String> MARKS = List.of(Head.RELAYED, Head.QUERIED, Head.ENDED);
 
     static MessageTemplate of(Telemetry telemetry) {
         Head head = telemetry.head();

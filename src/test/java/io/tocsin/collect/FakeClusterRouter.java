@@ -5,6 +5,8 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.TelemetryBatch;
+import io.tocsin.model.SeriesEnd;
+import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Routes;
@@ -103,5 +105,12 @@ public final class FakeClusterRouter {
     public double count(String name, String... tags) {
         var counter = registry.find(name).tags(tags).counter();
         return counter == null ? 0 : counter.count();
+    }
+
+    /** The messages that a target or a node is gone, without those about single series that have left a page. */
+    public List<SystemState> departures() {
+        return all(SystemState.class).stream()
+                .filter(state -> !SeriesEnd.isOne(state))
+                .toList();
     }
 }

@@ -167,10 +167,8 @@ final class ComputedGroup extends SeriesGroup {
                 sums[term] += (member.role >> term & 1) == 0 ? 0 : value;
             }
         }
-        for (int term = 0; term < sums.length; term++) {
-            if ((found >> term & 1) == 0 && !terms.get(term).optional()) {
-                return false;
-            }
+        if (!hasAllTerms(found)) {
+            return false;
         }
         if (at != evaluatedAt) {
             formerInterval = interval;
@@ -190,6 +188,40 @@ final class ComputedGroup extends SeriesGroup {
             }
         }
         return true;
+    }
+
+    private boolean hasAllTerms(int found) {
+        for (int term = 0; term < terms.size(); term++) {
+            if ((found >> term & 1) == 0 && !terms.get(term).optional()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    boolean suffice(GroupMember[] members, int size) {
+        int found = 0;
+        for (int i = 0; i < size; i++) {
+            found |= members[i].role;
+        }
+        return hasAllTerms(found);
+    }
+
+    @Override
+    public Origin origin() {
+        return identity;
+    }
+
+    @Override
+    public synchronized List<String> keys() {
+        Head head = identity.head();
+        return List.of((formula.type() == Type.RESOURCE_USAGE ? share(head, 0, 1) : value(head, 1)).key());
+    }
+
+    @Override
+    public synchronized boolean hasGivenAll() {
+        return seriesKey != null;
     }
 
     private void report(Reading reading, SampleBatch batch) {

@@ -1,6 +1,7 @@
 package io.tocsin.collect.metrics;
 
 import io.tocsin.model.CounterStep;
+import java.util.List;
 
 /** The series of a classic histogram or of a summary. */
 final class Distribution extends SeriesGroup {
@@ -81,5 +82,20 @@ final class Distribution extends SeriesGroup {
             }
         }
         readings.percentiles(bounds, counts, sum, at, batch);
+    }
+
+    @Override
+    public Origin origin() {
+        return readings.origin();
+    }
+
+    @Override
+    public synchronized List<String> keys() {
+        return readings.keys();
+    }
+
+    @Override
+    public synchronized boolean hasGivenAll() {
+        return readings.hasGivenAll();
     }
 }

@@ -10,9 +10,12 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Text;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Makes readings of what a histogram or summary has counted since the sample before: {@code latency} if it measures the time of
@@ -38,6 +41,9 @@ final class DistributionReadings {
 
     /** The keys of the series, by percentile, and then that of the rate. */
     private final String[] keys = new String[Percentile.values().length + 1];
+
+    /** What {@link #plain} has added to its name. */
+    private List<String> suffixes = List.of();
 
     /** Since when there were no operations, milliseconds since 1970; the largest number while there are some. */
     private long idleSince = Long.MAX_VALUE;
@@ -155,8 +161,34 @@ final class DistributionReadings {
 
     /** Adds a value that is no statistic of the observations. */
     void plain(String suffix, double value, long at, SampleBatch batch) {
+        if (!suffixes.contains(suffix)) {
+            suffixes = Stream.concat(suffixes.stream(), Stream.of(suffix)).toList();
+        }
         batch.addReading(new Metric(
                 origin.head(batch.observed(at), batch.receivedAt(), batch.ttl(), null), name + suffix, value));
+    }
+
+    Origin origin() {
+        return origin;
+    }
+
+    /** The keys of the readings that it has made or may make. */
+    List<String> keys() {
+        List<String> all = new ArrayList<>();
+        all.add(new Metric(origin.head(), CounterRate.nameOf(name + "_count"), 0).key());
+        for (Percentile statistic : Percentile.values()) {
+            all.add(
+                    operation == null
+                            ? new Metric(origin.head(), name + "_" + statistic.wire(), 0).key()
+                            : new LatencyMetric(origin.head(), operation, 0, statistic, null).key());
+        }
+        suffixes.forEach(suffix -> all.add(new Metric(origin.head(), name + suffix, 0).key()));
+        return all;
+    }
+
+    /** Whether it has made the rate and a statistic, which it does not while there are no operations. */
+    boolean hasGivenAll() {
+        return Arrays.stream(keys).filter(Objects::nonNull).count() > 1;
     }
 
     private Head head(long at, SampleBatch batch, int place) {

@@ -17,13 +17,17 @@ import java.util.stream.Stream;
  * @param onePerNode metrics of exporters that run once a node, so that job and instance distinguish no series
  * @param background histograms and summaries of operations that no caller waits for; they become no {@code latency}
  * @param computed readings that are computed from several series
+ * @param successSigns gauges that are 0 while their exporter cannot collect, so that the series which it leaves out have not ended
+ * @param errorSigns gauges that say the same by any other value than 0
  */
 public record ExporterSettings(
         List<String> counters,
         List<String> drop,
         List<String> onePerNode,
         List<String> background,
-        List<Computed> computed) {
+        List<Computed> computed,
+        List<String> successSigns,
+        List<String> errorSigns) {
     /**
      * The metrics in which node_exporter and windows_exporter describe the host that they run on. A target that has one proves
      * by its answer that its node is up; other exporters, such as mysqld_exporter, may run on another host.
@@ -46,6 +50,18 @@ public record ExporterSettings(
         onePerNode = List.copyOf(onePerNode);
         background = List.copyOf(background);
         computed = List.copyOf(computed);
+        successSigns = List.copyOf(successSigns);
+        errorSigns = List.copyOf(errorSigns);
+    }
+
+    /** With no signs of failure but the built-in ones. */
+    public ExporterSettings(
+            List<String> counters,
+            List<String> drop,
+            List<String> onePerNode,
+            List<String> background,
+            List<Computed> computed) {
+        this(counters, drop, onePerNode, background, computed, List.of(), List.of());
     }
 
     /** These and others. */
@@ -55,7 +71,9 @@ public record ExporterSettings(
                 joined(drop, more.drop),
                 joined(onePerNode, more.onePerNode),
                 joined(background, more.background),
-                joined(computed, more.computed));
+                joined(computed, more.computed),
+                joined(successSigns, more.successSigns),
+                joined(errorSigns, more.errorSigns));
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {

@@ -39,6 +39,11 @@ final class GroupRegistry {
         return groups.computeIfAbsent(key, create);
     }
 
+    /** The group that has the series of a key at present; null if there are none. */
+    SeriesGroup find(Object key) {
+        return groups.get(key);
+    }
+
     /** Takes the place of one more series in a group; false if there is none left. */
     boolean acquire(SeriesGroup group) {
         if (series.incrementAndGet() > max || !places.acquire()) {

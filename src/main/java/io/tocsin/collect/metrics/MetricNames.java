@@ -4,6 +4,7 @@ import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.ScrapeSign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class MetricNames {
      * @param onePerNode whether job and instance distinguish no series
      * @param background whether no caller waits for its operations
      * @param rate the name of its readings if it is a counter
+     * @param sign how it tells whether a scrape is healthy; null if it does not
      * @param uses the computed readings that it is part of
      */
     record Rule(
@@ -35,6 +37,7 @@ final class MetricNames {
             boolean background,
             String name,
             String rate,
+            ScrapeSign.Kind sign,
             List<Use> uses) {}
 
     /**
@@ -66,6 +69,8 @@ final class MetricNames {
     private final Predicate<String> dropped;
     private final Predicate<String> onePerNode;
     private final Predicate<String> background;
+    private final Predicate<String> successSigns;
+    private final Predicate<String> errorSigns;
     private final Map<String, Rule> rules = new ConcurrentHashMap<>();
 
     MetricNames(ExporterSettings settings) {
@@ -74,6 +79,8 @@ final class MetricNames {
         this.dropped = anyOf(settings.drop());
         this.onePerNode = anyOf(settings.onePerNode());
         this.background = anyOf(settings.background());
+        this.successSigns = anyOf(settings.successSigns());
+        this.errorSigns = anyOf(settings.errorSigns());
     }
 
     Rule of(String name) {
@@ -86,6 +93,7 @@ final class MetricNames {
                     background.test(name),
                     name,
                     CounterRate.nameOf(name),
+                    sign(name),
                     uses(name));
             if (rules.size() >= MAX_NAMES) {
                 rules.clear();
@@ -93,6 +101,13 @@ final class MetricNames {
             rules.put(name, known);
         }
         return known;
+    }
+
+    private ScrapeSign.Kind sign(String name) {
+        if (successSigns.test(name)) {
+            return ScrapeSign.Kind.SUCCESS;
+        }
+        return errorSigns.test(name) ? ScrapeSign.Kind.ERROR : ScrapeSign.builtIn(name);
     }
 
     private List<Use> uses(String name) {

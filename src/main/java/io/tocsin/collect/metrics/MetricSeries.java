@@ -3,7 +3,10 @@ package io.tocsin.collect.metrics;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Metric;
+import io.tocsin.model.ScrapeSign;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A series of a metrics protocol, found once by {@link MetricsMapper#series} and kept by the protocol, so that each
@@ -29,6 +32,11 @@ public final class MetricSeries {
 
     private String key;
 
+    /** Null unless it says whether the page of its target is complete. */
+    private ScrapeSign sign;
+
+    private boolean content;
+
     /** The newest timestamp that {@link #isOld} has seen, and since when the series has it by Tocsin's clock. */
     private long stamped;
 
@@ -40,6 +48,54 @@ public final class MetricSeries {
         this.counter = counter ? new CounterRate() : null;
         this.members = members;
         this.histogram = histogram;
+    }
+
+    /** Sets what it says about its page, before it is used. Returns the series to use, as {@link #IGNORED} is shared. */
+    MetricSeries onPage(ScrapeSign itsSign, boolean isContent) {
+        if (this == IGNORED) {
+            return itsSign == null ? this : new MetricSeries(null, null, false, null, null).onPage(itsSign, isContent);
+        }
+        sign = itsSign;
+        content = isContent;
+        return this;
+    }
+
+    /** What it says about the health of its scrape, also if it is {@link #ignored}; null for most series. */
+    public ScrapeSign sign() {
+        return sign;
+    }
+
+    /** Whether it is about something else than the runtime of its exporter. */
+    boolean isContent() {
+        return content;
+    }
+
+    /** False if it is known that all readings which depend on it have been made. */
+    boolean mayGiveNoReading() {
+        return members != null || histogram != null || name != null && key == null;
+    }
+
+    /** All that makes readings of its samples. */
+    List<ReadingSource> sources() {
+        List<ReadingSource> sources = new ArrayList<>(2);
+        if (name != null) {
+            sources.add(new Own(key == null ? new Metric(origin.head(), name, 0).key() : key, origin, key != null));
+        }
+        for (int i = 0; members != null && i < members.length; i++) {
+            sources.add(members[i].group);
+        }
+        if (histogram != null) {
+            sources.add(histogram);
+        }
+        return sources;
+    }
+
+    /** The readings that a series gives alone, known by their key. */
+    private record Own(String id, Origin origin, boolean hasGivenAll) implements ReadingSource {
+        @Override
+        public List<String> keys() {
+            return List.of(id);
+        }
     }
 
     /** Whether no sample of it becomes a reading, so that the protocol may skip them. */

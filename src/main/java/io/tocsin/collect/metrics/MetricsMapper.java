@@ -6,6 +6,7 @@ import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.ZfsPools;
 import io.tocsin.model.Head;
+import io.tocsin.model.ScrapeSign;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,6 +116,34 @@ public final class MetricsMapper {
      * @param labels all labels without the name, and {@link Head#RELAYED} with any value if the series is relayed
      */
     public MetricSeries series(String name, MetricType type, Map<String, String> labels) {
+        return mapped(name, type, labels).onPage(sign(name, type, labels), !WarmUp.isOfRuntime(name));
+    }
+
+    /** The same for a series that its job drops. It gives no readings, but may still be a {@linkplain MetricSeries#sign sign}. */
+    public MetricSeries dropped(String name, MetricType type, Map<String, String> labels) {
+        return MetricSeries.IGNORED.onPage(sign(name, type, labels), !WarmUp.isOfRuntime(name));
+    }
+
+    private ScrapeSign sign(String name, MetricType type, Map<String, String> labels) {
+        ScrapeSign.Kind kind = exporters.names().of(name).sign();
+        boolean gauge = type == MetricType.GAUGE || type == MetricType.UNKNOWN;
+        return kind == null || !gauge ? null : new ScrapeSign(kind, name, Map.copyOf(labels));
+    }
+
+    /**
+     * Begins to follow the series of a target. Begin again after {@link #onChange}.
+     *
+     * @param dropped names of the metrics that its job drops, in which {@code *} stands for any characters
+     * @param wait how long it may take until each of its series has arrived once, if that is longer than a scrape
+     */
+    public TargetSeries watch(List<String> dropped, Instant now, Duration wait) {
+        return new TargetSeries(
+                new UnseenSeries(exporters.settings(), dropped, now.minusMillis(1)),
+                now.plus(wait),
+                registry.counter("tocsin_collect_dropped_total", "source", "metrics", "reason", "ended_series"));
+    }
+
+    private MetricSeries mapped(String name, MetricType type, Map<String, String> labels) {
         Exporters known = exporters;
         Map<String, String> clean = clean(labels);
         MetricNames.Rule rule = known.names().of(name);

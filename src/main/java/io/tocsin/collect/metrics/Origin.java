@@ -18,4 +18,9 @@ record Origin(String cluster, String node, Map<String, String> labels, Set<Strin
     Head head(Instant observed, Instant receivedAt, Duration ttl, String key) {
         return new Head(cluster, node, observed, receivedAt, labels, ttl, true, key, infoLabels);
     }
+
+    /** The head of a reading that is only made for its key. */
+    Head head() {
+        return head(null, null, null, null);
+    }
 }

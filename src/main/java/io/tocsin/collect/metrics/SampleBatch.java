@@ -67,7 +67,7 @@ public final class SampleBatch {
         if (series.ignored()) {
             return;
         }
-        if (value != value && (Double.doubleToRawLongBits(value) | QUIET) == END_BITS) {
+        if (isEnd(value)) {
             series.end();
             return;
         }
@@ -123,6 +123,11 @@ public final class SampleBatch {
             datasets.clear();
         }
         return telemetry;
+    }
+
+    /** Whether a value is {@link #END}. */
+    public static boolean isEnd(double value) {
+        return value != value && (Double.doubleToRawLongBits(value) | QUIET) == END_BITS;
     }
 
     private long time(long timestampMillis) {

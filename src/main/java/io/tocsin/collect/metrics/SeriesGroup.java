@@ -8,7 +8,7 @@ import java.util.Arrays;
  * Series whose samples make readings together, such as the buckets of a histogram. Samples with the same timestamp are a round;
  * they may arrive in several requests. The readings are made when all series have reported. Thread-safe.
  */
-abstract class SeriesGroup {
+abstract class SeriesGroup implements ReadingSource {
     /** A series that has no sample for so long has ended without saying so. */
     private static final long ENDED_AFTER = Duration.ofMinutes(5).toMillis();
 
@@ -47,6 +47,26 @@ abstract class SeriesGroup {
     /** Whether the readings of a round can be made before all series have reported; they are made again then. */
     boolean isReady(GroupMember[] members, int size) {
         return false;
+    }
+
+    /** Whether these series, at least one, are enough for its readings. */
+    boolean suffice(GroupMember[] members, int size) {
+        return true;
+    }
+
+    @Override
+    public Object id() {
+        return key;
+    }
+
+    @Override
+    public boolean goesOn() {
+        SeriesGroup present = registry.find(key);
+        return hasEnough() || present != null && present.hasEnough();
+    }
+
+    private synchronized boolean hasEnough() {
+        return size > 0 && suffice(members, size);
     }
 
     /** The group has its first series. */

@@ -3,9 +3,10 @@ package io.tocsin.collect.metrics;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import java.util.Arrays;
+import java.util.List;
 
 /** A histogram whose buckets arrive together. Thread-safe. */
-final class WholeHistogram {
+final class WholeHistogram implements ReadingSource {
     private final DistributionReadings readings;
 
     /** The newest sample, and the one before it. */
@@ -69,5 +70,25 @@ final class WholeHistogram {
         appeared = false;
         last = new Sample(new long[0], 0, last.at);
         before = last;
+    }
+
+    @Override
+    public Object id() {
+        return keys().get(0);
+    }
+
+    @Override
+    public Origin origin() {
+        return readings.origin();
+    }
+
+    @Override
+    public synchronized List<String> keys() {
+        return readings.keys();
+    }
+
+    @Override
+    public synchronized boolean hasGivenAll() {
+        return readings.hasGivenAll();
     }
 }

@@ -1,6 +1,8 @@
 package io.tocsin.collect.push;
 
 import io.tocsin.collect.metrics.MetricSeries;
+import io.tocsin.collect.metrics.TargetSeries;
+import java.time.Instant;
 
 /** A series that was pushed before: where its samples go, or why they are refused; and its interval. */
 final class KnownSeries {
@@ -13,6 +15,9 @@ final class KnownSeries {
     // time to live of one reading.
     private long lastAt;
     private long interval;
+
+    /** The timestamp of its stale marker; 0 unless that is its newest sample. */
+    private long staleAt;
 
     private KnownSeries(MetricSeries series, ScrapedTargets.Up up, PushingTarget target, String fault) {
         this.target = target;
@@ -68,5 +73,41 @@ final class KnownSeries {
             lastAt = timestamp;
         }
         return interval;
+    }
+
+    PushingTarget target() {
+        return target;
+    }
+
+    /** Takes note of a sample that is no stale marker. */
+    void present(long timestamp) {
+        if (timestamp <= staleAt) {
+            return;
+        }
+        TargetSeries all = target.series();
+        if (all != null) {
+            if (staleAt != 0) {
+                all.returned(series);
+            }
+            all.present(series, timestamp);
+        }
+        staleAt = 0;
+    }
+
+    /** Takes note of a stale marker; false if the series has a later sample. */
+    boolean markStale(long timestamp) {
+        if (timestamp < lastAt) {
+            return false;
+        }
+        staleAt = timestamp;
+        return true;
+    }
+
+    /** Tells its target that it is missing, unless it has returned since its stale marker. */
+    void reportIfStale(Instant now) {
+        TargetSeries all = staleAt == 0 ? null : target.series();
+        if (all != null) {
+            all.left(series, staleAt, now);
+        }
     }
 }

@@ -17,6 +17,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -78,6 +79,7 @@ final class PushIntake {
                             return samples.get().decoded();
                         }),
                         large)
+                .onFailure(any -> Optional.ofNullable(samples.get()).ifPresent(PushedSamples::failed))
                 .map((Decoded evaluated) -> samples.get().result(evaluated));
     }
 

@@ -38,6 +38,7 @@ final class PushedSamples {
     private final SampleBatch[] batches = new SampleBatch[TTLS.length];
     private final List<Telemetry> gone = new ArrayList<>();
     private final List<Rejected> rejected = new ArrayList<>();
+    private final PushedScrapes scrapes;
     private int taken;
     private int histograms;
     private int exemplars;
@@ -52,12 +53,14 @@ final class PushedSamples {
         this.receivedAt = receivedAt;
         this.latest = receivedAt.plus(TelemetryJson.MAX_AHEAD).toEpochMilli();
         this.most = most;
+        this.scrapes = new PushedScrapes(receivedAt);
     }
 
     /** Adds a sample, with its timestamp in milliseconds since 1970; 0 if it has none. */
     void add(KnownSeries series, double value, long timestamp) {
         if (accepts(series, timestamp)) {
             batch(series, timestamp).add(series.series(), value, timestamp);
+            scrapes.add(series, value, timeMs(timestamp));
             // a sender's clock may be ahead, and be set back
             long at = Math.min(timeMs(timestamp), receivedAt.toEpochMilli());
             Telemetry end = series.up() == null ? null : series.up().take(value, at, receivedAt);
@@ -80,6 +83,7 @@ final class PushedSamples {
         if (accepts(series, timestamp)) {
             taken--;
             histograms++;
+            series.present(timeMs(timestamp));
             batch(series, timestamp).addHistogram(series.series(), bounds, cumulativeCounts, sum, timestamp, delta);
         }
     }
@@ -162,6 +166,7 @@ final class PushedSamples {
                 }
             }
         }
+        gone.addAll(scrapes.finish());
         if (!gone.isEmpty()) {
             telemetry = new ArrayList<>(telemetry);
             telemetry.addAll(gone);
@@ -175,5 +180,10 @@ final class PushedSamples {
         // samples without readings, such as the first ones of counters, are taken even if all telemetry was refused
         boolean allRefused = late > 0 && evaluated.accepted().isEmpty();
         return new PushResult(Math.max(0, taken - late), allRefused ? 0 : histograms, exemplars, evaluated.rejected());
+    }
+
+    /** Notes that its telemetry was not evaluated. */
+    void failed() {
+        scrapes.undelivered();
     }
 }

@@ -48,6 +48,10 @@ final class ScrapedTargets {
             this.labels = labels;
         }
 
+        Map<String, String> labels() {
+            return labels;
+        }
+
         /**
          * Takes note of a sample. A backlog may arrive in any order.
          *

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
@@ -38,6 +39,10 @@ public final class SeriesFinder {
     private final Map<List<String>, PushingTarget> senders =
             Collections.synchronizedMap(BoundedMap.lastUsed(MOST_TARGETS));
 
+    /** By cluster, job and instance, the one of these that has the series {@code up}. */
+    private final Map<List<String>, AtomicReference<PushingTarget>> instances =
+            Collections.synchronizedMap(BoundedMap.lastUsed(MOST_TARGETS));
+
     /** With the labels that name clusters and nodes. */
     public SeriesFinder(MetricsMapper mapper, MappingSettings mapping) {
         this.mapper = mapper;
@@ -45,6 +50,7 @@ public final class SeriesFinder {
         this.targets = new ScrapedTargets(mapper);
         this.cache = new SeriesCache(mapper.places(), System::nanoTime);
         mapper.onChange(senders::clear);
+        mapper.onChange(instances::clear);
         mapper.onChange(cache::clear);
     }
 
@@ -133,8 +139,18 @@ public final class SeriesFinder {
         }
         PushingTarget target = senders.computeIfAbsent(
                 Arrays.asList(mapping.clusterOf(safe), mapping.nodeOf(safe), safe.get("job"), safe.get("instance")),
-                any -> new PushingTarget());
+                any -> target(safe));
         return KnownSeries.of(mapper.series(valid, type, safe), targets.up(valid, safe, mapping), target);
+    }
+
+    private PushingTarget target(Map<String, String> labels) {
+        String cluster = mapping.clusterOf(labels);
+        List<String> instance = Arrays.asList(cluster, labels.get("job"), labels.get("instance"));
+        return new PushingTarget(
+                mapper,
+                cluster,
+                mapping.nodeOf(labels),
+                instances.computeIfAbsent(instance, any -> new AtomicReference<>()));
     }
 
     private static String shown(Object value) {

@@ -34,6 +34,11 @@ final class ExpositionParser<S> {
          * @param timestampMillis milliseconds since 1970; 0 if the target does not say
          */
         void add(S series, double value, long timestampMillis);
+
+        /** Whether the samples of a series count as taken, and towards the limit. */
+        default boolean counts(S series) {
+            return true;
+        }
     }
 
     /** Tells the samples that say nothing about the present. */
@@ -132,7 +137,7 @@ final class ExpositionParser<S> {
             }
             if (!first) {
                 reject("duplicate", SeriesText.quote(body, at, value) + " a second time", "each series once");
-            } else if (result.samples() == mostSamples) {
+            } else if (result.samples() == mostSamples && output.counts(line.series())) {
                 result.limitReached("more than " + mostSamples + " samples, the limit sample_limit");
             } else {
                 sample(line.series(), value, end);
@@ -176,7 +181,9 @@ final class ExpositionParser<S> {
                 end(series);
                 return;
             }
-            result.taken();
+            if (output.counts(series)) {
+                result.taken();
+            }
             output.add(series, figure, millis);
         }
     }

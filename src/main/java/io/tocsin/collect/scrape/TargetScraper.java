@@ -70,6 +70,7 @@ final class TargetScraper {
 
     private HttpTarget renewed;
     private ExpositionParser<MetricSeries> parser;
+    private PageSeries pages;
     private boolean outdated;
 
     /** Whether the parser has read all of the last answer, so that a series which it does not know is new on the target. */
@@ -105,6 +106,8 @@ final class TargetScraper {
         this.request = new ScrapeRequest(
                 ScrapeRequest.Wanted.metrics(job), http, scope.collector().bodyBytes());
         this.parser = newParser();
+        this.pages =
+                new PageSeries(scope.mapper(), job, target, scope.collector().now());
         this.dropped = job.drop().isEmpty()
                 ? null
                 : Pattern.compile(job.drop().stream()
@@ -196,6 +199,8 @@ final class TargetScraper {
             knowsAllSeries = false;
             describesHost = false;
             parser = newParser();
+            pages = new PageSeries(
+                    scope.mapper(), job, target, scope.collector().now());
         }
         long from = System.nanoTime();
         request.send()
@@ -222,7 +227,8 @@ final class TargetScraper {
         boolean openMetrics = ScrapeProtocol.of(answer.type(), job.fallbackProtocol()) == ScrapeProtocol.OPEN_METRICS;
         Instant now = scope.collector().now();
         SampleBatch batch = scope.mapper().batch(now, ttl).scraped();
-        ParsedScrape parsed = parser.parse(text.bytes(), text.length(), openMetrics, now.toEpochMilli(), batch::add);
+        ParsedScrape parsed =
+                parser.parse(text.bytes(), text.length(), openMetrics, now.toEpochMilli(), pages.into(batch, now));
         knowsAllSeries = parsed.limit() == null && (knowsAllSeries || parsed.samples() > 0 || parsed.problem() == null);
         return new Scraped(batch.telemetry(), parsed);
     }
@@ -237,7 +243,7 @@ final class TargetScraper {
             error = null;
             problem = skipped.getMessage();
             countSkipped();
-            return take(List.of(), check(CheckResult.PASS, null, now));
+            return take(List.of(), new ParsedScrape(), check(CheckResult.PASS, null, now));
         }
         lastScrape = now;
         tookMs = Math.rint((System.nanoTime() - from) / 10_000.0) / 100;
@@ -254,11 +260,13 @@ final class TargetScraper {
                         .counter("tocsin_scrape_rejected_total", "reason", reason)
                         .increment(lines));
         Connection connection = failed == null ? null : failed.connection;
-        return take(done.succeeded() ? done.result().telemetry() : List.of(), check(result, connection, now));
+        return take(done.succeeded() ? done.result().telemetry() : List.of(), parsed, check(result, connection, now));
     }
 
-    private Future<Void> take(List<Telemetry> scraped, HealthCheck check) {
+    private Future<Void> take(List<Telemetry> scraped, ParsedScrape page, HealthCheck check) {
         List<Telemetry> telemetry = new ArrayList<>(scraped);
+        List<Telemetry> ends = pages.finish(page, check.receivedAt(), ttl);
+        telemetry.addAll(ends);
         telemetry.add(check);
         checkSeries.add(check.key());
         List<String> former = checkSeries.stream()
@@ -268,6 +276,7 @@ final class TargetScraper {
         return scope.intake()
                 .take(any -> new Decoded(telemetry, List.of()), false)
                 .onSuccess(taken -> former.forEach(checkSeries::remove))
+                .onFailure(cause -> pages.undelivered(ends))
                 .onFailure(cause -> error = "scraped, but not evaluated: " + cause.getMessage())
                 .mapEmpty();
     }
@@ -331,7 +340,7 @@ final class TargetScraper {
     private MetricSeries series(String name, MetricType type, Map<String, String> own) throws SeriesText.Unreadable {
         describesHost |= ExporterSettings.OF_HOST.contains(name);
         if (dropped != null && dropped.matcher(name).matches()) {
-            return null;
+            return pages.found(scope.mapper().dropped(name, type, target.labelsOf(own, job.honorLabels())));
         }
         Map<String, String> labels = target.labelsOf(own, job.honorLabels());
         check("name of the metric", name.length(), job.limits().labelName(), "label_name_length_limit");
@@ -357,7 +366,7 @@ final class TargetScraper {
         if (knowsAllSeries && !series.ignored()) {
             series.appeared();
         }
-        return series.ignored() ? null : series;
+        return pages.found(series);
     }
 
     /** Whether a sample says that it is of another node or process than the target, so that it gives its node no labels. */

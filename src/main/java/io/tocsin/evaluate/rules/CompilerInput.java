@@ -128,6 +128,7 @@ final class CompilerInput {
         List<TextEdit> edits = new ArrayList<>();
         for (RuleOutline rule : rules) {
             edits.addAll(functions.inlining(text, rule.when(), rule.then()));
+            edits.addAll(EndedPatterns.completions(rule));
             ShownLimit.of(rule).forEach(limit -> edits.add(limit.correction()));
             marks.compile(rule, edits);
         }

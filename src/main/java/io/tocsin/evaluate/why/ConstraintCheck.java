@@ -1,6 +1,8 @@
 package io.tocsin.evaluate.why;
 
+import io.tocsin.evaluate.rules.EndedPatterns;
 import io.tocsin.evaluate.why.RuleModel.Term;
+import io.tocsin.model.Reading;
 import io.tocsin.model.Text;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +44,9 @@ public record ConstraintCheck(
     static List<ConstraintCheck> of(List<Term> terms, Object fact, VariableBindings bindings) {
         Map<String, Object> written = bindings.asWritten();
         return terms.stream()
+                // the user has not written it, so it is shown only where it explains something
+                .filter(term -> !term.text().equals(EndedPatterns.NOT_ENDED)
+                        || fact instanceof Reading reading && reading.ended())
                 .sorted(Comparator.comparingInt(Term::order))
                 .map(term -> of(term, fact, bindings, written))
                 .toList();

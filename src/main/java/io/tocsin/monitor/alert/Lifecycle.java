@@ -34,7 +34,7 @@ import java.util.Set;
  * <tr><th>state</th><th>signal</th><th>next state</th></tr>
  * <tr><td>none</td><td>a rule finds a problem</td><td>pending, or firing if {@code holdFor} is 0 (fired)</td></tr>
  * <tr><td>pending</td><td>a finding has lasted for its {@code holdFor}, and a reading shows it</td><td>firing (fired)</td></tr>
- * <tr><td>pending</td><td>the findings end, by a fresh reading or a change of rules</td><td>discarded; its id is free again</td></tr>
+ * <tr><td>pending</td><td>the findings end, by a fresh reading, with their series or by a change of rules</td><td>discarded; its id is free again</td></tr>
  * <tr><td>firing</td><td>the next escalation is due</td><td>firing, one level higher (escalated)</td></tr>
  * <tr><td>firing</td><td>no one is on call at the level it has just reached</td><td>firing, one level higher (escalated)</td></tr>
  * <tr><td>firing</td><td>a person asks for the next one</td><td>firing, one level higher (escalated)</td></tr>
@@ -47,7 +47,7 @@ import java.util.Set;
  * <tr><td>firing, acknowledged</td><td>the severity rises</td><td>firing, level 0, not acknowledged (raised)</td></tr>
  * <tr><td>firing, acknowledged</td><td>the severity falls, by fresh readings of all that was worse</td><td>unchanged (fell)</td></tr>
  * <tr><td>firing, acknowledged</td><td>the severity would fall because readings are missing</td><td>unchanged</td></tr>
- * <tr><td>firing, acknowledged</td><td>the findings ended by fresh readings, {@code quietFor} ago</td><td>resolved (resolved)</td></tr>
+ * <tr><td>firing, acknowledged</td><td>the findings ended by fresh readings or with their series, {@code quietFor} ago</td><td>resolved (resolved)</td></tr>
  * <tr><td>firing, acknowledged</td><td>the findings end by a change of rules</td><td>resolved (resolved)</td></tr>
  * <tr><td>firing, acknowledged</td><td>the findings end because readings are missing</td><td>unchanged, stale</td></tr>
  * <tr><td>any open state</td><td>nothing has reported for {@code stale_after}</td><td>resolved (resolved), or discarded if pending</td></tr>
@@ -78,6 +78,8 @@ public final class Lifecycle {
     // version 0.1.0 documented these texts, and its scenarios compare them
     private static final String RULES_CHANGED = "policy changed";
     private static final String NO_NEWS = "no news since stale_after; the last known state is unknown now";
+
+    private static final String SERIES_ENDED = "its series has ended: the source no longer reports it";
 
     private final String ruleHash;
 
@@ -210,8 +212,14 @@ public final class Lifecycle {
         if (findings.cause() == Cause.RULES) {
             return end(update, Cause.RULES, new Resolution(now, RULES_CHANGED, null));
         }
+        boolean ended = !findings.outcome().ended().isEmpty();
         if (update.state == AlertState.PENDING) {
-            return end(update, findings.cause(), new Resolution(now, "back to normal before its hold was over", null));
+            String how = ended ? "its series ended" : "back to normal";
+            return end(update, findings.cause(), new Resolution(now, how + " before its hold was over", null));
+        }
+        if (ended) {
+            // they are stored as the quiet time begins, so the resolution says the same after a restart
+            update.reasons(findings.outcome().ended(), update.holds);
         }
         update.beginQuietTime();
         Duration quietFor = update.symptom.quietFor();
@@ -227,7 +235,14 @@ public final class Lifecycle {
                     Duration.ofSeconds(Duration.between(update.clearSince, now).toSeconds());
         }
         String because = quietFor.isZero() ? "back to normal" : "back to normal for " + Text.duration(quietFor);
-        return end(update, findings.cause(), new Resolution(now, because, null, findings.value()));
+        return end(
+                update,
+                findings.cause(),
+                new Resolution(
+                        now,
+                        ended ? SERIES_ENDED : because,
+                        null,
+                        findings.outcome().value()));
     }
 
     /**

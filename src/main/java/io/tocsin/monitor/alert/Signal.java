@@ -31,7 +31,7 @@ public sealed interface Signal {
      * @param noReadingsUntil holds that ended before this instant end then, as no reading could arrive until then; null if
      *     there was no such time
      * @param validUntil until when the readings under a finding are valid; null for a finding that needs none
-     * @param value the present value of the reading that the alert is about, for an alert that ends; null if unknown
+     * @param outcome how the findings have ended; null for {@link Outcome#UNKNOWN}
      */
     record Findings(
             List<Standing> standing,
@@ -41,11 +41,12 @@ public sealed interface Signal {
             boolean expired,
             Instant noReadingsUntil,
             Function<Standing, Instant> validUntil,
-            Double value)
+            Outcome outcome)
             implements Signal {
         public Findings {
             standing = List.copyOf(standing);
             lost = List.copyOf(lost);
+            outcome = outcome == null ? Outcome.UNKNOWN : outcome;
         }
 
         /** When a hold ends that would end at an instant. */
@@ -61,6 +62,16 @@ public sealed interface Signal {
             Instant valid = validUntil.apply(one);
             return valid == null || !valid.isBefore(end);
         }
+    }
+
+    /**
+     * What the resolution of an alert tells.
+     *
+     * @param value the present value of the reading that the alert is about; null if unknown
+     * @param ended its reasons if it is over because a series has ended, with the readings marked as such; otherwise empty
+     */
+    record Outcome(Double value, List<Because> ended) {
+        static final Outcome UNKNOWN = new Outcome(null, List.of());
     }
 
     /**

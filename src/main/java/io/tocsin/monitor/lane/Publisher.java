@@ -16,6 +16,7 @@ import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.ResourceUsage;
+import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Severity;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
@@ -83,11 +84,11 @@ final class Publisher {
 
     /**
      * Queues received telemetry for the next {@link #flush}. A report of the health of a cluster is left out: it comes with the
-     * step, combined with the derived health.
+     * step, combined with the derived health. So is the end of series, which only a monitor can read.
      */
     void telemetry(List<? extends Telemetry> messages) {
         for (Telemetry message : messages) {
-            if (!(message instanceof ClusterHealth)) {
+            if (!(message instanceof ClusterHealth) && !SeriesEnd.isOne(message)) {
                 queue(message);
             }
         }

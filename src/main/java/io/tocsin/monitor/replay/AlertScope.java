@@ -10,6 +10,7 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Telemetry;
@@ -101,8 +102,8 @@ final class AlertScope {
                     || reading instanceof HealthCheck && metrics.contains(Statistics.HEALTH_CHECK)
                     || !kinds.isEmpty() && kinds.contains(reading.kind());
         }
-        // latency and throughput are made of them
-        return one instanceof Timing && !(metrics.isEmpty() && kinds.isEmpty());
+        // latency and throughput are made of timings, and an end may be that of a series in a total
+        return (one instanceof Timing || SeriesEnd.isOne(one)) && !(metrics.isEmpty() && kinds.isEmpty());
     }
 
     /** Without the nodes that the configuration lists, unless their readings are there: they would count as silent. */

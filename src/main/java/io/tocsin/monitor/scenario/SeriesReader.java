@@ -7,6 +7,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.scenario.SeriesNotation.Kind;
 import io.tocsin.monitor.scenario.SeriesNotation.Sample;
@@ -58,6 +59,8 @@ final class SeriesReader {
         }
         List<ScenarioSeries> all = new ArrayList<>();
         lines.entries().forEach((name, entry) -> read(name, entry, interval, all));
+        int longest = all.stream().mapToInt(one -> one.samples().size()).max().orElse(0);
+        all.replaceAll(one -> one.missingUntil(longest + SeriesEnd.SCRAPES - 1));
         List<Scenario.TimedAction> scrapes = new ArrayList<>();
         List<ScenarioSeries> going = reaching(all, 0);
         for (int i = 0; !going.isEmpty() && interval.multipliedBy(i).compareTo(end) <= 0; i++) {

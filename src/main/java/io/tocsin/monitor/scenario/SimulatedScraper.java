@@ -23,6 +23,8 @@ final class SimulatedScraper {
     /** The cluster and node of each target that has answered. */
     private final Set<List<String>> known = new HashSet<>();
 
+    private final SimulatedEnds ends = new SimulatedEnds();
+
     List<Telemetry> readings(Scenario.Scrape scrape, Instant now) {
         List<Telemetry> readings = new ArrayList<>();
         Set<List<String>> answered = new HashSet<>();
@@ -42,6 +44,7 @@ final class SimulatedScraper {
             }
         }
         known.addAll(answered);
+        readings.addAll(ends.after(scrape, now));
         return readings;
     }
 

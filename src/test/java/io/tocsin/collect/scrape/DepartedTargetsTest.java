@@ -140,7 +140,7 @@ class DepartedTargetsTest {
     }
 
     private List<SystemState> gone() {
-        return router.all(SystemState.class);
+        return router.departures();
     }
 
     @ParameterizedTest

@@ -534,8 +534,8 @@ class ScrapeVerticleTest {
         await().until(() -> check("good") != null);
         write(file, "- targets: [\"" + url("good") + "\"]\n  labels: {rack: r9, team: web, cluster: default}\n");
         await().until(() -> check("good").labels().get("rack").equals("r9"));
-        await().until(() -> !router.all(SystemState.class).isEmpty());
-        assertThat(router.all(SystemState.class))
+        await().until(() -> !router.departures().isEmpty());
+        assertThat(router.departures())
                 .singleElement()
                 .satisfies(gone -> assertThat(gone.stateData())
                         .containsEntry("former_labels", Map.of("rack", "r1", "team", ""))
@@ -544,8 +544,8 @@ class ScrapeVerticleTest {
                         .startsWith("web-1:" + port + " of job app had other labels before: {"));
 
         write(file, "[]");
-        await().until(() -> router.all(SystemState.class).size() == 2);
-        SystemState series = router.all(SystemState.class).get(1);
+        await().until(() -> router.departures().size() == 2);
+        SystemState series = router.departures().get(1);
         assertThat(series.snapshotType()).isEqualTo(SystemState.SERIES_GONE);
         assertThat(series.labels()).isEqualTo(Map.of("job", "app", "instance", "web-1:" + port));
         assertThat(series.stateData())
@@ -569,7 +569,7 @@ class ScrapeVerticleTest {
     }
 
     private List<String> gone() {
-        return router.all(SystemState.class).stream()
+        return router.departures().stream()
                 .filter(one -> one.stateData().get("reason").toString().startsWith("job app no longer finds"))
                 .map(one -> one.labels() + " " + one.stateData())
                 .toList();
@@ -583,8 +583,8 @@ class ScrapeVerticleTest {
         vertx.deployVerticle(scrape(List.of(), List.of(file.toString())));
         await().until(() -> !router.all(Metric.class).isEmpty());
         write(file, "[]");
-        await().until(() -> !router.all(SystemState.class).isEmpty());
-        Map<String, String> gone = router.all(SystemState.class).get(0).labels();
+        await().until(() -> !router.departures().isEmpty());
+        Map<String, String> gone = router.departures().get(0).labels();
         assertThat(gone).isNotEmpty();
         assertThat(router.all(Metric.class))
                 .allSatisfy(one -> assertThat(one.labels()).containsAllEntriesOf(gone));
@@ -600,10 +600,10 @@ class ScrapeVerticleTest {
 
         router.isBusy();
         write(file, "[]");
-        await().until(() -> !router.all(SystemState.class).isEmpty());
-        int refused = router.all(SystemState.class).size();
+        await().until(() -> !router.departures().isEmpty());
+        int refused = router.departures().size();
         router.works();
-        await().until(() -> router.all(SystemState.class).size() > refused);
+        await().until(() -> router.departures().size() > refused);
     }
 
     @Test
@@ -618,12 +618,12 @@ class ScrapeVerticleTest {
         router.isBusy();
         write(file, "- targets: [\"" + url("good") + "\", \"" + other + "\"]\n  labels: {node: web-1}\n");
         await().until(() -> !check("good").key().equals(former));
-        assertThat(router.all(SystemState.class))
+        assertThat(router.departures())
                 .last()
                 .satisfies(gone -> assertThat(gone.stateData()).containsEntry("series", former));
-        int refused = router.all(SystemState.class).size();
+        int refused = router.departures().size();
         router.works();
-        await().until(() -> router.all(SystemState.class).size() > refused);
+        await().until(() -> router.departures().size() > refused);
     }
 
     /** Replaces a file at once, as it may be read at any time. */

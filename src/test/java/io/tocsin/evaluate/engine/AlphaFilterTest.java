@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.drools.base.base.ValueResolver;
+import org.drools.modelcompiler.constraints.LambdaConstraint;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -201,9 +202,12 @@ class AlphaFilterTest {
                 .as("no rule is about it")
                 .satisfies(tests -> assertThat(tests.always()).isFalse())
                 .satisfies(tests -> assertThat(tests.nodes()).isEmpty());
-        assertThat(tests(new Metric(head, "queue", 3)).always())
-                .as("a rule compares each with another fact")
-                .isTrue();
+        assertThat(tests(new Metric(head, "queue", 3)).nodes())
+                .as("a rule compares each with another fact, unless its series has ended")
+                .extracting(node -> ((LambdaConstraint) node.getConstraint())
+                        .getPredicateInformation()
+                        .getStringConstraint())
+                .contains("!ended");
         assertThat(tests(new ResourceUsage(head, ResourceType.DISK, 3, null, null))
                         .nodes())
                 .as("one thing or another")

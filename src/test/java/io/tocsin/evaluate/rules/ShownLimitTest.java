@@ -56,7 +56,7 @@ class ShownLimitTest {
     void limitOfTheConditionOrOneThatIsNotCertainStays(String condition, String shown) {
         RuleFiles files = files(condition, shown);
         assertThat(files.reviewProblems()).isEmpty();
-        assertThat(files.compilable().get("x.drl"))
+        assertThat(files.compilable().get("x.drl").replace(", " + EndedPatterns.NOT_ENDED, ""))
                 .isEqualTo(RULE.replace("CONDITION", condition).replace("SHOWN", shown));
     }
 

@@ -29,6 +29,12 @@ class ScenarioSeriesTest {
                 then
                     insertLogical(Finding.of("many_jobs", $w).warning("many").value($w.increase()));
                 end
+                rule "a pod waits"
+                when
+                    $m : Metric(name == "waiting", value > 0)
+                then
+                    insertLogical(Finding.of("waiting", $m).warning("waits").holdFor("15m"));
+                end
                 rule "many failed jobs"
                 when
                     $t : Total(metric == "jobs_per_second", where == "result=failed", over == "1h", increase > 10)
@@ -68,6 +74,20 @@ class ScenarioSeriesTest {
                 "series:\n  jobs_total{node=n1}: " + values + "\n",
                 "[{alert_type: many_jobs, value: " + increase + "}]");
         assertThat(result.failures()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1x20 stale           | 1x30        | [{state: resolved}]
+            1x28 stale           | 1x30        | [{state: firing}]
+            1x20 _x10            | 1x30        | [{state: firing, stale: true}]
+            1x20 stale           | 1x20 0x9    | [{state: firing, stale: true}]
+            1x20 stale           | 1x20 0x2 1x6 | [{state: resolved}]
+            1 stale _x18 1 stale | 1x30        | []
+            """)
+    void staleEndsASeriesAfterThreeHealthyIntervals(String values, String up, String alerts) throws Exception {
+        String series = "series:\n  waiting{node=n1}: " + values + "\n  app_up{node=n1}: " + up + "\n";
+        assertThat(run(series, alerts).failures()).isEmpty();
     }
 
     @Test
