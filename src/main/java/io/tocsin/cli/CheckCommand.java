@@ -7,6 +7,7 @@ import io.tocsin.config.ConfigPlace;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
+import io.tocsin.evaluate.rules.ExternalReference;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Text;
@@ -334,7 +335,9 @@ final class CheckCommand extends Subcommand {
 
         /** Finds out whether a critical alert reaches anybody, if all else is without errors. */
         void criticalAlert(Path folder) throws Exception {
-            if (loaded != null && errors() == 0 && !checked.references().isEmpty()) {
+            if (loaded != null
+                    && errors() == 0
+                    && checked.references().stream().anyMatch(one -> one.kind() != ExternalReference.Kind.METRIC)) {
                 String config = configFile == null ? "config" : configFile.toString();
                 found.addAll(new CriticalAlertCheck(loaded).found(folder, config, now));
             }

@@ -1,5 +1,7 @@
 package io.tocsin.cli;
 
+import io.tocsin.collect.metrics.DroppedMetrics;
+import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.evaluate.routes.FallbackWarning;
 import io.tocsin.evaluate.rules.ExternalReference;
@@ -37,6 +39,7 @@ final class ReferenceCheck {
     private final List<ExternalReference> references;
     private final LoadedConfig loaded;
     private final Path configFile;
+    private final DroppedMetrics dropped;
 
     /** The settings that name another time zone than {@code rules.zone}. */
     private final List<LoadedConfig.Value> otherZones;
@@ -45,6 +48,10 @@ final class ReferenceCheck {
         this.references = references;
         this.loaded = loaded;
         this.configFile = configFile;
+        this.dropped = new DroppedMetrics(
+                loaded == null
+                        ? ExporterSettings.NONE
+                        : loaded.settings().sources().exporters());
         this.otherZones = loaded == null ? List.of() : otherZones(loaded);
     }
 
@@ -82,6 +89,13 @@ final class ReferenceCheck {
             if (reference.kind() == Kind.HOUR) {
                 if (!otherZones.isEmpty()) {
                     missing.computeIfAbsent(Kind.HOUR + reference.file(), any -> new ArrayList<>())
+                            .add(reference);
+                }
+                continue;
+            }
+            if (reference.kind() == Kind.METRIC) {
+                if (dropped.entryFor(reference.name()).isPresent()) {
+                    missing.computeIfAbsent(reference.file() + " " + reference.name(), any -> new ArrayList<>())
                             .add(reference);
                 }
                 continue;
@@ -158,6 +172,13 @@ final class ReferenceCheck {
                         "add oncall.rotas." + reference.name() + " or oncall.people." + reference.name() + " to "
                                 + config + ", see docs/alerts.md#on-call-and-escalation; receivers: "
                                 + String.join(", ", receivers));
+            case METRIC ->
+                warning(
+                        reference,
+                        "a mapping drops the metric " + reference.name() + ", so no exporter delivers it" + more,
+                        "remove or narrow the entry "
+                                + dropped.entryFor(reference.name()).orElseThrow() + " under drop in "
+                                + (configFile == null ? "config/exporters" : configFile.resolveSibling("exporters")));
             case HOUR -> otherZone(reference, more);
             case FALLBACK -> warning(reference, FallbackWarning.WHAT, FallbackWarning.HINT);
             case RECOVERY ->
@@ -197,7 +218,10 @@ final class ReferenceCheck {
             return List.of();
         }
         Set<String> names = new TreeSet<>(receivers(loaded));
-        List<String> named = references.stream().map(ExternalReference::name).toList();
+        List<String> named = references.stream()
+                .filter(reference -> reference.kind() != Kind.METRIC)
+                .map(ExternalReference::name)
+                .toList();
         names.removeIf(name -> WayKind.isWay(name) || TargetName.of(name).isPresent());
         names.removeAll(recipients(loaded).possibleReceivers(null, named));
         Set<String> routed = new TreeSet<>(named);

@@ -55,6 +55,26 @@ class ReferenceCheckTest {
                 .isEmpty();
     }
 
+    @Test
+    void metricThatAMappingDropsIsWarnedOfUnderEachOfItsNames() throws Exception {
+        Files.writeString(
+                Files.createDirectory(folder.resolve("exporters")).resolve("shop.yaml"),
+                "drop: [shop_debug_*, visits_total]\nmetric: {shop_debug_sum: {value: shop_debug_a}}\n");
+        String rule = NIGHT.replace(
+                "TimeOfDay(hour < 6)",
+                "exists Metric(name in (\"shop_debug_a\", \"shop_debug_sum\", \"shop_orders\"))");
+        assertThat(warnings("time_zone: UTC\n", "a.drl", rule))
+                .singleElement()
+                .asString()
+                .contains("a.drl:4:", "drops the metric shop_debug_a", "the entry shop_debug_*");
+        String table =
+                "metric,node,direction,limit,clear,hold,severity,runbook\nvisits_per_second,*,max,1,,1m,info,https://example.org\n";
+        assertThat(warnings("time_zone: UTC\n", "a.csv", table))
+                .singleElement()
+                .asString()
+                .contains("a.csv:2:1", "the entry visits_total");
+    }
+
     private List<String> warnings(String config, String file, String text) throws Exception {
         Path configFile = Files.writeString(folder.resolve("tocsin.yaml"), config);
         LoadedConfig loaded = ConfigLoader.load(configFile, Map.of(), Map.of(), Overrides.NONE);

@@ -142,7 +142,7 @@ final class MetricNames {
         return labels -> value.test(labels.getOrDefault(matcher.name(), "")) == matcher.isEqual();
     }
 
-    private static Predicate<String> anyOf(List<String> patterns) {
+    static Predicate<String> anyOf(List<String> patterns) {
         if (patterns.isEmpty()) {
             return name -> false;
         }

@@ -25,6 +25,7 @@ final class AggregateCheck {
         Section left = new Section(rule.when() + "when".length(), rule.then());
         AggregateText.in(rule.text(), left).forEach(check::check);
         ComputedBinding.in(rule.text(), left).forEach(check::check);
+        check.problems.addAll(Quotients.warnings(rule.text(), left));
         return check.problems;
     }
 

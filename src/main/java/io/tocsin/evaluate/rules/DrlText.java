@@ -191,19 +191,15 @@ public final class DrlText {
         return code.substring(part.start(), part.end());
     }
 
-    /** A part on one line: without comments, with single spaces outside strings, and with all strings in double quotes. */
+    /** A part on one line, without comments and with single spaces outside strings. */
     String compact(Section part) {
         StringBuilder line = new StringBuilder();
         boolean quoted = false;
         for (int i = skipSpaces(part.start(), part.end()); i < part.end(); i++) {
             char c = uncommented.charAt(i);
-            if (code.charAt(i) == '"' || code.charAt(i) == '\'') {
-                quoted = !quoted;
-                line.append('"');
-            } else if (quoted && c == '\\') {
-                line.append(c).append(uncommented.charAt(++i));
-            } else if (quoted || !Character.isWhitespace(c)) {
-                line.append(c == '"' ? "\\" : "").append(c);
+            quoted ^= code.charAt(i) == '"' || code.charAt(i) == '\'';
+            if (quoted || !Character.isWhitespace(c)) {
+                line.append(c);
             } else if (!Character.isWhitespace(code.charAt(i - 1))) {
                 line.append(' ');
             }

@@ -1,12 +1,12 @@
 package io.tocsin.evaluate.rules;
 
 import io.tocsin.model.RuleRef;
+import io.tocsin.model.TimeOfDay;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
- * The name of a receiver, a runbook or a recovery action in a rule. Whether it exists is known outside the rules only.
+ * The name of a receiver, a runbook, a recovery action or a metric in a rule. Whether it exists is known outside the rules only.
  *
  * @param kind what is named
  * @param name the name; empty where a rule takes it from its facts
@@ -15,8 +15,6 @@ import java.util.regex.Pattern;
  * @param column from 1
  */
 public record ExternalReference(Kind kind, String name, String file, int line, int column) {
-    private static final Pattern TIME_OF_DAY = Pattern.compile("\\bTimeOfDay\\s*+\\(");
-
     /** What a rule can name. */
     public enum Kind {
         /** The receiver of a route. */
@@ -32,18 +30,28 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
         /** A recovery action. */
         RECOVERY,
         /** The hour of the day in {@code rules.zone}; it has no name. */
-        HOUR
+        HOUR,
+        /** A metric that a pattern or a row asks for. */
+        METRIC
     }
 
     /** The references of a rule, without actions that it tries only if they are configured. */
     static List<ExternalReference> of(RuleOutline rule) {
         List<ExternalReference> references = new ArrayList<>();
         rule.right().conclusions().forEach(conclusion -> references.addAll(of(rule, conclusion)));
-        if (TIME_OF_DAY.matcher(rule.info().text()).find()) {
+        rule.patterns().stream()
+                .flatMap(pattern -> pattern.metrics(rule))
+                .forEach(metric -> references.add(of(Kind.METRIC, rule, metric)));
+        if (rule.patterns().stream().anyMatch(pattern -> pattern.type() == TimeOfDay.class)) {
             RuleRef place = rule.info().ref();
             references.add(new ExternalReference(Kind.HOUR, "", place.file(), place.line(), 1));
         }
         return references;
+    }
+
+    static ExternalReference toMetric(LimitRow row) {
+        return new ExternalReference(
+                Kind.METRIC, row.metric(), row.rule().file(), row.rule().line(), 1);
     }
 
     private static List<ExternalReference> of(RuleOutline rule, RightSide right) {

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.rules;
 
 import io.tocsin.evaluate.rules.ConstraintTree.Test;
 import io.tocsin.evaluate.rules.DrlText.Section;
+import io.tocsin.model.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -61,6 +62,27 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
                 .filter(comparison -> comparison.field().equals(field));
     }
 
+    /** The same with those that are not plain. */
+    Stream<Comparison> allComparisons(String field) {
+        return constraints.stream()
+                .flatMap(constraint -> constraint.allComparisons().stream())
+                .filter(comparison -> comparison.field().equals(field));
+    }
+
+    /** The metrics that it asks for by their exact names, each a text literal. */
+    Stream<RightSide.Argument> metrics(RuleOutline rule) {
+        DrlText text = rule.text();
+        Set<String> fields = type == Metric.class ? Set.of("name", "metric") : Set.of("metric");
+        return constraints.stream()
+                .flatMap(constraint -> constraint.tree().tests())
+                .filter(test -> fields.contains(text.code(test.left()))
+                        && Set.of("==", "in").contains(test.operator()))
+                .flatMap(test -> test.right().stream())
+                .map(name -> new RightSide.Argument(
+                        resolved(text, rule.functions(), name), text.compact(name), name.start()))
+                .filter(name -> name.literal() != null);
+    }
+
     /** A part of a rule {@linkplain DrlText#compact on one line}, with the values of constants in place of their calls. */
     static String resolved(DrlText text, RuleFunctions functions, Section part) {
         String line = text.compact(part);
@@ -76,7 +98,7 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
      * @param at where it begins
      * @param code as written, with comments and the insides of quotes blank
      * @param positional whether a semicolon follows it
-     * @param verbatim whether Drools takes it as it is written; it rewrites single quotes, and groups as in {@code a.(b, c)}
+     * @param grouped whether it stands in a group such as {@code labels.(size > 1)}, whose names are no fields of the fact
      * @param tree its syntax tree
      * @param allComparisons the tests of the tree whose left side is a field
      */
@@ -85,31 +107,24 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
             int at,
             String code,
             boolean positional,
-            boolean verbatim,
+            boolean grouped,
             ConstraintTree tree,
             List<Comparison> allComparisons) {
         private static Constraint of(DrlText text, RuleFunctions functions, ExprConstraintDescr parsed) {
             Section place = new Section(parsed.getStartCharacter(), parsed.getEndCharacter() + 1);
-            String expression = parsed.getExpression().strip();
-            String code = text.code(place);
-            boolean verbatim = text.text().startsWith(expression, place.start());
-            // in a group, the names are not those of the pattern's fields
-            boolean grouped = !verbatim
-                    && !new DrlText("", expression)
-                            .compact(new Section(0, expression.length()))
-                            .equals(text.compact(place));
+            // the parser puts the owner of a group before each of its constraints
+            boolean grouped = !text.text().startsWith(parsed.getExpression().strip(), place.start());
             ConstraintTree tree = grouped ? new ConstraintTree.All(List.of()) : ConstraintReader.read(text, place);
             List<Test> required = tree.required().toList();
             return new Constraint(
                     resolved(text, functions, place),
                     place.start(),
-                    code,
+                    text.code(place),
                     parsed.getType() == ExprConstraintDescr.Type.POSITIONAL,
-                    verbatim,
+                    grouped,
                     tree,
                     tree.tests()
-                            .flatMap(test -> Comparison.of(
-                                    text, functions, test, required.contains(test), verbatim && !test.nested()))
+                            .flatMap(test -> Comparison.of(text, functions, test, required.contains(test)))
                             .toList());
         }
 
@@ -134,7 +149,7 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
      * @param written the same as written
      * @param valueAt where that stands
      * @param required whether every matching fact passes it
-     * @param plain whether it is not {@linkplain Test#nested nested}, and its constraint is {@linkplain Constraint#verbatim verbatim}
+     * @param plain whether it is not {@linkplain Test#nested nested}
      */
     record Comparison(
             String field,
@@ -149,8 +164,8 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
         private static final Pattern FIELD = Pattern.compile("(!\\s*+)?([a-z]\\w*+)");
         private static final Set<String> OPERATORS = Set.of("==", "!=", "<=", ">=", "<", ">", "matches", "in");
 
-        private static Stream<Comparison> of(
-                DrlText text, RuleFunctions functions, Test test, boolean required, boolean plain) {
+        private static Stream<Comparison> of(DrlText text, RuleFunctions functions, Test test, boolean required) {
+            boolean plain = !test.nested();
             Matcher field = FIELD.matcher(text.code())
                     .region(test.left().start(), test.left().end());
             if (!field.matches()) {

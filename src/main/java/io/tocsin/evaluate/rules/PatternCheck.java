@@ -147,7 +147,7 @@ final class PatternCheck {
                     "write , between constraints");
             return;
         }
-        if (!constraint.verbatim()) {
+        if (constraint.grouped()) {
             return;
         }
         Matcher freeForm = FREE_FORM.matcher(constraint.code());

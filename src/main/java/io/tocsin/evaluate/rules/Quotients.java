@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Finds the divisions that must not be rounded, although Java would round them if both sides are counts. In
@@ -19,6 +18,7 @@ final class Quotients {
     private static final Pattern DECIMAL = Pattern.compile("(?<![\\w$])\\d*\\.\\d");
     private static final Pattern OPERAND = Pattern.compile("[\\s-]*[\\w$.]*");
     private static final Pattern CALL = Pattern.compile("(?s).*[\\w$\\]](?<!Math\\.abs|Math\\.min|Math\\.max)\\s*");
+    private static final Pattern SHARE = Pattern.compile("[( ]*([a-z]\\w*) ?/ ?([a-z]\\w*)[ )]*");
     private static final Set<String> NUMBERS = Set.of("Number", "Long", "Integer", "Double");
 
     private Quotients() {}
@@ -68,8 +68,7 @@ final class Quotients {
                         pattern.isWindowOrTotal() || !Collections.disjoint(ofWindows, AggregateText.names(text, part));
                 for (int at : divisions(text, part)) {
                     Section divisor = divisor(text, at, part);
-                    Class<?> type = types.of(divisor, FactTypes.type(pattern.type()));
-                    if ((type == Integer.class || type == Long.class)
+                    if (isWhole(types, pattern, divisor)
                             && (hasDecimal(text, part) || counted && isNamed(text, divisor))) {
                         found.add(at);
                     }
@@ -79,22 +78,40 @@ final class Quotients {
         return found;
     }
 
-    /**
-     * Each comparison of a pattern, and each share that it binds. A remainder needs whole numbers, and a bound
-     * {@code failures * 100 / count} is a whole percentage that a message may show, so these are left out.
-     */
+    /** Each comparison of a pattern that divides, except those with a remainder, which needs whole numbers. */
     private static List<Section> calculations(DrlText text, PatternText pattern) {
-        Stream<Section> compared = pattern.constraints().stream()
+        return pattern.constraints().stream()
                 .filter(constraint -> text.code(constraint).contains("/"))
                 .flatMap(constraint -> ConstraintReader.read(text, constraint).tests())
                 .map(test -> new Section(
                         test.left().start(),
-                        test.operands().mapToInt(Section::end).max().orElseThrow()));
-        Stream<Section> bound = pattern.bindings().values().stream()
-                .filter(one -> !text.code(one).contains("*"));
-        return Stream.concat(compared, bound)
+                        test.operands().mapToInt(Section::end).max().orElseThrow()))
                 .filter(one -> !text.code(one).contains("%"))
                 .toList();
+    }
+
+    /** Warns of a variable that is bound to the share of two counts. Drools gives it the type of the counts, so it stays rounded. */
+    static List<RuleProblem> warnings(DrlText text, Section left) {
+        List<RuleProblem> warnings = new ArrayList<>();
+        for (PatternText pattern :
+                text.code(left).contains("/") ? PatternText.in(text, left) : List.<PatternText>of()) {
+            pattern.bindings().forEach((variable, bound) -> {
+                Matcher share = SHARE.matcher(text.compact(bound));
+                if (share.matches() && isWhole(new ExpressionTypes(text, left), pattern, bound)) {
+                    warnings.add(text.problem(
+                                    bound.start(),
+                                    variable + " is rounded down to a whole number",
+                                    "write " + variable + " : ratio(" + share.group(1) + ", " + share.group(2) + ")")
+                            .asWarning());
+                }
+            });
+        }
+        return warnings;
+    }
+
+    private static boolean isWhole(ExpressionTypes types, PatternText pattern, Section expression) {
+        Class<?> type = types.of(expression, FactTypes.type(pattern.type()));
+        return type == Integer.class || type == Long.class;
     }
 
     private static boolean hasDecimal(DrlText text, Section condition) {

@@ -134,6 +134,8 @@ public final class RuleFiles {
             errors.addAll(RuleLint.problems(rule));
             reviewProblems.addAll(CommentCheck.problems(rule));
             reviewProblems.addAll(SurpriseCheck.warnings(rule));
+            reviewProblems.addAll(PatternCheck.warnings(rule));
+            reviewProblems.addAll(SelectionCheck.warnings(rule));
             AggregateCheck.problems(rule)
                     .forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
             ShownLimit.of(rule).forEach(limit -> reviewProblems.add(limit.problem()));
@@ -191,11 +193,14 @@ public final class RuleFiles {
         return drl;
     }
 
-    /** The receivers, runbooks and recovery actions that rules name. */
+    /** The receivers, runbooks, recovery actions and metrics that rules name. */
     public List<ExternalReference> references() {
         return Stream.of(
                         enabled().flatMap(rule -> ExternalReference.of(rule).stream()),
                         tables.stream().flatMap(table -> table.references().stream()),
+                        limits().stream()
+                                .flatMap(group -> group.rows().stream())
+                                .map(ExternalReference::toMetric),
                         routes.references().stream())
                 .flatMap(references -> references)
                 .toList();
@@ -214,6 +219,14 @@ public final class RuleFiles {
                         enabled().flatMap(rule -> rule.right().receivers().stream()),
                         routes().rows().stream().flatMap(row -> row.target().receivers().stream()))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The types of the alerts that rules and rows raise, as far as they are written as text. */
+    public Set<String> alertTypes() {
+        return Stream.concat(
+                        outlines.stream().flatMap(rule -> rule.right().alertTypes().stream()),
+                        limits().stream().map(LimitGroup::alertType))
+                .collect(Collectors.toSet());
     }
 
     /** The types of the facts that rules match. */

@@ -28,7 +28,7 @@ public final class RuleInputs {
     /** A pattern with more alternatives is read without the constraints that would add them. */
     private static final int MOST_ALTERNATIVES = 64;
 
-    private static final String TEXT = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
+    private static final String TEXT = "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'";
     private static final Pattern VALUE = Pattern.compile(TEXT + "|(?:ResourceType|Percentile)\\.\\w++");
 
     /** An operand that is a label or a field. */
@@ -103,7 +103,7 @@ public final class RuleInputs {
         return new RuleInput(text, checks ? HealthCheck.class : Reading.class, selectors, false, false, 0);
     }
 
-    static List<RuleInput> of(RuleOutline rule) {
+    private static List<RuleInput> of(RuleOutline rule) {
         Map<String, RuleInput> distinct = new LinkedHashMap<>();
         boolean plain = !GROUP.matcher(rule.text().code())
                 .region(rule.when(), rule.then())
@@ -270,7 +270,7 @@ public final class RuleInputs {
 
     /** The text that a literal stands for, or the name of a constant. */
     private static String value(String written) {
-        return written.startsWith("\"")
+        return written.startsWith("\"") || written.startsWith("'")
                 ? written.substring(1, written.length() - 1).replaceAll("\\\\([\\\\\"'])", "$1")
                 : written.substring(written.indexOf('.') + 1);
     }

@@ -46,6 +46,13 @@ class RuleWarningsTest {
             $m : Metric($v : value) exists Metric(1 / ($v + value) > 1)    | write ratio(…, ($v + value))
             $m : Metric() exists Metric(1 / $m.value() > 1)          | write ratio(…, $m.value())
             $m : Metric() accumulate(Metric($v : value); $all : sum($v); 5 / $all > 1) | write ratio(…, $all)
+            $m : Total(metric == "a", where == "code=5..")           | write code=~5..
+            $m : Total(metric == "a", where == "code!=[45]00")       | write code!~[45]00
+            $m : Total(metric == "a{code=500}[5m]")                  | write metric == "a", where == "code=500", over == "5m"
+            $m : Metric(name in ("b", "a{code=~'5..'}"))             | write "a", label(this, "code") matches "5.."
+            $m : Metric(name == "a[5m]")                             | write Window(metric == "a", over == "5m", …)
+            $m : Metric(fresh && (value > "5"))                      | write the number without quotes
+            $m : Total(metric == "a", series > 0, $s : count / series) | write $s : ratio(count, series)
             $m : Metric(value > 5) @watch(!*)                        | @watch can keep a pattern from seeing a new reading
             """)
     void surprisingCodeIsWarnedOf(String left, String hint) {
@@ -63,6 +70,8 @@ class RuleWarningsTest {
                 "$m : Metric(labels[\"env\"] != null, labels[\"env\"].startsWith(\"test\"))",
                 "$m : Metric(labels.containsKey(\"env\"), labels[\"env\"] not matches \"test.*\")",
                 "$m : Metric(name == \"a / b\", value / 1000 > 1, value / ten() > 1, value / (60 * 60) > 1)",
+                "$m : Total(metric == \"a\", where == \"host=a.example.org, version=1.2, code=~5..\")",
+                "$m : Source() not Metric(name == \"a\", node == $m.node)",
                 "$m : Metric(value > 0, 5 / value > 1)",
                 "$m : Metric(value >= ten(), 5 / (double) value > 1)",
                 "$m : Metric(5 / (value + 1) > 1, 5 / Math.max(value, 1) > 1)",
@@ -130,5 +139,15 @@ class RuleWarningsTest {
                     .extracting(RuleProblem::file)
                     .containsExactly("a.XLSX", "b.dslr", "c.dmn");
         }
+    }
+
+    @Test
+    void ruleWithOnlyNotIsShownTheRowForAnAbsentMetric() {
+        String rule = RULE.formatted("not Metric(name == \"backup_ok\", node == \"db-1\", fresh)")
+                .replace("$m", "\"db-1\"");
+        assertThat(review(Map.of("x.drl", rule)))
+                .singleElement()
+                .asString()
+                .contains("x.drl:6:9", "has only \"not\"", "backup_ok,db-1,absent,");
     }
 }
