@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Collects what the steps of a case changed: since the last expectation, for comparison, and in all, for explanations. */
@@ -48,9 +49,16 @@ final class ObservedChanges {
     private final Instant begin;
     private final Timeline timeline;
     private final FiringPeriods firing;
+    private final BiPredicate<Alert, List<Because>> ignores;
+    private final Map<String, Boolean> ignored = new HashMap<>();
 
-    /** For a case that begins at an instant. */
-    ObservedChanges(Instant begin) {
+    /**
+     * For a case that begins at an instant.
+     *
+     * @param ignores whether the case ignores an alert with these findings, and all that is sent about it
+     */
+    ObservedChanges(Instant begin, BiPredicate<Alert, List<Because>> ignores) {
+        this.ignores = ignores;
         this.begin = begin;
         this.timeline = new Timeline(begin);
         this.firing = new FiringPeriods(begin);
@@ -69,13 +77,17 @@ final class ObservedChanges {
             because.put(change.life().alert().id(), change.life().because());
         }
         for (Step.Changed change : step.changes()) {
-            add(change.alert(), change.transition());
+            if (counts(change.alert())) {
+                add(change.alert(), change.transition());
+            }
         }
         step.transaction().notifications().stream()
                 .filter(one -> one.state() != NotificationState.SKIPPED && one.reason() != Reason.CONSEQUENCES)
+                .filter(one -> counts(one.alert()))
                 .forEach(later::add);
         reach(monitor.now());
-        step.recoveries()
+        step.recoveries().stream()
+                .filter(run -> counts(run.alert()))
                 .forEach(run -> recoveries.add(
                         json(run.alert()).put("action", run.action()).put("attempt", run.number())));
         for (Step.Changed change : step.changes()) {
@@ -83,6 +95,10 @@ final class ObservedChanges {
                     .lastEscalations(change.alert().id())
                     .forEach((level, rule) -> escalatingRule.putIfAbsent(level.alertId() + ' ' + level.level(), rule));
         }
+    }
+
+    private boolean counts(Alert alert) {
+        return !ignored.computeIfAbsent(alert.id(), id -> ignores.test(alert, because(id)));
     }
 
     /** Adds the notifications until an instant that were held back until the end of a maintenance. */

@@ -104,7 +104,9 @@ public final class ScenarioRunner {
     private CaseResult run(
             String file, Scenario.Case one, WorkTracker tracker, AtomicReference<Scenario.TimedAction> current) {
         long began = System.nanoTime();
-        ObservedChanges observed = new ObservedChanges(one.start().at());
+        AddedAlerts added = new AddedAlerts(rules);
+        ObservedChanges observed =
+                new ObservedChanges(one.start().at(), (alert, because) -> added.isAddedTo(file, alert, because));
         List<ExpectationMismatch> mismatches = new ArrayList<>();
         Map<String, Long> fired;
         try (ScenarioSimulator simulator = new ScenarioSimulator(
