@@ -755,7 +755,12 @@ class ApiContractTest {
     void reloadAnswersAsDescribedAndRulesListTheirScenarios() {
         assertDescribed("POST /-/reload", 200, call("POST", "/-/reload?force=true", null));
         var reloaded = assertDescribed("POST /-/reload", 200, call("POST", "/-/reload", null));
-        assertThat(new JsonObject(reloaded.body()).getInteger("cases")).isPositive();
+        assertThat(new JsonObject(reloaded.body()).getBoolean("scenarios_pending"))
+                .isTrue();
+        await().until(() -> new JsonObject(call("GET", "/api/v1/rules", null).body())
+                        .getJsonObject("last_reload")
+                        .getInteger("cases")
+                > 0);
         assertDescribed("GET /api/v1/rules", 200, call("GET", "/api/v1/rules", null));
         // the search has a time limit, after which the rules are listed without their inputs
         await().untilAsserted(() -> assertThat(

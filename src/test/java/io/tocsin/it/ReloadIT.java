@@ -190,7 +190,9 @@ class ReloadIT {
     @Test
     void editedLimitAppliesAlthoughItsScenarioExpectsTheOldOne() {
         editedRules.edit(MEMORY, "usagePercent >= limit(95)", "usagePercent >= limit(98)");
-        JsonObject taken = awaitReload("taken");
+        awaitReload("taken");
+        JsonObject taken = await().until(
+                        () -> rules().getJsonObject("last_reload"), last -> !last.getBoolean("scenarios_pending"));
         assertThat(taken.getJsonArray("problems")).isEmpty();
         JsonObject warning = taken.getJsonArray("warnings").getJsonObject(0);
         assertThat(warning.getString("file")).endsWith("memory.scenario.yaml");

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One attempt to reload the rules, and its result.
@@ -132,6 +133,21 @@ record ReloadAttempt(
         return before.hash().equals(inForce().hash()) ? previous : null;
     }
 
+    /** Whether the rules are in force, and their scenarios are still to run. */
+    boolean awaitsScenarios() {
+        return succeeded() && prepared.scenarios().deferred() != null;
+    }
+
+    /** The same attempt with the result of its deferred scenarios. */
+    ReloadAttempt with(RuleSetCheck.Result scenarios) {
+        List<RuleProblem> warnings = Stream.concat(scenarios.problems().stream(), prepared.problems().stream())
+                .distinct()
+                .toList();
+        PreparedRuleSet tested =
+                new PreparedRuleSet(prepared.rules(), warnings, null, false, scenarios, prepared.duration());
+        return new ReloadAttempt(at, trigger, before, tested, lanes, confirmed);
+    }
+
     static int countFiles(RuleSet rules) {
         return (int)
                 rules.rules().stream().map(rule -> rule.ref().file()).distinct().count();
@@ -172,6 +188,7 @@ record ReloadAttempt(
                 .put("rules_gone", difference.removed().size())
                 .put("cases", prepared.scenarios().caseCount())
                 .put("scenarios_left_out", prepared.scenarios().leftOut())
+                .put("scenarios_pending", awaitsScenarios())
                 .put("took_ms", prepared.duration().toMillis())
                 .put("clusters", lanes.clusters())
                 .put("clusters_failed", lanes.failed())

@@ -7,6 +7,7 @@ import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.Text;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.slf4j.Logger;
@@ -112,7 +113,24 @@ final class ReloadLog {
         }
     }
 
+    /** Logs the result of deferred scenarios, with the warnings that the log of their reload did not have. */
+    void tested(ReloadAttempt reload, ReloadAttempt tested) {
+        List<RuleProblem> warnings = new ArrayList<>(tested.warnings(folder));
+        warnings.removeAll(reload.warnings(folder));
+        LogBlock block = LogBlock.of((warnings.isEmpty() ? "★" : "⚠️") + " scenarios of the rules in force, hash "
+                + tested.inForce().hash() + ": " + scenarios(tested.prepared().scenarios()));
+        addProblems(block, warnings);
+        if (warnings.isEmpty()) {
+            LOG.info(LogFamily.SUCCESS, "{}", block);
+        } else {
+            LOG.warn(LogFamily.ACTION, "{}", block);
+        }
+    }
+
     private static String scenarios(RuleSetCheck.Result result) {
+        if (result.deferred() != null) {
+            return "run next, as they cannot refuse a changed number";
+        }
         long passed = result.cases().stream().filter(RuleSetCheck.Case::passed).count();
         long failed = result.caseCount() - passed;
         String cases = result.caseCount() == 0

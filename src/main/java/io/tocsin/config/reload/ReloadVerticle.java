@@ -59,7 +59,8 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
     private final Clock clock;
     private final Port<RuleReloads> port;
 
-    private Future<?> running = Future.succeededFuture();
+    /** The newest reload. Deferred scenarios read it on their thread, and give way when it changes. */
+    private volatile Future<?> running = Future.succeededFuture();
 
     /** Whether a requested reload has not begun. Those of changed files do not count: a request often follows a save. */
     private boolean requestWaits;
@@ -77,7 +78,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
     private WorkerExecutor watchWorker;
 
     /** The workers close with the verticle, but a look that is under way ends later, and so may its timer. */
-    private boolean stopped;
+    private volatile boolean stopped;
 
     /**
      * The services of a reload.
@@ -372,6 +373,11 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
         if (sharedRules != null) {
             next.onSuccess(result -> sharedRules.look());
         }
+        next.onComplete(any -> {
+            if (running == next && !stopped) {
+                rules.runDeferredScenarios(worker, () -> running != next || stopped);
+            }
+        });
         return next;
     }
 }

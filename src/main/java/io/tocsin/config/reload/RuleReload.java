@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -286,8 +287,9 @@ public final class RuleReload implements AutoCloseable {
         activeRules.onChange(listener);
     }
 
-    private RuleSetCheck.Result runScenarios(RuleSet rules, Path folder, UnaryOperator<List<String>> files) {
-        ReloadScenarios.Result result = scenarios.run(rules, folder, files);
+    private RuleSetCheck.Result runScenarios(
+            RuleSet rules, Path folder, UnaryOperator<List<String>> files, BooleanSupplier giveWay) {
+        ReloadScenarios.Result result = scenarios.run(rules, folder, files, giveWay);
         return new RuleSetCheck.Result(
                 result.problems(),
                 result.cases().stream()

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -50,6 +51,9 @@ final class RuleReloader extends Reloader {
 
     /** The last attempt that read the folder; following another member does not end the alert about it. */
     private ReloadAttempt ofFolder;
+
+    /** The attempt whose rules are in force and whose scenarios are still to run; null if there is none. */
+    private ReloadAttempt untested;
 
     private Vertx vertx;
     private ProblemReports problems;
@@ -182,6 +186,45 @@ final class RuleReloader extends Reloader {
                 }));
     }
 
+    /**
+     * Runs the deferred scenarios of the rules in force, if there are any, and adds their result to that of their reload.
+     *
+     * @param worker the thread of reloads, so that none closes the rules meanwhile
+     * @param giveWay whether another reload waits for that thread; the scenarios then stay deferred
+     */
+    void runDeferredScenarios(WorkerExecutor worker, BooleanSupplier giveWay) {
+        ReloadAttempt attempt = untested;
+        if (attempt == null) {
+            return;
+        }
+        DeferredScenarios scenarios = attempt.prepared().scenarios().deferred();
+        worker.executeBlocking(
+                        () -> shared == null
+                                ? scenarios.run(inForce(), settings.folder(), giveWay)
+                                : shared.run(scenarios, inForce(), giveWay),
+                        false)
+                .otherwise(RuleReloader::notRun)
+                .onSuccess(result -> {
+                    if (!giveWay.getAsBoolean()) {
+                        tested(attempt, attempt.with(result));
+                    }
+                });
+    }
+
+    private static RuleSetCheck.Result notRun(Throwable failure) {
+        RuleProblem warning = new RuleProblem(
+                ".", 1, 1, "the scenarios could not be run: " + failure, "./tocsin test runs them", true);
+        return new RuleSetCheck.Result(List.of(warning), List.of(), 0);
+    }
+
+    private void tested(ReloadAttempt attempt, ReloadAttempt tested) {
+        untested = null;
+        cases = tested.cases(cases);
+        last = last == attempt ? tested : last;
+        ofFolder = ofFolder == attempt ? tested : ofFolder;
+        log.tested(attempt, tested);
+    }
+
     /** An attempt whose rules no lane gets. */
     private ReloadAttempt withoutLanes(Trigger trigger, PreparedRuleSet prepared) {
         return new ReloadAttempt(clock.get(), trigger, activeRules.current(), prepared, RuleChange.NONE, true);
@@ -203,6 +246,12 @@ final class RuleReloader extends Reloader {
         boolean isNews = !isRetry || attempt.trigger() != Trigger.CHANGE || !attempt.failedLike(last);
         last = attempt;
         cases = attempt.cases(cases);
+        if (attempt.awaitsScenarios()) {
+            untested = attempt;
+        } else if (untested != null
+                && !untested.inForce().hash().equals(attempt.inForce().hash())) {
+            untested = null;
+        }
         if (!waitsForMembers) {
             registry.counter(
                             "tocsin_rules_reloads_total",

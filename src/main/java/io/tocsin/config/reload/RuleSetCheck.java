@@ -4,9 +4,10 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblem;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
-/** Checks compiled rules and runs their scenarios, before the rules are put in force. */
+/** Checks compiled rules and runs their scenarios. */
 @FunctionalInterface
 interface RuleSetCheck {
     /**
@@ -15,8 +16,9 @@ interface RuleSetCheck {
      * @param rules the compiled rules
      * @param folder the folder of the rules and their scenarios
      * @param selection selects and orders the scenario files to run, from the names of all
+     * @param giveWay asked before each case; once it is true, the rest is skipped
      */
-    Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> selection);
+    Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> selection, BooleanSupplier giveWay);
 
     /**
      * The result of a check.
@@ -24,14 +26,23 @@ interface RuleSetCheck {
      * @param problems errors and warnings
      * @param cases the scenario cases that ran
      * @param leftOut the number of scenario files that did not run, since the time was up
+     * @param deferred the scenarios that are to run once the rules are in force; null if there are none
      */
-    record Result(List<RuleProblem> problems, List<Case> cases, int leftOut) {
+    record Result(List<RuleProblem> problems, List<Case> cases, int leftOut, DeferredScenarios deferred) {
         /** No check took place. */
         public static final Result NONE = new Result(List.of(), List.of(), 0);
 
         public Result {
             problems = List.copyOf(problems);
             cases = List.copyOf(cases);
+        }
+
+        Result(List<RuleProblem> problems, List<Case> cases, int leftOut) {
+            this(problems, cases, leftOut, null);
+        }
+
+        Result followedBy(DeferredScenarios rest) {
+            return new Result(problems, cases, leftOut, rest);
         }
 
         /** The number of scenario cases that ran. */

@@ -14,12 +14,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prepares changed rules: compiles and checks them, runs their scenarios, and saves their texts, which later explain the
- * decisions made under them. Blocks.
+ * Prepares changed rules: compiles and checks them, runs the guards and the scenarios that can refuse them, and saves their
+ * texts, which later explain the decisions made under them. Blocks.
  *
  * @param folder the rule folder
  * @param optional whether the rules in force stay if there is no such folder
@@ -86,14 +87,12 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
     private PreparedRuleSet check(RuleSet before, RuleSet rules, boolean force, long startNanos) {
         RuleSetCheck.Result scenarios = RuleSetCheck.Result.NONE;
         try {
-            List<RuleProblem> problems = new ArrayList<>();
+            List<RuleProblem> problems = new ArrayList<>(guards.judge(before, rules, force));
             if (!force) {
-                Set<String> changedStems = changedStems(before, rules);
-                scenarios = check.run(rules, folder, files -> changedFirst(files, changedStems));
-                problems.addAll(new ThresholdOnlyChange(before, rules)
-                        .classify(scenarios, files -> checkInForce(before, files)));
+                ThresholdOnlyChange change = new ThresholdOnlyChange(before, rules);
+                scenarios = runOrDefer(rules, change, changedStems(before, rules));
+                problems.addAll(change.classify(scenarios, files -> checkInForce(before, files)));
             }
-            problems.addAll(guards.judge(before, rules, force));
             problems.addAll(newReviewProblems(before, rules, force));
             if (!problems.stream().allMatch(RuleProblem::warning)) {
                 return rejected(problems, true, scenarios, startNanos);
@@ -105,11 +104,21 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
         }
     }
 
+    /** A check without any scenario still finds a folder that cannot be listed, and rule files that have no scenario. */
+    private RuleSetCheck.Result runOrDefer(RuleSet rules, ThresholdOnlyChange change, Set<String> changedStems) {
+        UnaryOperator<List<String>> order = files -> changedFirst(files, changedStems);
+        return change.changesOnlyNumbers()
+                ? check.run(rules, folder, files -> List.of(), () -> false)
+                        .followedBy(new DeferredScenarios(check, change, order))
+                : check.run(rules, folder, order, () -> false);
+    }
+
     private RuleSetCheck.Result checkInForce(RuleSet inForce, Set<String> selected) {
         return check.run(
                 inForce,
                 folder,
-                files -> files.stream().filter(selected::contains).toList());
+                files -> files.stream().filter(selected::contains).toList(),
+                () -> false);
     }
 
     /** The findings of static checks. Those that the rules in force have too are only warnings. */

@@ -75,6 +75,11 @@ final class ThresholdOnlyChange {
         return file.replaceFirst("\\.[^/]*$", "");
     }
 
+    /** Whether all rules differ in nothing but numbers, so that no scenario can refuse the change. */
+    boolean changesOnlyNumbers() {
+        return shapes.equals(shapesBefore);
+    }
+
     private boolean sameShape(String stem) {
         return Objects.equals(shapesBefore.get(stem), shapes.get(stem));
     }
@@ -108,7 +113,7 @@ final class ThresholdOnlyChange {
     }
 
     private boolean explainedByNumbers(String scenario) {
-        return changedNumbers.contains(stem(scenario)) || shapes.equals(shapesBefore);
+        return changedNumbers.contains(stem(scenario)) || changesOnlyNumbers();
     }
 
     private RuleProblem asWarning(RuleProblem problem, boolean failedCase) {

@@ -9,10 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Runs the scenarios of changed rules before they come into force, within a time limit. */
+/** Runs the scenarios of changed rules, within a time limit. */
 public final class ReloadScenarios {
     private static final int MAX_FAILURE_LENGTH = 300;
 
@@ -53,8 +54,9 @@ public final class ReloadScenarios {
      * Runs the scenarios below a folder, except the guards, which {@link GuardCheck} runs. Blocks.
      *
      * @param files selects and orders the names of the scenario files
+     * @param giveWay asked before each case; once it is true, the rest is skipped
      */
-    public Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> files) {
+    public Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> files, BooleanSupplier giveWay) {
         long end = System.nanoTime() + limit.toNanos();
         ScenarioRunner runner = new ScenarioRunner(rules, threads);
         RuleFolderListing tree = RuleFolderListing.of(folder, ScenarioFile.ENDING);
@@ -74,13 +76,17 @@ public final class ReloadScenarios {
                         .noneMatch(draft -> ScenarioFile.beside(draft).equals(name)))
                 .toList();
         for (String name : files.apply(names)) {
-            if (System.nanoTime() - end >= 0) {
+            if (System.nanoTime() - end >= 0 || giveWay.getAsBoolean()) {
                 skipped++;
                 continue;
             }
             try {
                 Scenario scenario = ScenarioReader.read(tree.files().get(name));
-                for (CaseResult result : scenario.guard() ? List.<CaseResult>of() : runner.run(scenario)) {
+                for (Scenario.Case one : scenario.guard() ? List.<Scenario.Case>of() : scenario.cases()) {
+                    if (giveWay.getAsBoolean()) {
+                        break;
+                    }
+                    CaseResult result = runner.run(scenario.file(), one);
                     cases.add(new Case(name, Text.clean(result.name()), result.line(), result.passed()));
                     if (!result.passed()) {
                         problems.add(failure(name, result));

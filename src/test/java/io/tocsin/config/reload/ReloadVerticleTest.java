@@ -150,7 +150,7 @@ class ReloadVerticleTest {
     }
 
     private void deploy() throws Exception {
-        deploy((checked, folder, files) -> scenarios.get());
+        deploy((checked, folder, files, giveWay) -> scenarios.get());
     }
 
     private Store store() {
@@ -205,8 +205,8 @@ class ReloadVerticleTest {
                     }
                     return method.invoke(vertx, arguments);
                 });
-        ReloadVerticle reload =
-                verticle((checked, folder, files) -> scenarios.get(), Clock.fixed(clock.instant(), ZoneOffset.UTC));
+        ReloadVerticle reload = verticle(
+                (checked, folder, files, giveWay) -> scenarios.get(), Clock.fixed(clock.instant(), ZoneOffset.UTC));
         Deployable deployable = context -> {
             reload.init(withManualTimers, context);
             return reload.start();
@@ -351,7 +351,7 @@ class ReloadVerticleTest {
     @Test
     void folderThatVanishesDuringTheCheckChangesNoRules() throws Exception {
         CountDownLatch checking = new CountDownLatch(1);
-        deploy((checked, folder, files) -> {
+        deploy((checked, folder, files, giveWay) -> {
             checking.countDown();
             Eventually.await().until(() -> finishCheck.getCount() == 0);
             boolean there = Files.exists(folder);
@@ -421,6 +421,35 @@ class ReloadVerticleTest {
     }
 
     @Test
+    void changedNumberIsInForceBeforeItsScenariosRunAndTheyGiveWayToTheNextEdit() throws Exception {
+        AtomicInteger runs = new AtomicInteger();
+        deploy((checked, folder, files, giveWay) -> {
+            if (files.apply(List.of("threshold/memory.scenario.yaml")).isEmpty()) {
+                return RuleSetCheck.Result.NONE;
+            }
+            runs.incrementAndGet();
+            Eventually.await().until(() -> giveWay.getAsBoolean() || finishCheck.getCount() == 0);
+            return failed();
+        });
+        write(FILE, RULE.replace("> 85", "> 92"));
+        assertThat(ask(false).document().getBoolean("scenarios_pending")).isTrue();
+        Eventually.await().until(() -> runs.get() == 1);
+
+        write(FILE, "rule");
+        assertThat(ask(false).status()).isEqualTo(422);
+        Eventually.await().alias("they begin again after a refused edit").until(() -> runs.get() == 2);
+
+        write(FILE, RULE.replace("> 85", "> 80"));
+        assertThat(ask(false).document().encode()).doesNotContain("old number");
+        assertThat(hashesAtLanes).hasSize(2);
+        finishCheck.countDown();
+        JsonObject tested = Eventually.await().until(this::last, last -> !last.getBoolean("scenarios_pending"));
+        assertThat(tested.getString("result")).isEqualTo("taken");
+        assertThat(tested.getInteger("cases")).isEqualTo(1);
+        assertThat(tested.getJsonArray("warnings").encode()).contains("expects the old number");
+    }
+
+    @Test
     void forcedRulesAreNotReportedAsRejected() throws Exception {
         deploy();
         scenarios.set(failed());
@@ -455,7 +484,7 @@ class ReloadVerticleTest {
     @Test
     void reloadIsRetriedWhenTheStoreIsAvailableAgain() throws Exception {
         AtomicInteger checks = new AtomicInteger();
-        deploy((checked, folder, files) -> {
+        deploy((checked, folder, files, giveWay) -> {
             checks.incrementAndGet();
             return RuleSetCheck.Result.NONE;
         });
@@ -477,7 +506,7 @@ class ReloadVerticleTest {
     void retryThatEndsUnexpectedlyIsNotRepeatedAtOnce() throws Exception {
         AtomicInteger checks = new AtomicInteger();
         AtomicBoolean broken = new AtomicBoolean();
-        deploy((checked, folder, files) -> {
+        deploy((checked, folder, files, giveWay) -> {
             checks.incrementAndGet();
             if (broken.get()) {
                 throw new StackOverflowError();
@@ -502,7 +531,7 @@ class ReloadVerticleTest {
     @Test
     void attemptsRunOneAfterAnother() throws Exception {
         CountDownLatch checking = new CountDownLatch(1);
-        deploy((checked, folder, files) -> {
+        deploy((checked, folder, files, giveWay) -> {
             checking.countDown();
             Eventually.await().until(() -> finishCheck.getCount() == 0);
             return RuleSetCheck.Result.NONE;
@@ -522,7 +551,7 @@ class ReloadVerticleTest {
     void requestIsAnsweredWhileSavedRulesAndASavedConfigurationAreReloaded() throws Exception {
         CompletableFuture<Void> checking = new CompletableFuture<>();
         CompletableFuture<RuleSetCheck.Result> checked = new CompletableFuture<>();
-        deploy((next, folder, files) -> {
+        deploy((next, folder, files, giveWay) -> {
             checking.complete(null);
             return checked.join();
         });
@@ -562,13 +591,13 @@ class ReloadVerticleTest {
     }
 
     private void deployWithTable() throws Exception {
-        deployWithTable((checked, folder, files) -> RuleSetCheck.Result.NONE);
+        deployWithTable((checked, folder, files, giveWay) -> RuleSetCheck.Result.NONE);
     }
 
     @Test
     void halfATableThatIsCompletedDuringItsCheckNeverReachesTheLanes() throws Exception {
         List<Integer> checkedRows = new CopyOnWriteArrayList<>();
-        deployWithTable((checked, folder, files) -> {
+        deployWithTable((checked, folder, files, giveWay) -> {
             checkedRows.add(checked.routes().rows().size());
             Eventually.await().until(() -> finishCheck.getCount() == 0);
             return RuleSetCheck.Result.NONE;
@@ -587,7 +616,7 @@ class ReloadVerticleTest {
     @Test
     void requestReadsATableAgainThatIsCompletedDuringItsCheck() throws Exception {
         CountDownLatch checking = new CountDownLatch(1);
-        deployWithTable((checked, folder, files) -> {
+        deployWithTable((checked, folder, files, giveWay) -> {
             checking.countDown();
             Eventually.await().until(() -> finishCheck.getCount() == 0);
             return RuleSetCheck.Result.NONE;

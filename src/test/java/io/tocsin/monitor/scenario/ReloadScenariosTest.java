@@ -69,7 +69,7 @@ class ReloadScenariosTest {
 
     private ReloadScenarios.Result run(Duration most, CaseThreads threads) throws Exception {
         try (RuleSet set = RuleSet.load(rules)) {
-            return new ReloadScenarios(most, threads).run(set, rules, UnaryOperator.identity());
+            return new ReloadScenarios(most, threads).run(set, rules, UnaryOperator.identity(), () -> false);
         }
     }
 
@@ -164,11 +164,16 @@ class ReloadScenariosTest {
         write("zeal.scenario.yaml", SCENARIO);
         try (RuleSet set = RuleSet.load(rules)) {
             ReloadScenarios.Result result = new ReloadScenarios(Duration.ofMinutes(1), threads)
-                    .run(set, rules, files -> {
-                        assertThat(files)
-                                .containsExactly("cpu.scenario.yaml", "memory.scenario.yaml", "zeal.scenario.yaml");
-                        return List.of("zeal.scenario.yaml", "cpu.scenario.yaml");
-                    });
+                    .run(
+                            set,
+                            rules,
+                            files -> {
+                                assertThat(files)
+                                        .containsExactly(
+                                                "cpu.scenario.yaml", "memory.scenario.yaml", "zeal.scenario.yaml");
+                                return List.of("zeal.scenario.yaml", "cpu.scenario.yaml");
+                            },
+                            () -> false);
             assertThat(result.cases())
                     .extracting(ReloadScenarios.Case::file)
                     .containsExactly(
@@ -182,5 +187,29 @@ class ReloadScenariosTest {
         assertThat(result.problems()).isEmpty();
         assertThat(result.cases()).isEmpty();
         assertThat(result.skippedFiles()).isEqualTo(1);
+    }
+
+    @Test
+    void shippedScenarioIgnoresOnlyAlertsOfTypesThatNeitherItNorAShippedRuleNames() throws Exception {
+        String own = RULE.replace("memory is high", "memory is used").replace("> 85", "> 40");
+        Files.createDirectory(rules.resolve("threshold"));
+        write("threshold/memory.scenario.yaml", SCENARIO);
+        write("own.drl", own.replace("memory_usage", "memory_used"));
+        assertThat(failedFiles()).containsOnly("memory.scenario.yaml");
+
+        write("threshold/memory.scenario.yaml", SCENARIO.replace("firing}", "firing}, {alert_type: memory_used}"));
+        assertThat(failedFiles())
+                .containsExactly("memory.scenario.yaml", "memory.scenario.yaml", "threshold/memory.scenario.yaml");
+
+        write("threshold/memory.scenario.yaml", SCENARIO);
+        write("own.drl", own.replace("memory_usage", "disk_usage"));
+        assertThat(failedFiles()).contains("threshold/memory.scenario.yaml");
+    }
+
+    private List<String> failedFiles() throws Exception {
+        return run(Duration.ofMinutes(1)).cases().stream()
+                .filter(one -> !one.passed())
+                .map(ReloadScenarios.Case::file)
+                .toList();
     }
 }
