@@ -186,6 +186,32 @@ final class Buckets {
         return other;
     }
 
+    /**
+     * Estimates when its increases grew, by going back from the newest reading through the time that each bucket covers.
+     *
+     * @param interval the time between two readings of a series, in milliseconds
+     * @param severalSeries whether the readings of other series lie between those two
+     * @return null if nothing grew
+     */
+    SteadyIncrease spread(long period, long newest, long interval, boolean severalSeries) {
+        SteadyIncrease spread = null;
+        long at = newest;
+        for (long number = oldest + STEPS; number >= oldest; number--) {
+            int slot = slot(number);
+            if (counts[slot] > 0) {
+                at = Math.max((number - 1) * step + 1, Math.min(number * step, at));
+                long took = covered[slot] * step / PARTS;
+                double increase = values[slot * COLUMNS + EVENTS];
+                if (increase != 0) {
+                    spread = spread == null ? new SteadyIncrease(period, oldest) : spread;
+                    spread.add(at, severalSeries || took == 0 ? Math.max(took, interval) : took, increase);
+                }
+                at -= took;
+            }
+        }
+        return spread;
+    }
+
     void write(BinaryWriter out) {
         out.writeSigned(oldest);
         for (long number = oldest; number < oldest + SLOTS; number++) {

@@ -22,6 +22,9 @@ final class Contributors {
         /** The newest value for a total of the present, NaN while the series is not fresh; else the sum of the amounts. */
         double amount = Double.NaN;
 
+        /** What the {@link GrowingCounters} of its total know of it; null for nothing. */
+        Sample.Pace pace;
+
         /** Null until it is among the largest. */
         private String subject;
 

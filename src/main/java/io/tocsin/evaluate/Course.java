@@ -20,6 +20,9 @@ final class Course extends Savable implements ExpiryWheel.Target {
     /** A reading whose timestamp is further back counts as of its receipt, as it repeats a state or has a long time to live. */
     private static final long PRESENT_MS = 60_000;
 
+    /** A series whose time to live is no longer than this has to report regularly. */
+    private static final long SHORT_TTL_MS = 5 * 60_000;
+
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     final String metric;
@@ -33,6 +36,9 @@ final class Course extends Savable implements ExpiryWheel.Target {
     /** The labels by which the tallies were chosen; null until they are. */
     Map<String, String> labels;
 
+    /** The series that has the very name of the metric, and so keeps this rate from the tallies; null if there is none. */
+    Course namesake;
+
     /** Whether a limit has kept it from a tally. */
     boolean refused;
 
@@ -45,7 +51,7 @@ final class Course extends Savable implements ExpiryWheel.Target {
     private long freshUntil = NEVER;
     private double value = Double.NaN;
 
-    /** The newest sample of the counter behind a rate; NaN if it is not known. */
+    /** The newest sample of the counter behind a rate, or the value before a correction; NaN if there is neither. */
     private double counter = Double.NaN;
 
     private boolean wasEvent;
@@ -61,6 +67,16 @@ final class Course extends Savable implements ExpiryWheel.Target {
     /** The value of a reading under its metric; not finite if it has none. */
     double valueOf(Reading reading) {
         return isCheck(reading) ? ((HealthCheck) reading).result() == CheckResult.PASS ? 1 : 0 : reading.figure();
+    }
+
+    /** Whether a reading is the rate of a counter that rules call by the exporter's name. */
+    boolean isRenamed(Reading reading) {
+        return reading instanceof Metric rate && !rate.name().equals(metric);
+    }
+
+    /** Whether it has to take the place of its namesake, as when a mapping has declared that one a counter. */
+    boolean hasLostNamesake() {
+        return namesake != null && !namesake.fresh;
     }
 
     private boolean isCheck(Reading reading) {
@@ -88,35 +104,42 @@ final class Course extends Savable implements ExpiryWheel.Target {
         boolean unbroken = receivedAt <= freshUntil;
         CounterStep step = reading instanceof Metric one ? one.counter() : null;
         boolean changed = !Double.isNaN(value) && next != value;
+        double nextCounter = step == null || step.kind() == CounterStep.Kind.DELTA ? Double.NaN : step.to();
         double own = Double.NaN;
         double events;
         if (isCheck(reading)) {
             own = 1 - next;
             events = own;
         } else if (step != null) {
-            events = overlaps(step, next, at) ? CounterStep.growth(counter, step.to()) : step.increaseSince(counter);
+            events = overlaps(step, next, at, observed)
+                    ? CounterStep.growth(counter, step.to())
+                    : step.increaseSince(counter);
             own = Double.isNaN(counter) ? events : step.increase();
-        } else if (reading instanceof ThroughputMetric || metric.endsWith("_per_second")) {
+        } else if (reading instanceof ThroughputMetric || reading.metric().endsWith("_per_second")) {
             Long count = reading instanceof ThroughputMetric throughput ? throughput.count() : null;
             own = unbroken ? Double.NaN : count == null ? 0 : count;
             events = unbroken ? next * elapsed / 1000 : own;
         } else {
-            events = Math.max(0, CounterStep.growth(value, next));
+            // as with the steps of a scrape, what makes up for a correction is no increase
+            events = next >= counter ? next - counter : Math.max(0, CounterStep.growth(value, next));
+            nextCounter = next < value && next > 0 && events == 0 ? value : Double.NaN;
         }
         boolean isEvent = events > 0 || changed && step == null && !isCheck(reading);
         long interval = unbroken && !repeated ? elapsed : series.expiresAt - receivedAt;
+        boolean gradual =
+                step != null || !isCheck(reading) && isSampled(events, elapsed, series.expiresAt - receivedAt);
         Sample sample = new Sample(
                 reading,
                 next,
                 new Sample.Times(at, receivedAt, series.expiresAt, elapsed, interval),
-                new Sample.Events(events, own, changed, isEvent && wasEvent),
+                new Sample.Events(events, own, changed, isEvent && wasEvent, gradual),
                 repeated || again,
                 knownUntil);
         freshUntil = series.expiresAt;
         if (!repeated) {
             lastAt = Math.max(lastAt, at);
             value = next;
-            counter = step == null || step.kind() == CounterStep.Kind.DELTA ? Double.NaN : step.to();
+            counter = nextCounter;
             wasEvent = isEvent;
             knownUntil = Long.MAX_VALUE;
             markUnsaved();
@@ -125,14 +148,25 @@ final class Course extends Savable implements ExpiryWheel.Target {
     }
 
     /**
+     * Whether a plain number is read at intervals, as opposed to being sent when something happens. Such a sender has a long time to
+     * live, or reports a few events after a silence.
+     */
+    private static boolean isSampled(double increase, long elapsed, long ttl) {
+        if (elapsed > ttl) {
+            return increase != Math.rint(increase) || increase * ttl > elapsed;
+        }
+        return ttl <= SHORT_TTL_MS || ttl < 4 * elapsed;
+    }
+
+    /**
      * Whether a step began before the last sample that is known, as when it is repeated or another member has read the counter in
      * between. A lower first sample then shows no reset.
      */
-    private boolean overlaps(CounterStep step, double rate, long at) {
+    private boolean overlaps(CounterStep step, double rate, long at, long observed) {
         if (Double.isNaN(counter) || step.kind() == CounterStep.Kind.DELTA) {
             return false;
         }
-        if (step.to() == counter && (at <= lastAt || rate == value)) {
+        if (step.to() == counter && (at <= lastAt || observed <= lastAt && rate == value)) {
             return true;
         }
         return at > lastAt && at - step.millisAt(rate) < lastAt - CounterRate.CLOSEST_MS / 2;

@@ -12,6 +12,15 @@ final class PeriodTally extends Tally {
     /** Null while the period has no reading. */
     private Buckets buckets;
 
+    /** Null until something has grown. */
+    private SteadyIncrease steady;
+
+    /** Null for a window. */
+    private final GrowingCounters growing;
+
+    /** That of the series of a window; null unless it is fresh and growing. */
+    private Sample.Pace pace;
+
     /** Its place among the timers; null if it has none. */
     ExpiryWheel.Entry timer;
 
@@ -50,6 +59,7 @@ final class PeriodTally extends Tally {
 
     PeriodTally(Tallies owner, About about) {
         super(owner, about);
+        growing = owner.spec.total() ? new GrowingCounters() : null;
     }
 
     @Override
@@ -78,11 +88,26 @@ final class PeriodTally extends Tally {
                 sample.events().ongoing() ? Math.max(eventsUntil, times.at() + times.interval() / 2) : eventsUntil;
         markUnsaved();
         long bucket = buckets.numberOf(times.at());
+        if (events != 0 && !owner.countsFailures && bucket >= buckets.oldest()) {
+            long took = sample.millisWithin(owner.period);
+            steady = steady == null ? new SteadyIncrease(owner.period, buckets.oldest()) : steady;
+            steady.add(times.at(), ahead ? Math.min(took, Math.round(sample.ownMillis())) : took, events);
+        }
+        setPace(share, sample.pace(owner.period));
         if (share != null && bucket >= buckets.oldest()) {
             share.add(bucket, owner.ranksByEvents ? events : sample.value(), buckets.oldest());
             if (share.amount != 0) {
                 contributors.offer(share, sample.reading());
             }
+        }
+    }
+
+    private void setPace(Share share, Sample.Pace next) {
+        if (share == null) {
+            pace = next;
+        } else {
+            growing.replace(share.pace, next);
+            share.pace = next;
         }
     }
 
@@ -95,6 +120,9 @@ final class PeriodTally extends Tally {
     void slide(long end, long now) {
         if (buckets != null && end >= buckets.leavesAt(buckets.oldest())) {
             eventLeftAt = buckets.advance(end) ? now : eventLeftAt;
+            if (steady != null) {
+                steady.advance(buckets.oldest());
+            }
             if (contributors != null) {
                 contributors.advance(buckets.oldest());
             }
@@ -109,6 +137,7 @@ final class PeriodTally extends Tally {
     /** Frees the buckets of a period without readings. */
     void clear() {
         buckets = null;
+        steady = null;
     }
 
     @Override
@@ -119,6 +148,7 @@ final class PeriodTally extends Tally {
     @Override
     void withdraw(Share share, boolean gone) {
         // the past of a series still counts
+        setPace(share, null);
     }
 
     @Override
@@ -144,7 +174,7 @@ final class PeriodTally extends Tally {
     @Override
     Statistics compute() {
         Buckets.Figures figures = buckets.figures();
-        double increase = owner.countsFailures ? 0 : figures.events();
+        double increase = increase(figures.events());
         long failures = owner.countsFailures ? Math.round(figures.events()) : 0;
         WindowSpec spec = owner.spec;
         if (spec.total()) {
@@ -169,6 +199,15 @@ final class PeriodTally extends Tally {
                 (int) failures,
                 figures.coverage(),
                 freshMembers > 0);
+    }
+
+    /** Single events count whole until their readings leave. Only the increase of counters that keep growing is interpolated. */
+    private double increase(double counted) {
+        if (steady == null) {
+            return 0;
+        }
+        Sample.Pace all = growing == null ? pace : growing.pace();
+        return all != null && all.ongoing() ? steady.until(all.at()) : steady.atRest(counted);
     }
 
     /**
@@ -199,6 +238,12 @@ final class PeriodTally extends Tally {
         previous = other.previous;
         ended = other.ended;
         hidden = other.hidden;
+        if (samePeriod && shift == 0 && other.steady != null && other.buckets.oldest() <= past.oldest()) {
+            steady = other.steady.copy();
+            steady.advance(past.oldest());
+        } else if (!owner.countsFailures) {
+            steady = past.spread(owner.period, lastAt, nextReadingBy - lastReport, owner.spec.total());
+        }
         markUnsaved();
         if (contributors != null && other.owner.spec.equals(owner.spec) && shift == 0) {
             contributors = other.contributors;
@@ -220,6 +265,10 @@ final class PeriodTally extends Tally {
         if (contributors != null) {
             contributors.write(out);
         }
+        // it comes last, as earlier releases neither write nor read it
+        if (steady != null) {
+            steady.write(out);
+        }
     }
 
     void read(BinaryReader in) {
@@ -237,5 +286,6 @@ final class PeriodTally extends Tally {
         if (contributors != null) {
             contributors = Contributors.read(in, buckets.oldest());
         }
+        steady = in.hasMore() ? SteadyIncrease.read(in, owner.period, buckets.oldest()) : null;
     }
 }

@@ -26,8 +26,41 @@ record Sample(Reading reading, double value, Times times, Events events, boolean
      * @param all the increase, or 1 for a failed check
      * @param own the same by this reading alone; NaN if it needs the one before
      * @param ongoing whether both readings were an increase, a change or a failure
+     * @param gradual whether the increase grew between two samples; otherwise it happened at the instant of the reading
      */
-    record Events(double all, double own, boolean changed, boolean ongoing) {}
+    record Events(double all, double own, boolean changed, boolean ongoing, boolean gradual) {}
+
+    /**
+     * How fast a counter grew up to a reading.
+     *
+     * @param at when the reading was observed, in milliseconds since 1970
+     * @param ongoing whether the reading before showed an increase too
+     */
+    record Pace(double perMilli, long at, boolean ongoing) {}
+
+    /** Null unless it shows a gradual increase. */
+    Pace pace(long period) {
+        long took = millisWithin(period);
+        double perMilli = took == 0 ? 0 : eventsWithin(period) / took;
+        return perMilli > 0 && Double.isFinite(perMilli * times.at)
+                ? new Pace(perMilli, times.at, events.ongoing)
+                : null;
+    }
+
+    /** The milliseconds in which {@link #eventsWithin} happened; 0 if they belong to the instant of the reading. */
+    long millisWithin(long period) {
+        if (!events.gradual) {
+            return 0;
+        }
+        boolean sinceReadingBefore = times.elapsed <= period || Double.isNaN(events.own);
+        return Math.min(period, sinceReadingBefore ? times.elapsed : Math.round(ownMillis()));
+    }
+
+    /** The time between the two samples behind a rate; 0 if it is not known. */
+    double ownMillis() {
+        CounterStep step = reading instanceof Metric metric ? metric.counter() : null;
+        return step == null ? 0 : step.millisAt(value);
+    }
 
     /** The events that belong to a period: of an increase over a longer time, only the period's share. */
     double eventsWithin(long period) {
@@ -37,8 +70,7 @@ record Sample(Reading reading, double value, Times times, Events events, boolean
         if (Double.isNaN(events.own)) {
             return events.all * period / times.elapsed;
         }
-        CounterStep step = reading instanceof Metric metric ? metric.counter() : null;
-        double took = step == null ? 0 : step.millisAt(value);
+        double took = ownMillis();
         return Math.round(took) > period ? events.own * period / took : events.own;
     }
 }

@@ -23,6 +23,9 @@ final class Tallies {
     /** Whether its contributors are ranked by their increases or failures; otherwise by their values. */
     boolean ranksByEvents;
 
+    /** Whether it also takes the readings {@code x_per_second} that Tocsin makes of a counter with the name of its metric. */
+    boolean namesCounter;
+
     /** By {@link About#id}. */
     final Map<String, Tally> byId = new HashMap<>();
 

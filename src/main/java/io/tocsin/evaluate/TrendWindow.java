@@ -308,12 +308,18 @@ final class TrendWindow {
         }
 
         double deviation() {
-            return n < 2 ? 0 : Math.sqrt(Math.max(0, (squares - sum * sum / n) / (n - 1)));
+            return n < 2 ? 0 : Math.sqrt(Math.max(0, difference(squares, sum * sum / n) / (n - 1)));
         }
 
         double slope() {
             double spread = n * xx - x * x;
-            return spread > 1e-9 ? (n * xv - x * sum) / spread : 0;
+            return spread > 1e-9 ? difference(n * xv, x * sum) / spread : 0;
+        }
+
+        /** Zero if two sums differ by no more than their rounding errors, so that equal readings have no slope and no deviation. */
+        private double difference(double one, double other) {
+            double error = (16 + n / 4) * Math.ulp(one);
+            return Math.abs(one - other) < error ? 0 : one - other;
         }
     }
 

@@ -109,8 +109,7 @@ public final class WindowEvidence {
 
     private boolean usesIncrease(Total total, Because because) {
         return rules.get().windowNeeds(because.rule().name()).stream()
-                .anyMatch(needs -> needs.spec().equals(WindowSpec.of(total))
-                        && needs.fields().contains("increase"));
+                .anyMatch(needs -> needs.spec().equals(WindowSpec.of(total)) && needs.usesIncrease());
     }
 
     /** Whether a reading of another series has just made old readings leave a total under a reason, whose new ones are missing. */

@@ -4,6 +4,7 @@ import io.tocsin.evaluate.Contributors.Share;
 import io.tocsin.evaluate.Tally.About;
 import io.tocsin.evaluate.rules.WindowNeeds;
 import io.tocsin.evaluate.rules.WindowSpec;
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
@@ -43,6 +44,9 @@ final class WindowFacts {
 
     private final Map<WindowSpec, Tallies> bySpec = new LinkedHashMap<>();
     private final Map<String, NamedMetric> byMetric = new LinkedHashMap<>();
+
+    /** The same by the name that their readings have if they are counters, which {@code x} and {@code x_total} share. */
+    private final Map<String, List<NamedMetric>> byRate = new HashMap<>();
 
     /** The groups of all totals by the keys of their facts. */
     private final Map<String, Tally> groups = new HashMap<>();
@@ -96,10 +100,12 @@ final class WindowFacts {
     void use(RuleSet rules, SeriesMap series) {
         Map<WindowSpec, Tallies> former = new LinkedHashMap<>(bySpec);
         bySpec.clear();
+        former.values().forEach(tallies -> tallies.namesCounter = false);
         for (WindowNeeds needs : rules.windowNeeds()) {
             Tallies tallies = bySpec.computeIfAbsent(
                     needs.spec(), spec -> former.containsKey(spec) ? former.get(spec) : new Tallies(spec));
             tallies.ranksByEvents |= tallies.countsFailures || needs.countsEvents();
+            tallies.namesCounter |= needs.namesCounter();
         }
         // the session is about to be replaced, so its facts need no deleting
         former.values().stream()
@@ -122,7 +128,14 @@ final class WindowFacts {
         }
         nameMetrics();
         if (!byMetric.isEmpty()) {
-            series.all().forEach(one -> eachMetric(one, metric -> rebind(metric, one)));
+            // rates come last, so that they find the gauges of their names
+            for (boolean rates : new boolean[] {false, true}) {
+                series.all().forEach(one -> {
+                    if (byRate.containsKey(one.reading.metric()) == rates) {
+                        eachMetric(one, metric -> rebind(metric, one));
+                    }
+                });
+            }
         }
     }
 
@@ -147,6 +160,9 @@ final class WindowFacts {
                 .filter(metric -> metric.named().isEmpty())
                 .forEach(metric -> metric.courses().values().forEach(states::remove));
         byMetric.values().removeIf(metric -> metric.named().isEmpty());
+        byRate.clear();
+        byMetric.forEach((name, metric) -> byRate.computeIfAbsent(CounterRate.nameOf(name), rate -> new ArrayList<>())
+                .add(metric));
     }
 
     /** Has a series join what the new rules name. Totals of the present get its newest reading at once. */
@@ -190,6 +206,10 @@ final class WindowFacts {
         if (metric != null) {
             action.accept(metric);
         }
+        List<NamedMetric> counters = series.reading instanceof Metric rate ? byRate.get(rate.name()) : null;
+        if (counters != null) {
+            counters.forEach(action);
+        }
         metric = series.reading instanceof HealthCheck ? byMetric.get(Statistics.HEALTH_CHECK) : null;
         if (metric != null) {
             action.accept(metric);
@@ -213,7 +233,7 @@ final class WindowFacts {
             return;
         }
         boolean relabelled = course.labels != null && !course.labels.equals(reading.labels());
-        if (reloaded || relabelled || course.labels == null || course.refused) {
+        if (reloaded || relabelled || course.labels == null || course.refused || course.hasLostNamesake()) {
             bind(metric, course, series);
         }
         long now = now();
@@ -246,8 +266,10 @@ final class WindowFacts {
         List<Share> shares = new ArrayList<>();
         About ofSeries = null;
         course.refused = false;
+        boolean renamed = course.isRenamed(series.reading);
+        course.namesake = renamed ? namesake(metric, series.reading.head()) : null;
         for (Tallies named : metric.named()) {
-            if (!named.selects(series.reading)) {
+            if (!named.selects(series.reading) || renamed && (!named.namesCounter || course.namesake != null)) {
                 continue;
             }
             About about = named.spec.total() || ofSeries == null ? named.about(series.reading) : ofSeries;
@@ -274,6 +296,14 @@ final class WindowFacts {
         } else {
             states.remove(course);
         }
+    }
+
+    /** Where an exporter has both a gauge {@code x} and a counter {@code x_total}, a rule on {@code x} means only the gauge. */
+    private static Course namesake(NamedMetric metric, Head rate) {
+        Head head =
+                new Head(rate.cluster(), rate.node(), null, null, rate.labels(), null, true, null, rate.infoLabels());
+        Course gauge = metric.courses().get(new Metric(head, metric.name(), 0).key());
+        return gauge != null && gauge.fresh ? gauge : null;
     }
 
     private Share join(Tally tally, Course course, Series series) {

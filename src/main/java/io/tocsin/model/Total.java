@@ -68,6 +68,13 @@ public record Total(
         contributors = Collections.unmodifiableMap(sorted);
     }
 
+    /** The increase divided by the seconds of the whole period, as {@code sum(rate())} is in PromQL; NaN for the present. */
+    public double rate() {
+        return over.isEmpty()
+                ? Double.NaN
+                : increase * 1000 / Text.duration(over).toMillis();
+    }
+
     /** The key of a group, from the texts of the pattern and the {@link #group}. */
     public static String keyOf(String metric, String where, String by, String over, String group) {
         return KEY

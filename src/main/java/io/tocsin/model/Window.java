@@ -8,7 +8,7 @@ import java.util.Map;
  * @param key the key of the series
  * @param node the node of the series; null if it has none
  * @param subject the subject of an alert about the series
- * @param metric the metric, such as {@code restarts_per_second} or {@link Statistics#HEALTH_CHECK}
+ * @param metric the metric, such as {@code restarts_total} or {@link Statistics#HEALTH_CHECK}
  * @param where the label matchers as the rule writes them; empty for none
  * @param over the period as the rule writes it, such as {@code 1h}
  * @param labels the labels of the series
@@ -52,6 +52,11 @@ public record Window(
     /** The mean of the values. Rounding never takes it beyond the smallest or the largest. */
     public double mean() {
         return Math.max(minimum, Math.min(maximum, sum / count));
+    }
+
+    /** The increase divided by the seconds of the whole period, as {@code rate()} is in PromQL. */
+    public double rate() {
+        return increase * 1000 / Text.duration(over).toMillis();
     }
 
     /** The failures divided by the count, from 0 to 1. */

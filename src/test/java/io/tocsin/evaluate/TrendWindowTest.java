@@ -111,6 +111,19 @@ class TrendWindowTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0.07, 15", "0.3, 0.07, 60", "12.5, 1e9, 1", "99.9, -3.3, 120", "1e12, 0.1, 7"})
+    void seriesThatIsConstantAfterAStepHasNoSlope(double before, double after, int interval) {
+        add(START, before);
+        for (long second = interval; second < 20_000; second += interval) {
+            add(START + second * 1000, after);
+            if (second > 1500) {
+                assertThat(window.figures().slope()).isZero();
+                assertThat(window.figures().deviation()).isZero();
+            }
+        }
+    }
+
     @Test
     void figuresEqualThoseOfTheSingleSamples() {
         Random random = new Random(7);

@@ -244,6 +244,12 @@ class WindowResultProperties {
 
         private static boolean agree(Map<String, Double> expected, Map<String, Object> found) {
             return expected.entrySet().stream().allMatch(figure -> {
+                if (List.of(PlainWindows.LEAST_INCREASE, PlainWindows.MOST_INCREASE)
+                        .contains(figure.getKey())) {
+                    double increase = Double.parseDouble(found.get("increase").toString());
+                    return increase >= expected.get(PlainWindows.LEAST_INCREASE)
+                            && increase <= expected.get(PlainWindows.MOST_INCREASE);
+                }
                 Double actual = Double.valueOf(found.get(figure.getKey()).toString());
                 return actual.equals(figure.getValue()) || Math.abs(actual - figure.getValue()) < 1e-7;
             });

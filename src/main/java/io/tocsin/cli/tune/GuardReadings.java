@@ -1,6 +1,7 @@
 package io.tocsin.cli.tune;
 
 import io.tocsin.model.Because;
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
@@ -87,7 +88,10 @@ final class GuardReadings {
         Set<String> kinds = new HashSet<>();
         select(reading -> named.contains(reading.key())).forEach(one -> kinds.add(((Reading) one).kind()));
         Set<String> metrics = new HashSet<>();
-        facts.stream().filter(Total.class::isInstance).forEach(total -> metrics.add(((Total) total).metric()));
+        facts.stream()
+                .filter(Total.class::isInstance)
+                .map(total -> ((Total) total).metric())
+                .forEach(metric -> metrics.addAll(List.of(metric, CounterRate.nameOf(metric))));
         selections.add(select(reading -> kinds.contains(reading.kind()) || metrics.contains(reading.metric())));
         selections.add(all);
         return selections.stream().filter(one -> !one.isEmpty()).distinct().toList();

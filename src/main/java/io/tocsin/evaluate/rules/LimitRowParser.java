@@ -142,8 +142,8 @@ final class LimitRowParser {
                     WINDOW,
                     metric + " has no " + figure.wire(),
                     "only the metric health_check has; for a counter of failures write increase");
-        } else if (ofChecks && figure == WindowFigure.INCREASE) {
-            report(WINDOW, "health_check has no increase", "write failures");
+        } else if (ofChecks && (figure == WindowFigure.INCREASE || figure == WindowFigure.RATE)) {
+            report(WINDOW, "health_check has no " + figure.wire(), "write failures");
         }
         try {
             long period = new WindowSpec(false, metric, "", "", parts.group(2)).periodMillis();

@@ -18,7 +18,7 @@ record LimitWindow(WindowFigure figure, String over) {
         boolean provenByAPart = switch (figure) {
             case MEAN, FAILURE_SHARE -> false;
             case MINIMUM -> direction == LimitDirection.MIN;
-            case MAXIMUM, SUM, COUNT, INCREASE, CHANGES, FAILURES -> direction == LimitDirection.MAX;
+            case MAXIMUM, SUM, COUNT, INCREASE, RATE, CHANGES, FAILURES -> direction == LimitDirection.MAX;
         };
         return provenByAPart ? 0 : COVERED;
     }

@@ -10,6 +10,7 @@ import java.util.function.ToDoubleFunction;
 /** The figures of a window or total that a row of a limit table can limit and a chart can show, the most telling first. */
 public enum WindowFigure implements Wire {
     INCREASE("increase", Window::increase, Total::increase),
+    RATE("rate", Window::rate, Total::rate),
     FAILURES("failures", Window::failures, Total::failures),
     FAILURE_SHARE("failureShare", Window::failureShare, Total::failureShare),
     CHANGES("changes", Window::changes, total -> Double.NaN),

@@ -1,5 +1,7 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.model.CounterRate;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -12,10 +14,29 @@ import java.util.Set;
  */
 public record WindowNeeds(WindowSpec spec, double coverage, Set<String> fields, boolean wantsFew) {
     /** The fields that count events. */
-    static final Set<String> EVENTS = Set.of("increase", "changes", "failures");
+    static final Set<String> EVENTS = Set.of("increase", "rate", "changes", "failures");
 
     /** Whether it counts events, as opposed to judging the level of values. */
     public boolean countsEvents() {
         return EVENTS.stream().anyMatch(fields::contains);
+    }
+
+    /** Whether it asks how much or how fast a counter grew. */
+    public boolean usesIncrease() {
+        return fields.contains("increase") || fields.contains("rate");
+    }
+
+    /**
+     * Whether its metric may be the exporter's name of a counter, whose readings are called {@code x_per_second}. A name without
+     * {@code _total} may as well be that of a gauge, so the rule has to treat it as a counter.
+     */
+    public boolean namesCounter() {
+        return CounterRate.isCounter(spec.metric())
+                || usesIncrease() && !spec.metric().endsWith("_per_second");
+    }
+
+    /** The names under which its readings may arrive, beginning with the one that the rule writes. */
+    List<String> readingNames() {
+        return namesCounter() ? List.of(spec.metric(), CounterRate.nameOf(spec.metric())) : List.of(spec.metric());
     }
 }

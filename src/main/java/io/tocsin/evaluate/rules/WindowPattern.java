@@ -113,6 +113,7 @@ final class WindowPattern {
         check("by", spec::groupLabels);
         if (spec.total() && spec.over().isEmpty()) {
             refuse("increase", "a total of the present has no increase", "add a period, such as " + example("over"));
+            refuse("rate", "a total of the present has no rate", "add a period, such as " + example("over"));
         }
         if (!spec.metric().equals(Statistics.HEALTH_CHECK)) {
             String hint =

@@ -5,6 +5,7 @@ import io.tocsin.evaluate.StateBlocks;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.model.CountedSeries;
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.DebugTrace;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Life;
@@ -63,6 +64,7 @@ final class AlertScope {
     private void add(Object fact) {
         if (fact instanceof Total total) {
             metrics.add(total.metric());
+            metrics.add(CounterRate.nameOf(total.metric()));
         } else if (fact instanceof Statistics window) {
             nodes.add(window.node());
         } else if (fact instanceof Trend trend) {

@@ -15,6 +15,12 @@ import java.util.stream.Collectors;
  * instant at which a step of every period begins.
  */
 public final class PlainWindows {
+    /** The figure below which the increase must not be. */
+    public static final String LEAST_INCREASE = "least increase";
+
+    /** The figure above which it must not be. Both are equal unless a counter grew around the start of the period. */
+    public static final String MOST_INCREASE = "most increase";
+
     private final int ttl;
     private final List<Sent> sent = new ArrayList<>();
     private final Map<Series, Sent> newest = new HashMap<>();
@@ -113,11 +119,11 @@ public final class PlainWindows {
         List<Sent> within = within(all, period, now);
         Map<String, Double> figures = ofValues(within);
         if (all.get(0).series.metric.equals("requests_per_second")) {
-            figures.put(
-                    "increase",
-                    within.stream()
-                            .mapToDouble(one -> follows(one, period) ? one.grown : one.grownLately)
-                            .sum());
+            // what grew around the start of the period counts in part, and everything else wholly or not at all
+            int start = now - period;
+            int step = period / 30;
+            figures.put(LEAST_INCREASE, grown(all, period, one -> grewSince(one, period) >= start + step));
+            figures.put(MOST_INCREASE, grown(all, period, one -> one.second > start - ttl - step));
         }
         double covered = 0;
         for (int i = Math.max(1, all.size() - within.size()); i < all.size(); i++) {
@@ -126,6 +132,17 @@ public final class PlainWindows {
         }
         figures.put("coverage", Math.min(1, covered / period));
         return figures;
+    }
+
+    private static int grewSince(Sent one, int period) {
+        return follows(one, period) ? Math.min(one.before.second, one.second - 1) : one.second - 1;
+    }
+
+    private static double grown(List<Sent> all, int period, Predicate<Sent> counts) {
+        return all.stream()
+                .filter(counts)
+                .mapToDouble(one -> follows(one, period) ? one.grown : one.grownLately)
+                .sum();
     }
 
     private static Map<String, Double> ofValues(List<Sent> some) {
