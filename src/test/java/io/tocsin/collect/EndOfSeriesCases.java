@@ -348,6 +348,18 @@ public abstract class EndOfSeriesCases {
     }
 
     @Test
+    void nextOwnerOfTheClusterKnowsWhatHasEnded() {
+        scrape(2, FAULT, REST);
+        scrape(3 + scrapesOfMarker(), REST);
+        byte[] replicated = PackedTelemetry.of(monitor.monitor().session().readings());
+        monitor.restart(++second);
+        monitor.put(second, PackedTelemetry.read(replicated));
+        assertThat(endedSeries()).isOne();
+        scrape(2, REST);
+        assertThat(monitor.isOpen("slot")).isFalse();
+    }
+
+    @Test
     void endThatWasNotEvaluatedIsSentAgain() {
         scrape(2, FAULT, REST);
         for (int i = 0; i < 5; i++) {

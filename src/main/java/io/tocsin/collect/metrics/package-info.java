@@ -4,6 +4,6 @@
  *
  * <p>{@code MetricsMapper} turns a series into a reading, and {@code DistributionReadings} takes latencies and quantiles from
  * histograms. The mapping of a known exporter is a file in {@code config/exporters}, whose format {@code ExportersReader}
- * defines.
+ * defines. {@code TargetSeries} ends the series that healthy scrapes lack, and {@code UnseenSeries} those that left before a start.
  */
 package io.tocsin.collect.metrics;

@@ -18,6 +18,7 @@ import io.tocsin.model.Connection;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
+import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.SystemState;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
@@ -490,6 +491,30 @@ class ScrapeVerticleTest {
         assertThat(check(path).error())
                 .isEqualTo(url(path) + ": more than " + BodyLimit.MOST_HELD
                         + " bytes, the limit of all bodies in memory (an eighth of the heap, at least 64 MiB)");
+    }
+
+    @Test
+    void signThatTheJobDropsStillHoldsBackTheEndOfASeries() {
+        page = "go_up 1\ntemp 1\nrest 1\n";
+        vertx.deployVerticle(scrape(List.of(url("own")), List.of()));
+        await().until(() -> !router.all(Metric.class).isEmpty());
+        page = "go_up 0\nrest 1\n";
+        int before = router.all(Metric.class).size();
+        await().until(() -> router.all(Metric.class).size() > before + 8);
+        assertThat(endedSeries()).isEmpty();
+
+        page = "go_up 1\nrest 1\n";
+        await().until(() -> !endedSeries().isEmpty());
+        assertThat(endedSeries())
+                .containsExactly(router.all(Metric.class).get(0).key());
+    }
+
+    private List<String> endedSeries() {
+        return router.all(SystemState.class).stream()
+                .map(SeriesEnd::of)
+                .filter(SeriesEnd.Named.class::isInstance)
+                .flatMap(end -> ((SeriesEnd.Named) end).keys().stream())
+                .toList();
     }
 
     @Test
