@@ -162,5 +162,13 @@ async (assets) => {
   check('figures apply to open alerts of the same severity', [...live.alerts.values()].map(({ value }) => value), [null, 91, null]);
   state.stopLiveUpdates();
 
+  // exceptions
+  const { offeredRows, exceptionsOf } = await import(`${assets}exceptions.js`);
+  const offered = (fields, raised) => offeredRows(alert('a', fields), raised)[0][1];
+  check('a lower limit is offered below the value', offered({ value: 0.3, limit_type: 'min' }, { severity: 'info', limit: 1 }), 'memory_usage,info,n1,,0.29,,');
+  check('a name with a wildcard is offered as text', offered({ node: 'a*,b', subject: 'a*,b' }), 'memory_usage,,,"subject=""a*,b""",,30m,');
+  check('a rule has the rows for its type and severity', exceptionsOf({ raises: [{ alert_type: 'disk_usage', severity: 'warning' }] },
+    [{ line: 1, alert: 'disk_*' }, { line: 2, alert: 'disk' }, { line: 3, severity: 'critical' }, { line: 4 }]).map(({ line }) => line), [1, 4]);
+
   return JSON.stringify(cases);
 }

@@ -7,7 +7,7 @@
  * <ul>
  *   <li>{@link RecordedAlerts} fetches alerts, verdicts and readings. {@link Firing} is how an alert fired in a replay.
  *   <li>{@link Tuner} replays alerts under each {@link RuleVariant} that {@link Variants} proposes. {@link Effects} collects
- *       what one of them changes, and {@link TuningReport} chooses the advice. {@link LineEdit} writes the diff.
+ *       what one of them changes, and {@link TuningReport} chooses the advice. {@link RuleFileDiff} writes the diff.
  *   <li>{@link GuardCutter} finds the smallest of the {@link GuardReadings} that raise an alert in the same way.
  *       {@link GuardText} writes them as a scenario, and {@link SensitiveValues} finds what should not be committed.
  * </ul>

@@ -26,6 +26,8 @@
  *       action.
  *   <li>{@link RouteColumn} has the columns of a routing table. {@link RouteRowParser} reads their cells, and
  *       {@link RouteFiles} checks across rows.
+ *   <li>{@link ExceptionFiles} reads tables of exceptions, {@link ExceptionCheck} compares them with the rules, and
+ *       {@link ExceptionAdvice} writes rows for {@code tune}. {@link LimitMarks} compiles {@code limit(85)}.
  * </ul>
  */
 package io.tocsin.evaluate.rules;

@@ -118,7 +118,7 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
         MonitorSettings settings =
                 new MonitorSettings(session, receivers.recipients().receivers());
         ClusterSnapshot empty = ClusterSnapshot.of(1, List.of());
-        try (ClusterMonitor monitor = new ClusterMonitor(rules, settings, empty, now)) {
+        try (ClusterMonitor monitor = new ClusterMonitor(rules.withoutExceptions(), settings, empty, now)) {
             monitor.useRecipients(receivers.recipients());
             monitor.put(List.of(sample), now);
             AlertConclusions concluded = monitor.session().concluded();

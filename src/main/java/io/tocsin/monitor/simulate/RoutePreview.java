@@ -84,7 +84,8 @@ public final class RoutePreview {
         this.cluster = cluster;
         this.question = question;
         this.start = start;
-        this.simulator = new ClusterSimulator(rules);
+        // an assumed alert has fired with its severity already, whatever exceptions say
+        this.simulator = new ClusterSimulator(question.finding() == null ? rules : rules.withoutExceptions());
         this.dying = question.dying().stream().map(cluster::node).collect(Collectors.toSet());
         this.steps = new PreviewSteps(rules, setup.recipients, start);
         this.notes = new LinkedHashSet<>(question.notes());
@@ -177,6 +178,11 @@ public final class RoutePreview {
         if (finding == null) {
             return;
         }
+        rules.exceptions().rows().stream()
+                .filter(row -> row.setsSeverity() && row.selector().selects(finding.alertType(), finding.severity()))
+                .findFirst()
+                .ifPresent(row -> notes.add("This assumes that the alert fires as described. Exceptions such as "
+                        + row.place() + " may switch it off or change its severity, which ./tocsin why-not shows."));
         cluster.open().stream()
                 .filter(open -> !open.alertType().equals(finding.alertType()))
                 .forEach(open -> monitor.assume(standing(finding(open)), start));
