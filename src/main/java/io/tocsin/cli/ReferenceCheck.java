@@ -1,5 +1,6 @@
 package io.tocsin.cli;
 
+import io.tocsin.api.runbook.Runbooks;
 import io.tocsin.collect.metrics.DroppedMetrics;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.config.LoadedConfig;
@@ -191,7 +192,10 @@ final class ReferenceCheck {
                 warning(
                         reference,
                         "runbook " + reference.name() + " does not exist" + more,
-                        "create the file, or change the reference");
+                        (Runbooks.sectionOf(reference.name()).isPresent()
+                                        ? "write a section with that heading"
+                                        : "create the file")
+                                + ", or change the reference");
         };
     }
 
@@ -202,6 +206,17 @@ final class ReferenceCheck {
     private static boolean exists(Path folder, String runbook) {
         if (runbook.contains("://")) {
             return true;
+        }
+        String section = Runbooks.sectionOf(runbook).orElse(null);
+        if (section != null) {
+            try {
+                return Runbooks.beside(folder)
+                        .read(Runbooks.fileOf(runbook), null)
+                        .section(section)
+                        .isPresent();
+            } catch (Runbooks.UnavailableException missing) {
+                return false;
+            }
         }
         Path project = folder.toAbsolutePath().normalize().getParent();
         return Files.exists(Path.of(runbook)) || project != null && Files.exists(project.resolve(runbook));

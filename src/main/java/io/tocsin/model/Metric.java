@@ -14,6 +14,12 @@ public record Metric(Head head, String name, double value, CounterStep counter) 
     /** Its name on the wire. */
     public static final String TYPE = "metric";
 
+    /** The last second of the year 9999, which certificates use for "no end", is just below this. */
+    private static final double MOST_EPOCH_SECONDS = 3e11;
+
+    /** A wrong clock or time zone explains a timestamp up to so many seconds ahead. */
+    private static final double MOST_SECONDS_AHEAD = 86_400;
+
     public Metric {
         head = head.keyedByLabels(TYPE, name);
     }
@@ -48,5 +54,43 @@ public record Metric(Head head, String name, double value, CounterStep counter) 
     @Override
     public double figure() {
         return value;
+    }
+
+    /**
+     * For a value that is a time since 1970: how many seconds before this reading that was. The value may count seconds,
+     * milliseconds, microseconds or nanoseconds. Up to a day in the future, its age is 0. A value of 0 or less, or further in the
+     * future, does not show that anything has happened, so it is as old as 1970 and exceeds every maximum.
+     */
+    public double ageSeconds() {
+        return Math.max(0, observedSeconds() - (hasNoAge() ? 0 : epochSeconds()));
+    }
+
+    /** The {@link #ageSeconds} for a message: {@code 2 hours 5 minutes}, or {@code an unknown time} for a value such as 0. */
+    public String ageText() {
+        return Quantities.duration(hasNoAge() ? Double.NaN : ageSeconds());
+    }
+
+    /**
+     * For a value that is a time since 1970: how many seconds after this reading that is, and negative once it has passed. A value
+     * of 0 or less means that there is no such time, and gives NaN, which crosses no limit.
+     */
+    public double secondsLeft() {
+        return value <= 0 ? Double.NaN : epochSeconds() - observedSeconds();
+    }
+
+    private boolean hasNoAge() {
+        return value <= 0 || secondsLeft() > MOST_SECONDS_AHEAD;
+    }
+
+    private double epochSeconds() {
+        double seconds = value;
+        for (int finer = 0; finer < 3 && seconds > MOST_EPOCH_SECONDS; finer++) {
+            seconds /= 1000;
+        }
+        return seconds;
+    }
+
+    private double observedSeconds() {
+        return head.receivedAt() == null ? Double.NaN : head.order().toEpochMilli() / 1000.0;
     }
 }

@@ -391,6 +391,26 @@ public final class Rules {
         return Text.number(value);
     }
 
+    /** A number of bytes as people say it, in steps of 1,024: {@code 1.5 GiB}. */
+    public static String asSize(double bytes) {
+        return Quantities.size(bytes, false);
+    }
+
+    /** A number of bytes in steps of 1,000: {@code 1.61 GB}. */
+    public static String asDecimalSize(double bytes) {
+        return Quantities.size(bytes, true);
+    }
+
+    /** A number of seconds as people say it, in at most two units: {@code 250 ms} or {@code 2 hours 5 minutes}. */
+    public static String asDuration(double seconds) {
+        return Quantities.duration(seconds);
+    }
+
+    /** A share in percent: {@code 93 %} for 0.93. */
+    public static String asPercent(double share) {
+        return Text.number(share * 100) + " %";
+    }
+
     /**
      * The health of a cluster from its unhealthy and degraded nodes.
      *

@@ -16,6 +16,7 @@ import org.commonmark.node.Heading;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
+import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
@@ -31,6 +32,7 @@ public record Runbook(String file, String markdown) {
     /** Rendering is recursive, so the depth is bounded. */
     private static final Parser PARSER = Parser.builder()
             .extensions(EXTENSIONS)
+            .includeSourceSpans(IncludeSourceSpans.BLOCKS)
             .maxOpenBlockParsers(30)
             .maxInlineNesting(30)
             .build();
@@ -43,6 +45,19 @@ public record Runbook(String file, String markdown) {
 
     /** The page has a title and the heading "Runbook" above those of the file. */
     private static final int HEADINGS_ABOVE = 2;
+
+    /**
+     * The introduction and one section, with a link to the whole runbook.
+     *
+     * @param anchor the heading as in a link, such as {@code redis_down}
+     * @return empty if it has no such heading
+     */
+    public Optional<Runbook> section(String anchor) {
+        String name = file.substring(file.lastIndexOf('/') + 1);
+        String whole = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+        return Sections.cut(markdown, PARSER.parse(markdown), anchor)
+                .map(text -> new Runbook(file, text.stripTrailing() + "\n\n[The whole runbook](" + whole + ")\n"));
+    }
 
     /**
      * The text as a part of an HTML page, with headings from {@code h3} on. It runs and loads nothing: HTML in the file stays
@@ -85,12 +100,13 @@ public record Runbook(String file, String markdown) {
             URI linked = new URI(destination.replace(" ", "%20"));
             if (linked.isAbsolute()
                     || linked.getRawAuthority() != null
-                    || linked.getPath().isEmpty()) {
+                    || linked.getPath().isEmpty() && linked.getFragment() == null) {
                 return Optional.empty();
             }
             return Runbooks.markdownBelow(new URI(null, null, "./" + file, null)
                             .resolve(linked)
                             .getPath())
+                    .map(other -> linked.getFragment() == null ? other : other + "#" + linked.getFragment())
                     .map(other -> address.apply(URLEncoder.encode(other, StandardCharsets.UTF_8)));
         } catch (URISyntaxException invalid) {
             return Optional.empty();

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Reads runbooks: Markdown files below the folder that holds the rules, or below the working directory. A shipped runbook that
@@ -28,6 +29,8 @@ public final class Runbooks {
     private static final int MAX_BYTES = 256 * 1024;
 
     private static final String IN_JAR = "/io/tocsin/shipped/";
+
+    private static final Pattern BEFORE_SECTION = Pattern.compile("(?i)(?<=\\.md)#");
 
     private final List<Path> roots;
 
@@ -52,13 +55,29 @@ public final class Runbooks {
     }
 
     /**
-     * Reads a runbook.
+     * Reads a runbook. A path such as {@code redis.md#redis_down} gives that {@linkplain Runbook#section section}, or the whole
+     * file if it has none of that name.
      *
      * @param named the path that a rule names, such as {@code docs/runbooks/disk.md}
      * @param file another runbook, by its path from the folder of that one; null for that one itself
      * @throws UnavailableException if it is missing, unreadable, too long, or not to be served
      */
     public Runbook read(String named, String file) throws UnavailableException {
+        Runbook whole = readFile(fileOf(named), file == null ? null : fileOf(file));
+        return sectionOf(file == null ? named : file).flatMap(whole::section).orElse(whole);
+    }
+
+    /** The path of a runbook without the section that it may name. */
+    public static String fileOf(String path) {
+        return BEFORE_SECTION.split(path, 2)[0];
+    }
+
+    /** The section that the path of a runbook names after {@code #}; empty if it names none. */
+    public static Optional<String> sectionOf(String path) {
+        return Arrays.stream(BEFORE_SECTION.split(path, 2)).skip(1).findFirst();
+    }
+
+    private Runbook readFile(String named, String file) throws UnavailableException {
         String path = markdownBelow(named)
                 .orElseThrow(() -> new UnavailableException(
                         named, "is refused; allowed: a file that ends in .md, by a relative path without .."));

@@ -1,24 +1,31 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.model.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Where the columns of a limit table are: the required ones in their order, and the optional ones anywhere among them. */
+/** Where the columns of a limit table are. They may stand in any order. */
 final class LimitColumns {
     static final List<String> REQUIRED =
             List.of("metric", "node", "direction", "limit", "clear", "hold", "severity", "runbook");
 
     static final String LABELS = "labels";
     static final String WINDOW = "window";
+    static final String ALERT = "alert";
+    static final String MESSAGE = "message";
+    static final String COMMENT = "comment";
 
     /** Those of a table without optional columns. */
     static final LimitColumns PLAIN = new LimitColumns(REQUIRED);
 
-    private static final List<String> OPTIONAL = List.of(LABELS, WINDOW);
-    private static final String HINT =
-            "the header row is " + String.join(",", REQUIRED) + ", and may have labels and window at any place";
+    private static final List<String> OPTIONAL = List.of(ALERT, LABELS, WINDOW, MESSAGE, COMMENT);
+    private static final List<String> ALL =
+            Stream.concat(REQUIRED.stream(), OPTIONAL.stream()).toList();
+    private static final String HINT = "the header row is " + String.join(",", REQUIRED)
+            + " in any order, and may have " + String.join(", ", OPTIONAL);
 
     private final List<String> names;
 
@@ -30,19 +37,21 @@ final class LimitColumns {
     static LimitColumns of(TableLine line, Consumer<RuleProblem> problems) {
         TableLine header = line.upTo(1);
         List<String> names = new ArrayList<>();
-        int required = 0;
-        for (int i = 0; i < header.size() || required < REQUIRED.size(); i++) {
-            String found = i < header.size() ? header.cell(i) : "";
-            String name = found.toLowerCase(Locale.ROOT);
-            if (required < REQUIRED.size() && name.equals(REQUIRED.get(required))) {
-                required++;
-            } else if (!OPTIONAL.contains(name) || names.contains(name)) {
-                String what = found.isEmpty() ? "missing" : "\"" + found + "\"";
+        for (int i = 0; i < header.size(); i++) {
+            String name = header.cell(i).toLowerCase(Locale.ROOT);
+            if (!ALL.contains(name) || names.contains(name)) {
+                String what = name.isEmpty() ? "has no name" : "is " + Text.quoted(header.cell(i), 60);
                 problems.accept(header.problem(
-                        i, "column " + (i + 1) + " is " + what + (names.contains(name) ? " again" : ""), HINT));
+                        i, "column " + (i + 1) + " " + what + (names.contains(name) ? " again" : ""), HINT));
                 return null;
             }
             names.add(name);
+        }
+        for (String required : REQUIRED) {
+            if (!names.contains(required)) {
+                problems.accept(header.problem(header.size(), "the column " + required + " is missing", HINT));
+                return null;
+            }
         }
         return new LimitColumns(names);
     }
@@ -58,6 +67,11 @@ final class LimitColumns {
 
     /** Whether a row has all required cells and none too many. It may leave out optional ones at its end. */
     boolean fit(TableLine row) {
-        return row.size() > of("runbook") && row.size() <= size();
+        return row.size() <= size() && OPTIONAL.containsAll(names.subList(row.size(), size()));
+    }
+
+    /** Whether a quote in the middle of a cell is text, as it is in a sentence and around the value of a matcher. */
+    boolean allowQuotes() {
+        return names.contains(LABELS) || names.contains(MESSAGE) || names.contains(COMMENT);
     }
 }

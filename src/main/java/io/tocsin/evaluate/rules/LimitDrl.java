@@ -61,8 +61,8 @@ public final class LimitDrl {
                 $r : %2$s
             then
                 insertLogical(Finding.of("%3$s", $r)
-                    .%4$s("%5$s" + fig($r.%6$s())%7$s + whichSeries($r))
-                    .value($r.%6$s())%8$s);
+                    .%4$s(%5$s)
+                    .value($r.%6$s())%7$s);
             end
             """;
 
@@ -167,7 +167,8 @@ public final class LimitDrl {
 
     private static Field field(LimitRow row) {
         if (row.window() == null) {
-            return TYPED.getOrDefault(row.metric(), new Field("Metric", "name == " + quoted(row.metric()), "value"));
+            String value = row.timestamp() == null ? "value" : row.timestamp().field;
+            return TYPED.getOrDefault(row.metric(), new Field("Metric", "name == " + quoted(row.metric()), value));
         }
         String where = row.labels().text().isEmpty()
                 ? ""
@@ -191,10 +192,14 @@ public final class LimitDrl {
                 left,
                 row.alertType(),
                 row.severity().wire(),
-                row.beforeValue(still),
+                row.message(still).drl(row, field.name(), name -> labelOfMatch(name, field)),
                 field.name(),
-                shown == null ? "" : " + " + quoted(row.afterValue(still)),
                 calls);
+    }
+
+    private static String labelOfMatch(String name, Field field) {
+        String own = FIELDS_AS_LABELS.get(List.of(field.type(), name));
+        return own == null ? "label($r, " + quoted(name) + ")" : "$r." + own + "()";
     }
 
     private static String coverage(LimitRow row) {
@@ -265,7 +270,8 @@ public final class LimitDrl {
                 : Double.toString(value);
     }
 
-    private static String quoted(String value) {
+    /** A text as DRL. */
+    static String quoted(String value) {
         return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 }

@@ -1,9 +1,9 @@
 package io.tocsin.evaluate.rules;
 
 import io.tocsin.model.Finding;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleRef;
-import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.Window;
@@ -17,29 +17,37 @@ import java.util.Set;
  * a {@link Window} if the row has one, and else a {@link Reading}.
  *
  * @param rule the row as a rule: its name, file and line
+ * @param alert the type of its alerts; null if that follows from the metric
  * @param metric the metric, by the name that {@code Trend} uses too
+ * @param timestamp what it limits of a metric that is a timestamp; null for the value itself
  * @param node the nodes it applies to
  * @param labels the series of these nodes that it applies to
  * @param window what it limits of a period; null for the newest reading
  * @param direction which values are bad
+ * @param unit how its numbers are shown
  * @param limit the limit in the unit of the metric, which is not beyond it; or the bad value itself
  * @param clear the value at which an open alert ends; the limit itself where the column is empty
  * @param hold how long the metric must stay beyond the limit before the alert fires
  * @param severity the severity of the alert
+ * @param message the message of the alert; null for the standard one
  * @param runbook the runbook of the alert; null where the table gives a reason for having none
  * @param text the line as written
  */
 record LimitRow(
         RuleRef rule,
+        String alert,
         String metric,
+        TimestampFigure timestamp,
         NodePattern node,
         LimitLabels labels,
         LimitWindow window,
         LimitDirection direction,
+        LimitUnit unit,
         double limit,
         double clear,
         Duration hold,
         Severity severity,
+        RowMessage message,
         String runbook,
         String text) {
 
@@ -48,25 +56,55 @@ record LimitRow(
      * minimum are two alerts. The period is no part of it, so that an alert stays open when it is changed.
      */
     String alertType() {
-        return metric.replaceAll("[^A-Za-z0-9]", "_")
+        if (alert != null) {
+            return alert;
+        }
+        return metric.replaceAll("[^A-Za-z0-9]", "_") + (timestamp == null ? "" : "_" + timestamp.inType)
                 + (window == null ? "" : "_" + window.figure().wire()) + "_" + direction.ending;
+    }
+
+    /** What it limits, in words: {@code queue_depth}, {@code mean of queue_depth} or {@code age of last_backup}. */
+    String figureName() {
+        return (timestamp != null
+                        ? timestamp.words + " "
+                        : window != null ? window.figure().wire() + " of " : "")
+                + metric;
+    }
+
+    /** The unit of what a row limits, as far as the name of its metric tells. */
+    static LimitUnit unitOf(String metric, TimestampFigure timestamp, LimitWindow window) {
+        if (timestamp != null) {
+            return LimitUnit.SECONDS;
+        }
+        LimitUnit unit = LimitUnit.ofMetric(metric);
+        WindowFigure figure = window == null ? null : window.figure();
+        boolean secondsPerSecond = figure == WindowFigure.RATE && unit.kind() == LimitUnit.Kind.DURATION;
+        return figure == WindowFigure.COUNT || figure == WindowFigure.CHANGES || secondsPerSecond
+                ? LimitUnit.NONE
+                : unit;
     }
 
     /** Equal for rows of which only the first that fits a series applies to it. */
     List<Object> group() {
-        return List.of(metric, alertType(), severity, direction == LimitDirection.EQUALS ? limit + 0.0 : "");
+        return List.of(
+                figureName(), direction, alertType(), severity, direction == LimitDirection.EQUALS ? limit + 0.0 : "");
     }
 
     /** The same with its name as a rule, which is unique within its table. */
     LimitRow named() {
-        String series = (window == null ? "" : window.figure().wire() + " of ") + metric + " of "
+        String series = (alert == null ? "" : alert + ": ") + figureName() + " of "
                 + (node.text().equals("*") ? "any node" : node.text())
                 + (labels.text().isEmpty() ? "" : " with " + labels.text().replaceAll("[\"\\\\]", ""));
         String bad =
                 direction == LimitDirection.EQUALS ? "equals " + LimitDrl.number(limit) : "is too " + direction.ending;
         RuleRef named = new RuleRef(series + " " + bad + ", " + severity.wire(), rule.file(), rule.line());
+        return with(named, limit, clear);
+    }
+
+    private LimitRow with(RuleRef rule, double limit, double clear) {
         return new LimitRow(
-                named, metric, node, labels, window, direction, limit, clear, hold, severity, runbook, text);
+                rule, alert, metric, timestamp, node, labels, window, direction, unit, limit, clear, hold, severity,
+                message, runbook, text);
     }
 
     /** The same with another limit; the value at which it clears moves by as much. */
@@ -76,7 +114,7 @@ record LimitRow(
                 .add(BigDecimal.valueOf(clear))
                 .subtract(BigDecimal.valueOf(limit))
                 .doubleValue();
-        return new LimitRow(rule, metric, node, labels, window, direction, other, moved, hold, severity, runbook, text);
+        return with(rule, other, moved);
     }
 
     /** The windows that the engine keeps for it; it must have a window. */
@@ -97,6 +135,9 @@ record LimitRow(
 
     /** What it compares with its limit. */
     double figure(Object fact) {
+        if (timestamp != null) {
+            return timestamp.of((Metric) fact);
+        }
         return fact instanceof Reading reading
                 ? reading.figure()
                 : window.figure().of((Window) fact);
@@ -112,15 +153,9 @@ record LimitRow(
         return !crossed(value) && direction.isBad(value, clear);
     }
 
-    /** The words of a message before the value: {@code mean of queue_depth over 15m at }. */
-    String beforeValue(boolean still) {
-        return (window == null ? metric : window.figure().wire() + " of " + metric + " over " + window.over())
-                + (direction == LimitDirection.EQUALS ? " is " : still ? " still at " : " at ");
-    }
-
-    /** The words of a message after the value. */
-    String afterValue(boolean still) {
-        return direction == LimitDirection.EQUALS ? "" : ", limit " + Text.number(still ? clear : limit);
+    /** @param still whether the value is within the limit, but not yet clear */
+    RowMessage message(boolean still) {
+        return message != null ? message : RowMessage.standard(this, still);
     }
 
     Finding findingBeyondLimit(Object fact) {
@@ -132,13 +167,9 @@ record LimitRow(
     }
 
     private Finding finding(Object fact, boolean still) {
-        double value = figure(fact);
-        String message = beforeValue(still) + Text.number(value) + afterValue(still);
-        Finding finding = fact instanceof Window of
-                ? Finding.of(alertType(), of).severity(severity, message + Rules.whichSeries(of))
-                : Finding.of(alertType(), (Reading) fact)
-                        .severity(severity, message + Rules.whichSeries((Reading) fact));
-        finding = finding.value(value);
+        Finding finding =
+                fact instanceof Window of ? Finding.of(alertType(), of) : Finding.of(alertType(), (Reading) fact);
+        finding = finding.severity(severity, message(still).text(this, fact)).value(figure(fact));
         finding = direction.shown == null ? finding : finding.limit(still ? clear : limit, direction.shown);
         return runbook == null ? finding : finding.runbook(runbook);
     }

@@ -27,16 +27,19 @@ final class LimitRowParser {
     private static final String RUNBOOK = "runbook";
     private static final String LABELS = LimitColumns.LABELS;
     private static final String WINDOW = LimitColumns.WINDOW;
+    private static final String ALERT = LimitColumns.ALERT;
+    private static final String MESSAGE = LimitColumns.MESSAGE;
 
     @Limit("characters of a cell of a limit table")
     private static final int LONGEST_CELL = 200;
 
     private static final Pattern METRIC_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.:/-]*");
+    private static final Pattern ALERT_TYPE = Pattern.compile("[A-Za-z][A-Za-z0-9_]*");
     private static final Pattern FORBIDDEN_IN_NODE = Pattern.compile("[^\\p{L}\\p{N}_.:/@+~= *?-]");
     private static final Pattern FORBIDDEN_IN_RUNBOOK = Pattern.compile("[\"\\\\]");
-    private static final Pattern NO_RUNBOOK = Pattern.compile("none\\b[\\s:,]*+(.*)");
+    private static final Pattern NO_RUNBOOK = Pattern.compile("(?:none\\b|(?i:none)(?![^\\s:,]))[\\s:,]*+(.*)");
 
-    private static final Pattern FIGURE_OVER_PERIOD = Pattern.compile("(\\S++)\\s++(?:over\\s++)?+(\\S++)");
+    private static final Pattern FIGURE_OVER_PERIOD = Pattern.compile("(?i)(\\S++)\\s++(?:over\\s++)?+(\\S++)");
 
     private final TableLine line;
     private final LimitColumns columns;
@@ -50,23 +53,75 @@ final class LimitRowParser {
 
     /** The row; to be used only if no error was reported. */
     LimitRow row() {
-        String metric = metric();
+        TimestampFigure timestamp = TimestampFigure.before(cell(METRIC));
+        String metric = metric(timestamp);
         NodePattern node = new NodePattern(node());
         LimitLabels labels = labels();
         LimitWindow window = window(metric);
         LimitDirection direction = oneOf(DIRECTION, cell(DIRECTION), LimitDirection.values());
-        double limit = number(LIMIT);
-        double clear = clear(direction, limit);
+        LimitUnit unit = unit(metric, timestamp, window);
+        double limit = number(LIMIT, unit);
+        double clear = clear(direction, limit, unit);
         Duration hold = hold();
         Severity severity = oneOf(SEVERITY, cell(SEVERITY), Severity.values());
         String runbook = runbook();
+        String alert = alert();
+        RowMessage message = message(unit);
+        checkTimestamp(timestamp, metric, direction);
         if (direction == null || severity == null) {
             return null;
         }
         RuleRef place = new RuleRef("", line.file(), line.number());
         return new LimitRow(
-                        place, metric, node, labels, window, direction, limit, clear, hold, severity, runbook, text())
+                        place, alert, metric, timestamp, node, labels, window, direction, unit, limit, clear, hold,
+                        severity, message, runbook, text())
                 .named();
+    }
+
+    /** A row with plain numbers and no message of its own shows plain numbers, as the name of its metric stands beside them. */
+    private LimitUnit unit(String metric, TimestampFigure timestamp, LimitWindow window) {
+        String withUnit = LimitUnit.writtenIn(cell(LIMIT)) != null ? cell(LIMIT) : cell(CLEAR);
+        boolean plain = timestamp == null && cell(MESSAGE).isEmpty() && LimitUnit.writtenIn(withUnit) == null;
+        return plain
+                ? LimitUnit.NONE
+                : LimitRow.unitOf(metric, timestamp, window).withLimit(withUnit);
+    }
+
+    private void checkTimestamp(TimestampFigure timestamp, String metric, LimitDirection direction) {
+        if (timestamp == null) {
+            return;
+        }
+        if (LimitDrl.typedMetrics().contains(metric)) {
+            report(METRIC, metric + " is not a timestamp", "name a metric whose value is a time since 1970");
+        } else if (!cell(WINDOW).isEmpty()) {
+            report(WINDOW, "the " + timestamp.words + " a timestamp has no window", "leave the cell empty");
+        } else if (direction != null && direction.shown == null) {
+            report(DIRECTION, direction.wire() + " with the " + timestamp.words + " a timestamp", "write max or min");
+        }
+    }
+
+    /** Null if the cell is empty. */
+    private String alert() {
+        if (cell(ALERT).isEmpty()) {
+            return null;
+        }
+        if (!ALERT_TYPE.matcher(filled(ALERT, "")).matches()) {
+            report(
+                    ALERT,
+                    Text.quoted(cell(ALERT), 60) + " is not an alert type",
+                    "write letters, digits and _, such as unit_failed; a sentence goes into the column message");
+        }
+        return cell(ALERT);
+    }
+
+    /** Null if the cell is empty or wrong. */
+    private RowMessage message(LimitUnit unit) {
+        try {
+            return cell(MESSAGE).isEmpty() ? null : RowMessage.of(filled(MESSAGE, ""), unit);
+        } catch (IllegalArgumentException invalid) {
+            report(MESSAGE, "message: " + invalid.getMessage(), "");
+            return null;
+        }
     }
 
     /** The row with commas and decimal points, so that it is the same whichever program saved the table. */
@@ -79,7 +134,7 @@ final class LimitRowParser {
         for (int column = 0; column < line.size(); column++) {
             String cell = line.cell(column);
             if ((column == columns.of(LIMIT) || column == columns.of(CLEAR)) && !cell.isEmpty()) {
-                cell = CsvNumber.plain(cell, line.separator());
+                cell = Objects.requireNonNullElse(CsvNumber.plain(cell, line.separator()), cell);
             }
             boolean quoted = cell.indexOf(CsvReader.COMMA) >= 0 || cell.startsWith("#");
             cells.add(quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell);
@@ -90,8 +145,8 @@ final class LimitRowParser {
         return String.join(",", cells);
     }
 
-    private double clear(LimitDirection direction, double limit) {
-        double clear = cell(CLEAR).isEmpty() ? limit : number(CLEAR);
+    private double clear(LimitDirection direction, double limit, LimitUnit unit) {
+        double clear = cell(CLEAR).isEmpty() ? limit : number(CLEAR, unit);
         if (direction == LimitDirection.EQUALS && !cell(CLEAR).isEmpty()) {
             report(CLEAR, "clear " + cell(CLEAR) + " with equals", "leave it empty: any other value ends the alert");
         } else if (direction != null && direction.isBad(clear, limit) && clear != limit) {
@@ -154,10 +209,16 @@ final class LimitRowParser {
         }
     }
 
-    private String metric() {
+    private String metric(TimestampFigure timestamp) {
         String found = filled(METRIC, "write a figure, such as queue_depth or memory_usage");
+        found = timestamp == null
+                ? found
+                : found.substring(timestamp.words.length()).strip();
         if (!found.isEmpty() && !METRIC_NAME.matcher(found).matches()) {
-            report(METRIC, "\"" + found + "\" is not a metric name", "letters, digits and _ . : / -");
+            report(
+                    METRIC,
+                    "\"" + found + "\" is not a metric name",
+                    "letters, digits and _ . : / -; for a timestamp, age of NAME or time until NAME");
         }
         return found;
     }
@@ -187,30 +248,22 @@ final class LimitRowParser {
                 };
     }
 
-    private double number(String column) {
+    private double number(String column, LimitUnit unit) {
         String found = filled(column, "write a number");
-        if (found.isEmpty()) {
+        if (found.isEmpty() || found.length() > LONGEST_CELL) {
             return Double.NaN;
         }
         try {
-            String plain = CsvNumber.plain(found, line.separator());
-            double number = plain == null ? Double.NaN : Double.parseDouble(plain);
-            if (Double.isFinite(number)) {
-                return number;
-            }
-            report(
-                    column,
-                    column + " \"" + found + "\" is not a number",
-                    "write it without a unit, with a decimal point, such as 85 or 0.5");
-        } catch (IllegalArgumentException ambiguous) {
-            report(column, column + " " + ambiguous.getMessage(), "");
+            return unit.read(found, line.separator());
+        } catch (IllegalArgumentException invalid) {
+            report(column, column + " " + invalid.getMessage(), "");
+            return Double.NaN;
         }
-        return Double.NaN;
     }
 
     private Duration hold() {
         try {
-            return cell(HOLD).isEmpty() ? Duration.ZERO : Text.duration(cell(HOLD));
+            return cell(HOLD).isEmpty() ? Duration.ZERO : LimitUnit.duration(cell(HOLD), line.separator());
         } catch (IllegalArgumentException invalid) {
             report(HOLD, "hold " + invalid.getMessage(), "");
             return Duration.ZERO;
@@ -236,7 +289,7 @@ final class LimitRowParser {
 
     private <E extends Wire> E oneOf(String column, String found, E[] allowed) {
         for (E one : allowed) {
-            if (one.wire().equals(found)) {
+            if (one.wire().equalsIgnoreCase(found)) {
                 return one;
             }
         }

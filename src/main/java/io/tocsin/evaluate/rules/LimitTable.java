@@ -42,6 +42,10 @@ final class LimitTable {
     private final Map<List<Object>, List<LimitRow>> levels = new HashMap<>();
 
     private final List<ExternalReference> references = new ArrayList<>();
+
+    /** The cells of the column {@code comment}, by the names of their rows. */
+    private final Map<String, String> comments = new HashMap<>();
+
     private final Set<String> metrics = new HashSet<>();
     private final Set<WindowSpec> windows = new HashSet<>();
     private int errors;
@@ -71,9 +75,7 @@ final class LimitTable {
     }
 
     private void read(TableLine written) {
-        // the value of a matcher may be in quotes
-        TableLine line =
-                (columns.of(LimitColumns.LABELS) < 0 ? written : written.withQuotesAsText()).upTo(columns.size());
+        TableLine line = (columns.allowQuotes() ? written.withQuotesAsText() : written).upTo(columns.size());
         RuleProblem syntaxError = line.syntaxError();
         if (syntaxError != null) {
             header = true;
@@ -121,6 +123,10 @@ final class LimitTable {
                     "the first is in line " + duplicate.rule().line()));
             return;
         }
+        int comment = columns.of(LimitColumns.COMMENT);
+        if (comment >= 0 && comment < line.size()) {
+            comments.put(row.rule().name(), line.cell(comment));
+        }
         checkMetric(row, line);
         if (row.window() != null && windows.add(row.needs().spec()) && windows.size() > MOST_WINDOWS) {
             report(line.problem(
@@ -154,10 +160,11 @@ final class LimitTable {
                     "name the nodes, or give several patterns one row"));
             ended = true;
         }
-        if (row.direction() != LimitDirection.EQUALS) {
+        if (row.direction().shown != null) {
             List<LimitRow> others = levels.computeIfAbsent(
                     Arrays.asList(
-                            row.metric(),
+                            row.alertType(),
+                            row.figureName(),
                             row.window(),
                             row.direction(),
                             row.node(),
@@ -211,7 +218,8 @@ final class LimitTable {
     /** The rows as rules; the text of each is its line. */
     List<RuleInfo> rules() {
         return rows.values().stream()
-                .map(row -> new RuleInfo(row.rule(), family, "", row.text()))
+                .map(row -> new RuleInfo(
+                        row.rule(), family, comments.getOrDefault(row.rule().name(), ""), row.text()))
                 .toList();
     }
 

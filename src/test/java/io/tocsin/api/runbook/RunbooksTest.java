@@ -44,6 +44,21 @@ class RunbooksTest {
     }
 
     @Test
+    void alertOpensItsOwnSectionBelowTheIntroduction() throws Exception {
+        String down = "## `redis_down`\n\n```sh\n## no heading\n```\n\n### Repair\n\nStart it.\n\n";
+        String whole = "# Redis\n\nFirst this.\n\n## No leader?\n\nWait.\n\n" + down + "## Other\n";
+        Files.writeString(home.resolve("books/redis.md"), whole);
+        String named = "books/redis.md#redis_down";
+        assertThat(runbooks.read(named, null).markdown())
+                .isEqualTo("# Redis\n\nFirst this.\n\n" + down + "[The whole runbook](redis.md)\n");
+        assertThat(runbooks.read(named, "redis.md#no-leader").markdown())
+                .contains("Wait.")
+                .doesNotContain("Start it.");
+        assertThat(runbooks.read(named, "redis.md").markdown()).isEqualTo(whole);
+        assertThat(runbooks.read("books/redis.md#renamed", null).markdown()).isEqualTo(whole);
+    }
+
+    @Test
     void editedRunbookReplacesTheShippedOneAlsoInAnotherEncoding() throws Exception {
         assertThat(Runbooks.SHIPPED.read("docs/runbooks/disk.md", null).markdown())
                 .startsWith("# ");
@@ -80,7 +95,7 @@ class RunbooksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            a.md    | [x](b.md#act)                     | <a href="?runbook=b.md">x</a>
+            a.md    | [x](b.md#act)                     | <a href="?runbook=b.md%23act">x</a>
             db/a.md | [x](../b%20c.md)                  | <a href="?runbook=b+c.md">x</a>
             a.md    | [x](https://example.org/?a=1&b=2) | <a href="https://example.org/?a=1&amp;b=2">x</a>
             a.md    | [x](tel:+15550100)                | <a href="tel:+15550100">x</a>
@@ -88,7 +103,7 @@ class RunbooksTest {
             a.md    | [x](/etc/private.md)              | x
             a.md    | [x](//example.org/b.md)           | x
             a.md    | [x](javascript:alert(1))          | x
-            a.md    | [x](#act)                         | x
+            a.md    | [x](#act)                         | <a href="?runbook=a.md%23act">x</a>
             a.md    | ![x](https://example.org/x.png)   | <a href="https://example.org/x.png">x</a>
             a.md    | ![x](x.png)                       | x
             a.md    | <script>alert(1)</script>         | &lt;script&gt;alert(1)&lt;/script&gt;

@@ -57,7 +57,6 @@ class BrokenTablesTest {
                 "misspelt-header | 1:40 | column 7 is \"severty\"; the header row is",
                 "number-with-two-meanings | 2:19 | limit \"1.500\" is 1500 or 1.500; write 1500, or 1.5000",
                 "column-too-many | 1:57 | column 9 is \"note\"; the header row is metric,node",
-                "columns-in-other-order | 1:1 | column 1 is \"node\"",
                 "empty | 1:1 | the table has no header row; its first row is metric,node",
             })
     void errorIsReportedAtItsPlace(String file, String place, String text) throws Exception {
