@@ -2,12 +2,12 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.AlphaFilter;
 import io.tocsin.evaluate.engine.CompileErrors;
-import io.tocsin.evaluate.engine.NumericComparisons;
-import io.tocsin.evaluate.engine.RuleBases;
+import io.tocsin.evaluate.engine.CompiledRules;
 import io.tocsin.evaluate.engine.RuleCompiler;
 import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.routes.RouteTable;
+import io.tocsin.evaluate.rules.DrlFiles;
 import io.tocsin.evaluate.rules.DrlText;
 import io.tocsin.evaluate.rules.EndedPatterns;
 import io.tocsin.evaluate.rules.LimitDrl;
@@ -26,6 +26,7 @@ import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,8 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -56,7 +56,9 @@ public final class RuleSet implements AutoCloseable {
     /** Shared by all sessions, as creating it searches the whole class path for files of settings. */
     private static final KieSessionConfiguration SESSION_SETTINGS = sessionSettings();
 
-    private final RuleCompiler.Result compiled;
+    private final CompiledRules compiled;
+    private final AtomicBoolean closed;
+    private final DrlFiles drlFiles;
     private final String hash;
     private final Map<String, String> texts;
     private final Map<String, RuleInfo> rules;
@@ -91,10 +93,6 @@ public final class RuleSet implements AutoCloseable {
     /** The files that were left out as drafts. */
     private final List<String> drafts;
 
-    /** By the names of the rules that are excluded. */
-    private final Map<Set<String>, KieBase> bases;
-
-    private final Map<KieBase, AlphaFilter> alphaFilters;
     private final RowExplanations rowExplanations = new RowExplanations();
 
     /** Null until asked for, as is the next. */
@@ -102,7 +100,7 @@ public final class RuleSet implements AutoCloseable {
 
     private RunningRules runningRules;
 
-    private RuleSet(RuleCompiler.Result compiled, Map<String, String> texts, RuleFiles files, List<String> drafts) {
+    private RuleSet(CompiledRules compiled, Map<String, String> texts, RuleFiles files, List<String> drafts) {
         this.compiled = compiled;
         this.hash = RuleCompiler.digest(texts).substring(0, 12);
         this.texts = Map.copyOf(texts);
@@ -114,7 +112,7 @@ public final class RuleSet implements AutoCloseable {
         this.onStaleReadings = rules.values().stream()
                 .filter(rule -> EndedPatterns.asksForEnded(rule.text())
                         || rule.text().contains("fresh")
-                                && STALE.matcher(new DrlText("", rule.text()).withoutAnnotations())
+                                && STALE.matcher(new DrlText("", rule.text()).code())
                                         .find())
                 .map(rule -> rule.ref().name())
                 .collect(Collectors.toUnmodifiableSet());
@@ -130,8 +128,8 @@ public final class RuleSet implements AutoCloseable {
         this.drafts = drafts;
         this.routes = files.routes();
         this.exceptions = files.exceptions();
-        this.bases = new ConcurrentHashMap<>();
-        this.alphaFilters = new ConcurrentHashMap<>();
+        this.closed = new AtomicBoolean();
+        this.drlFiles = files.drlFiles();
     }
 
     private RuleSet(RuleSet other, RouteTable routes, ExceptionTable exceptions, Map<String, RuleInfo> rules) {
@@ -153,8 +151,8 @@ public final class RuleSet implements AutoCloseable {
         this.drafts = other.drafts;
         this.routes = routes;
         this.exceptions = exceptions;
-        this.bases = other.bases;
-        this.alphaFilters = other.alphaFilters;
+        this.closed = other.closed;
+        this.drlFiles = other.drlFiles;
     }
 
     /** The same rules, in whose sessions no row of a table of routes applies. Shares what is compiled; close only this one. */
@@ -177,7 +175,7 @@ public final class RuleSet implements AutoCloseable {
     public RuleSet withExceptions(Map<String, String> tables) throws RuleProblems {
         Map<String, String> all = new TreeMap<>(texts);
         all.putAll(tables);
-        RuleFiles files = new RuleFiles(all);
+        RuleFiles files = new RuleFiles(all, drlFiles);
         if (!files.errors().isEmpty()) {
             throw new RuleProblems(files.errors());
         }
@@ -226,9 +224,33 @@ public final class RuleSet implements AutoCloseable {
      * @throws RuleProblems with all errors of all other files
      */
     public static RuleSet loadWithoutDrafts(Path folder) throws RuleProblems {
+        return loadWithoutDrafts(folder, DrlFiles.NONE, null);
+    }
+
+    /**
+     * Loads a folder after an edit of these rules, as {@link #loadWithoutDrafts} does. If only tables have changed, the DRL is not
+     * parsed or compiled again. Close both rule sets, in any order.
+     *
+     * @throws RuleProblems with all errors of all files but drafts
+     */
+    public RuleSet edited(Path folder) throws RuleProblems {
+        return loadWithoutDrafts(folder, drlFiles, compiled);
+    }
+
+    /**
+     * The same for texts by file name.
+     *
+     * @throws RuleProblems with all errors of all texts
+     */
+    public RuleSet edited(Map<String, String> edited) throws RuleProblems {
+        Map<String, String> sorted = new TreeMap<>(edited);
+        return of(sorted, new RuleFiles(sorted, drlFiles), List.of(), List.of(), compiled);
+    }
+
+    private static RuleSet loadWithoutDrafts(Path folder, DrlFiles parsed, CompiledRules former) throws RuleProblems {
         RuleFolder read = RuleFolder.read(folder, false);
         RuleFolder inForce = read.withoutDrafts();
-        return of(inForce.texts(), new RuleFiles(inForce), read.problems(), read.drafts());
+        return of(inForce.texts(), new RuleFiles(inForce, parsed), read.problems(), read.drafts(), former);
     }
 
     /**
@@ -243,18 +265,22 @@ public final class RuleSet implements AutoCloseable {
     }
 
     static RuleSet of(Map<String, String> texts, RuleFiles files, List<RuleProblem> unreadable) throws RuleProblems {
-        return of(texts, files, unreadable, List.of());
+        return of(texts, files, unreadable, List.of(), null);
     }
 
     private static RuleSet of(
-            Map<String, String> texts, RuleFiles files, List<RuleProblem> unreadable, List<String> drafts)
+            Map<String, String> texts,
+            RuleFiles files,
+            List<RuleProblem> unreadable,
+            List<String> drafts,
+            CompiledRules former)
             throws RuleProblems {
         List<RuleProblem> problems = new ArrayList<>(unreadable);
         problems.addAll(files.errors());
         Map<String, String> drl = files.compilable();
-        RuleCompiler.Result compiled = drl.isEmpty() ? null : RuleCompiler.compile(drl);
-        if (compiled != null && compiled.container() == null) {
-            problems.addAll(CompileErrors.locate(files, compiled.errors()));
+        CompiledRules compiled = drl.isEmpty() ? null : CompiledRules.of(drl, former);
+        if (compiled != null && compiled.result().container() == null) {
+            problems.addAll(CompileErrors.locate(files, compiled.result().errors()));
         }
         if (problems.isEmpty()
                 && files.compilableRules().isEmpty()
@@ -272,11 +298,10 @@ public final class RuleSet implements AutoCloseable {
         }
         if (!problems.isEmpty()) {
             if (compiled != null) {
-                RuleCompiler.discard(compiled);
+                compiled.release();
             }
             throw new RuleProblems(problems.stream().sorted().distinct().toList());
         }
-        NumericComparisons.useIn(compiled);
         return new RuleSet(compiled, texts, files, drafts);
     }
 
@@ -422,12 +447,12 @@ public final class RuleSet implements AutoCloseable {
         rows.retainAll(groups.keySet());
         Set<String> others = new HashSet<>(excluded);
         others.removeAll(rows);
-        return session(bases.computeIfAbsent(Set.copyOf(others), this::baseWithout), rows);
+        return session(compiled.network(withDisabled(others)), rows);
     }
 
     /** A new session with only some of the rules, for a single use. */
     KieSession sessionOf(Set<String> only) {
-        return session(baseWithout(new TreeSet<>(namesWithout(only))), Set.of());
+        return session(compiled.newNetwork(withDisabled(namesWithout(only))), Set.of());
     }
 
     private KieSession session(KieBase base, Set<String> excludedRows) {
@@ -442,13 +467,11 @@ public final class RuleSet implements AutoCloseable {
         return settings;
     }
 
-    private KieBase baseWithout(Set<String> excluded) {
-        synchronized (compiled) {
-            Set<String> removed = new TreeSet<>(excluded);
-            // the engine would still test the constraints of a disabled rule
-            removed.addAll(disabled);
-            return RuleBases.of(compiled, removed);
-        }
+    /** The engine would still test the constraints of a disabled rule. */
+    private Set<String> withDisabled(Collection<String> excluded) {
+        Set<String> removed = new HashSet<>(excluded);
+        removed.addAll(disabled);
+        return removed;
     }
 
     /** The names of the engine's rules except some, by file and line. All rows of tables share a few of them. */
@@ -464,7 +487,7 @@ public final class RuleSet implements AutoCloseable {
 
     /** The filter for the readings of a session of this rule set. */
     AlphaFilter alphaFilter(KieSession session) {
-        return alphaFilters.computeIfAbsent(session.getKieBase(), AlphaFilter::new);
+        return compiled.alphaFilter(session.getKieBase());
     }
 
     /**
@@ -474,7 +497,7 @@ public final class RuleSet implements AutoCloseable {
     public Set<String> rulesOnStack(StackTraceElement[] stack) {
         synchronized (compiled) {
             if (runningRules == null) {
-                runningRules = new RunningRules(RuleCompiler.rules(compiled));
+                runningRules = new RunningRules(RuleCompiler.rules(compiled.result()));
             }
         }
         return runningRules.on(stack);
@@ -492,7 +515,7 @@ public final class RuleSet implements AutoCloseable {
         synchronized (compiled) {
             if (whyNots == null) {
                 whyNots = new TreeMap<>();
-                RuleCompiler.rules(compiled).forEach((rule, model) -> {
+                RuleCompiler.rules(compiled.result()).forEach((rule, model) -> {
                     RuleInfo info = rules.get(rule);
                     if (info != null) {
                         int line = info.ref().line();
@@ -505,12 +528,12 @@ public final class RuleSet implements AutoCloseable {
         }
     }
 
-    /** Frees the compiled classes. Close all sessions before. */
+    /** Frees the compiled classes, unless an {@linkplain #edited edit} shares them. Close all sessions before. */
     @Override
     public void close() {
-        bases.clear();
-        alphaFilters.clear();
-        RuleCompiler.discard(compiled);
+        if (!closed.getAndSet(true)) {
+            compiled.release();
+        }
     }
 
     /** Explains rows of tables by the rules that they stand for; compiles these when asked, and keeps the latest. */

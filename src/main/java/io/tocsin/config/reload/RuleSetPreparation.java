@@ -40,10 +40,10 @@ record RuleSetPreparation(Path folder, boolean optional, RuleSetCheck check, Sto
         RuleSet rules;
         try {
             if (keepsShippedRules()) {
-                rules = RuleSet.of(before.texts());
+                rules = before.edited(before.texts());
                 return new PreparedRuleSet(rules, List.of(), null, false, RuleSetCheck.Result.NONE, since(startNanos));
             }
-            rules = RuleSet.loadWithoutDrafts(folder);
+            rules = before.edited(folder);
         } catch (RuleProblems problems) {
             return rejected(problems.problems(), false, RuleSetCheck.Result.NONE, startNanos);
         } catch (RuntimeException failure) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** All rule files of a folder, parsed and checked as far as that is possible without the compiler. */
 public final class RuleFiles {
     private final List<String> names;
-    private final Map<String, RuleFile> files = new TreeMap<>();
+    private final DrlFiles drlFiles;
     private final List<LimitTable> tables = new ArrayList<>();
     private final List<RuleOutline> outlines = new ArrayList<>();
     private final Map<String, RuleInfo> rules = new TreeMap<>();
@@ -35,21 +35,28 @@ public final class RuleFiles {
 
     /** Parses and checks the files of a folder. */
     public RuleFiles(RuleFolder folder) {
-        this(folder.texts());
+        this(folder, DrlFiles.NONE);
+    }
+
+    /** The same after an edit: the former DRL files are not parsed again if none has changed. */
+    public RuleFiles(RuleFolder folder, DrlFiles former) {
+        this(folder.texts(), former);
         reviewProblems.addAll(folder.warnings());
     }
 
     /** Parses and checks texts by file name. */
     public RuleFiles(Map<String, String> texts) {
+        this(texts, DrlFiles.NONE);
+    }
+
+    /** The same after an edit: the former DRL files are not parsed again if none has changed. */
+    public RuleFiles(Map<String, String> texts, DrlFiles former) {
         names = List.copyOf(texts.keySet());
-        Map<String, DrlText> drl = new TreeMap<>();
-        texts.forEach((name, text) -> {
-            if (!RuleFolder.isTable(name)) {
-                drl.put(name, new DrlText(name, RuleFolder.normal(text)));
-            }
-        });
-        functions = new RuleFunctions(drl.values());
-        functions.all().forEach(this::add);
+        drlFiles = DrlFiles.among(texts, former);
+        functions = drlFiles.functions();
+        errors.addAll(drlFiles.errors());
+        reviewProblems.addAll(drlFiles.reviewProblems());
+        raised.addAll(drlFiles.raised());
         Map<String, String> routeTexts = new HashMap<>();
         texts.forEach((name, text) -> {
             if (ExceptionFiles.isTable(name, text)) {
@@ -59,9 +66,10 @@ public final class RuleFiles {
             } else if (RuleFolder.isTable(name)) {
                 add(new LimitTable(name, RuleFolder.normal(text)));
             } else {
-                add(
-                        RuleFile.parse(drl.get(name), functions),
-                        !drl.get(name).functions().isEmpty());
+                for (RuleOutline rule : drlFiles.byName().get(name).rules()) {
+                    outlines.add(rule);
+                    add(rule.info());
+                }
             }
         });
         routeTables = Set.copyOf(routeTexts.keySet());
@@ -73,73 +81,17 @@ public final class RuleFiles {
         exceptions.problems().forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
         conflicts = new ConflictCheck(enabled().toList(), tables);
         reviewProblems.addAll(conflicts.problems());
-        input = new CompilerInput(files.values(), functions, errors);
+        input = new CompilerInput(drlFiles.byName().values(), functions, errors);
     }
 
     private Stream<RuleOutline> enabled() {
         return outlines.stream().filter(rule -> !RuleAttributes.isDisabled(rule.info()));
     }
 
-    private void add(RuleFunction function) {
-        RuleProblem error = FunctionCheck.problem(function, functions);
-        if (error != null) {
-            errors.add(error);
-        } else {
-            reviewProblems.addAll(SurpriseCheck.warnings(function, functions));
-        }
-    }
-
     private void add(LimitTable table) {
         tables.add(table);
         table.problems().forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
         table.rules().forEach(this::add);
-    }
-
-    private void add(RuleFile file, boolean hasFunctions) {
-        files.put(file.name(), file);
-        errors.addAll(file.problems());
-        if (RuleFolder.isDraft(file.text().text())) {
-            reviewProblems.add(RuleProblem.error(
-                            file.name(),
-                            1,
-                            1,
-                            "the file is a draft, which running members ignore",
-                            "set its numbers, then delete this line")
-                    .asWarning());
-        }
-        boolean empty = !hasFunctions && file.text().text().isBlank();
-        if (empty) {
-            errors.add(RuleProblem.error(
-                    file.name(), 1, 1, "the file is empty", "if its rules are not wanted, delete it and its scenario"));
-        } else if (!hasFunctions
-                && file.text().rules().isEmpty()
-                && file.problems().isEmpty()) {
-            reviewProblems.add(RuleProblem.error(
-                            file.name(), 1, 1, "contains no rule", "delete it and its scenario, or write a rule")
-                    .asWarning());
-        }
-        if (file.tree() != null
-                && file.header() != null
-                && !file.text().code().toString().isBlank()) {
-            errors.addAll(HeaderCheck.problems(file));
-        }
-        LimitMarks marks = new LimitMarks(file, functions);
-        errors.addAll(marks.problems());
-        for (RuleOutline rule : file.rules()) {
-            if (!RuleAttributes.isDisabled(rule.info())) {
-                raised.addAll(RaisedAlert.of(rule, marks));
-            }
-            outlines.add(rule);
-            add(rule.info());
-            errors.addAll(RuleLint.problems(rule));
-            reviewProblems.addAll(CommentCheck.problems(rule));
-            reviewProblems.addAll(SurpriseCheck.warnings(rule));
-            reviewProblems.addAll(PatternCheck.warnings(rule));
-            reviewProblems.addAll(SelectionCheck.warnings(rule));
-            AggregateCheck.problems(rule)
-                    .forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
-            ShownLimit.of(rule).forEach(limit -> reviewProblems.add(limit.problem()));
-        }
     }
 
     private void add(RuleInfo rule) {
@@ -169,6 +121,11 @@ public final class RuleFiles {
         return reviewProblems.stream()
                 .map(one -> conflicts.twoMeanings().contains(one) ? one : one.asWarning())
                 .toList();
+    }
+
+    /** The parsed DRL, for the next edit. */
+    public DrlFiles drlFiles() {
+        return drlFiles;
     }
 
     /** The names of the files. */

@@ -85,4 +85,42 @@ class RuleSetDisposalTest {
             session.rules().close();
         }
     }
+
+    @Test
+    void editedTableKeepsTheCompiledRulesAfterTheFormerSetIsClosed() throws Exception {
+        String table =
+                "metric,node,direction,limit,clear,hold,severity,runbook\nm,*,max,%d,,0s,info,https://example.org\n";
+        RuleSet former = RuleSet.of(Map.of("a.drl", RULES.formatted(0), "a.csv", table.formatted(200)));
+        var settings = new SessionSettings(
+                "default", null, Duration.ofSeconds(60), Duration.ofHours(24), new SeriesLimit(1000));
+        try (RuleSet edited = former.edited(Map.of("a.drl", RULES.formatted(0), "a.csv", table.formatted(50)));
+                RuleSession session = new RuleSession(former, settings, Set.of(), NOW)) {
+            session.put(new Metric(new Head("default", "n1", NOW, NOW, Map.of(), null, true, null), "m", 100));
+            session.fire();
+            assertThat(session.conclusions().drainKeys())
+                    .singleElement()
+                    .asString()
+                    .contains("figure_high");
+            Object network = network(former);
+
+            session.reload(edited);
+            former.close();
+            former.close();
+            session.fire();
+            assertThat(session.conclusions().drainKeys())
+                    .singleElement()
+                    .asString()
+                    .contains("m_high");
+            assertThat(network(edited)).isSameAs(network);
+        }
+    }
+
+    private static Object network(RuleSet rules) {
+        KieSession session = rules.session(Set.of());
+        try {
+            return session.getKieBase();
+        } finally {
+            session.dispose();
+        }
+    }
 }

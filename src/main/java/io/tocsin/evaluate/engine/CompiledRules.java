@@ -1,0 +1,72 @@
+package io.tocsin.evaluate.engine;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.kie.api.KieBase;
+
+/**
+ * Compiled DRL with the networks that were built from it. Rule sets that differ only in their tables share one, and its classes
+ * are freed when the last of them has released it. Thread-safe.
+ */
+public final class CompiledRules {
+    private final Map<String, String> texts;
+    private final RuleCompiler.Result result;
+    private final AtomicInteger users = new AtomicInteger(1);
+
+    /** By the names of the rules that are excluded. */
+    private final Map<Set<String>, KieBase> networks = new ConcurrentHashMap<>();
+
+    private final Map<KieBase, AlphaFilter> alphaFilters = new ConcurrentHashMap<>();
+
+    private CompiledRules(Map<String, String> texts) {
+        this.texts = texts;
+        this.result = RuleCompiler.compile(texts);
+        if (result.container() != null) {
+            NumericComparisons.useIn(result);
+        }
+    }
+
+    /**
+     * Compiles DRL. The caller must {@link #release} it once. Blocks.
+     *
+     * @param texts by file name
+     * @param former is shared instead if it has the same texts and is still in use; may be null
+     */
+    public static CompiledRules of(Map<String, String> texts, CompiledRules former) {
+        boolean shared = former != null
+                && former.texts.equals(texts)
+                && former.users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+        return shared ? former : new CompiledRules(texts);
+    }
+
+    /** The module, or the errors of the compiler. Synchronize on this object while you read the module's rules. */
+    public RuleCompiler.Result result() {
+        return result;
+    }
+
+    /** The network without the rules of some names, which is built on the first call. */
+    public KieBase network(Set<String> excluded) {
+        return networks.computeIfAbsent(Set.copyOf(excluded), this::newNetwork);
+    }
+
+    /** The same for a single use, so it is not kept. */
+    public synchronized KieBase newNetwork(Set<String> excluded) {
+        return RuleBases.of(result, excluded);
+    }
+
+    /** The filter for the readings of the sessions of a network. */
+    public AlphaFilter alphaFilter(KieBase network) {
+        return alphaFilters.computeIfAbsent(network, AlphaFilter::new);
+    }
+
+    /** Ends one use. Close its sessions before. */
+    public void release() {
+        if (users.decrementAndGet() == 0) {
+            networks.clear();
+            alphaFilters.clear();
+            RuleCompiler.discard(result);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.tocsin.evaluate.rules;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The DRL files of a folder, parsed and checked by themselves. Nothing here depends on a table or changes later, so the edit of a
+ * table keeps them.
+ */
+public final class DrlFiles {
+    /** Those of a folder without DRL. */
+    public static final DrlFiles NONE = new DrlFiles(Map.of());
+
+    private final Map<String, String> texts;
+    private final RuleFunctions functions;
+    private final Map<String, RuleFile> files = new TreeMap<>();
+    private final List<RaisedAlert> raised = new ArrayList<>();
+    private final List<RuleProblem> errors = new ArrayList<>();
+    private final List<RuleProblem> reviewProblems = new ArrayList<>();
+
+    private DrlFiles(Map<String, String> texts) {
+        this.texts = texts;
+        List<DrlText> drl = new ArrayList<>();
+        texts.forEach((name, text) -> drl.add(new DrlText(name, RuleFolder.normal(text))));
+        functions = new RuleFunctions(drl);
+        functions.all().forEach(this::add);
+        drl.forEach(
+                text -> add(RuleFile.parse(text, functions), !text.functions().isEmpty()));
+    }
+
+    /** The DRL files among some texts by file name; the former ones if they are the same. */
+    static DrlFiles among(Map<String, String> texts, DrlFiles former) {
+        Map<String, String> drl = new TreeMap<>(texts);
+        drl.keySet().removeIf(RuleFolder::isTable);
+        return drl.equals(former.texts) ? former : new DrlFiles(drl);
+    }
+
+    private void add(RuleFunction function) {
+        RuleProblem error = FunctionCheck.problem(function, functions);
+        if (error != null) {
+            errors.add(error);
+        } else {
+            reviewProblems.addAll(SurpriseCheck.warnings(function, functions));
+        }
+    }
+
+    private void add(RuleFile file, boolean hasFunctions) {
+        files.put(file.name(), file);
+        errors.addAll(file.problems());
+        if (RuleFolder.isDraft(file.text().text())) {
+            reviewProblems.add(RuleProblem.error(
+                            file.name(),
+                            1,
+                            1,
+                            "the file is a draft, which running members ignore",
+                            "set its numbers, then delete this line")
+                    .asWarning());
+        }
+        boolean empty = !hasFunctions && file.text().text().isBlank();
+        if (empty) {
+            errors.add(RuleProblem.error(
+                    file.name(), 1, 1, "the file is empty", "if its rules are not wanted, delete it and its scenario"));
+        } else if (!hasFunctions
+                && file.text().rules().isEmpty()
+                && file.problems().isEmpty()) {
+            reviewProblems.add(RuleProblem.error(
+                            file.name(), 1, 1, "contains no rule", "delete it and its scenario, or write a rule")
+                    .asWarning());
+        }
+        if (file.tree() != null
+                && file.header() != null
+                && !file.text().code().toString().isBlank()) {
+            errors.addAll(HeaderCheck.problems(file));
+        }
+        LimitMarks marks = new LimitMarks(file, functions);
+        errors.addAll(marks.problems());
+        for (RuleOutline rule : file.rules()) {
+            if (!RuleAttributes.isDisabled(rule.info())) {
+                raised.addAll(RaisedAlert.of(rule, marks));
+            }
+            errors.addAll(RuleLint.problems(rule));
+            reviewProblems.addAll(CommentCheck.problems(rule));
+            reviewProblems.addAll(SurpriseCheck.warnings(rule));
+            reviewProblems.addAll(PatternCheck.warnings(rule));
+            reviewProblems.addAll(SelectionCheck.warnings(rule));
+            AggregateCheck.problems(rule)
+                    .forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
+            ShownLimit.of(rule).forEach(limit -> reviewProblems.add(limit.problem()));
+        }
+    }
+
+    Map<String, RuleFile> byName() {
+        return files;
+    }
+
+    RuleFunctions functions() {
+        return functions;
+    }
+
+    /** What the enabled rules raise. */
+    List<RaisedAlert> raised() {
+        return raised;
+    }
+
+    List<RuleProblem> errors() {
+        return errors;
+    }
+
+    List<RuleProblem> reviewProblems() {
+        return reviewProblems;
+    }
+}
