@@ -211,7 +211,7 @@ record LostEvidence(
         return because.facts().stream().anyMatch(fact -> Because.series(fact) != null && !fresh(fact))
                 && FRESH.matcher(new DrlText(
                                         "", rules.rule(because.rule().name()).text())
-                                .withoutAnnotations())
+                                .code())
                         .find();
     }
 

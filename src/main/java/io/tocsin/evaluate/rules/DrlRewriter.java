@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
  * <tr><td>{@code $mb : value / 1024}</td><td>{@code $mb : (value / 1024)}</td><td>bind {@code value} alone</td></tr>
  * </table>
  *
- * <p>It also {@linkplain WindowPattern#completions completes} the patterns of windows and totals.
+ * <p>It also {@linkplain WindowPattern#completions completes} the patterns of windows and totals. Comments become blank, as
+ * Drools would keep them in the text of a constraint, which {@code why-not} shows and evaluates.
  */
 public final class DrlRewriter {
     private static final String EXACT_DIVISION = "*1.00/";
@@ -144,6 +145,6 @@ public final class DrlRewriter {
     private String result() {
         // an insertion comes before a replacement at the same place
         edits.sort(Comparator.comparingInt(TextEdit::to));
-        return TextEdit.apply(text.text(), 0, text.text().length(), edits);
+        return TextEdit.apply(text.uncommented(), 0, text.text().length(), edits);
     }
 }

@@ -274,11 +274,6 @@ public final class DrlText {
         return without(List.of(new Section(0, section.start()), new Section(section.end(), text.length())));
     }
 
-    /** The text with its annotations blank. */
-    public String withoutAnnotations() {
-        return without(List.of());
-    }
-
     /** The text with some sections blank, and all annotations. */
     String without(List<Section> sections) {
         StringBuilder rest = new StringBuilder(text);

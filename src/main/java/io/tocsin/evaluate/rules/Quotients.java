@@ -18,6 +18,7 @@ final class Quotients {
     private static final Pattern DECIMAL = Pattern.compile("(?<![\\w$])\\d*\\.\\d");
     private static final Pattern OPERAND = Pattern.compile("[\\s-]*[\\w$.]*");
     private static final Pattern CALL = Pattern.compile("(?s).*[\\w$\\]](?<!Math\\.abs|Math\\.min|Math\\.max)\\s*");
+    private static final Pattern FIELD = Pattern.compile("[a-z][\\w.]*(?:\\(\\))?");
     private static final Pattern SHARE = Pattern.compile("[( ]*([a-z]\\w*) ?/ ?([a-z]\\w*)[ )]*");
     private static final Set<String> NUMBERS = Set.of("Number", "Long", "Integer", "Double");
 
@@ -63,7 +64,7 @@ final class Quotients {
                 ofWindows.add(pattern.variable());
                 ofWindows.addAll(pattern.bindings().keySet());
             }
-            for (Section part : calculations(text, pattern)) {
+            for (Section part : calculations(text, types, pattern)) {
                 boolean counted =
                         pattern.isWindowOrTotal() || !Collections.disjoint(ofWindows, AggregateText.names(text, part));
                 for (int at : divisions(text, part)) {
@@ -78,11 +79,16 @@ final class Quotients {
         return found;
     }
 
-    /** Each comparison of a pattern that divides, except those with a remainder, which needs whole numbers. */
-    private static List<Section> calculations(DrlText text, PatternText pattern) {
+    /**
+     * Each comparison of a pattern that divides, except those that need whole numbers. A remainder does, and so does
+     * {@code series < $all / $groups}: Drools keeps an index of the field, in which it cannot look up a decimal number.
+     */
+    private static List<Section> calculations(DrlText text, ExpressionTypes types, PatternText pattern) {
         return pattern.constraints().stream()
                 .filter(constraint -> text.code(constraint).contains("/"))
                 .flatMap(constraint -> ConstraintReader.read(text, constraint).tests())
+                .filter(test -> test.operands()
+                        .noneMatch(one -> FIELD.matcher(text.code(one)).matches() && isWhole(types, pattern, one)))
                 .map(test -> new Section(
                         test.left().start(),
                         test.operands().mapToInt(Section::end).max().orElseThrow()))

@@ -97,7 +97,7 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
      *
      * @param constraint as compiled
      * @param text as written, on one line
-     * @param tokens of the text, in which each marked limit is the call that finds its value
+     * @param tokens of the text as compiled, where a marked limit is the call that finds its value, and a quotient is exact
      * @param line its line in the file
      * @param order sorts the constraints of an element as they are written
      * @param selector whether it only {@linkplain SeriesSelector selects series}
@@ -110,14 +110,14 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
             int order,
             boolean selector) {
         private static Term of(Constraint constraint, RuleElement element) {
-            String withLimits = written(constraint);
-            String text = LimitMarks.asWritten(withLimits);
+            String compiled = written(constraint);
+            String text = LimitMarks.asWritten(DrlRewriter.asWritten(compiled));
             int offset = element.offset(text);
             int order = offset < 0 ? Integer.MAX_VALUE : offset;
             return new Term(
                     constraint,
                     text,
-                    ConstraintParser.tokens(withLimits),
+                    ConstraintParser.tokens(compiled),
                     element.line(offset),
                     order,
                     SeriesSelector.is(text));
@@ -207,8 +207,7 @@ record RuleModel(List<Part> parts, Consequence consequence, int anchor) {
                     " || ",
                     constraint.getChildren().stream().map(RuleModel::written).toList());
         }
-        return RuleElement.oneLine(
-                DrlRewriter.asWritten(constraint.predicateInformation().getStringConstraint()));
+        return RuleElement.oneLine(constraint.predicateInformation().getStringConstraint());
     }
 
     /** The types of the facts that the rule matches. */
