@@ -537,7 +537,7 @@
         <targetPath>io/tocsin/shipped</targetPath>
         <includes>
           <include>config/exporters/**</include>
-          <include>config/tocsin.schema.json</include>
+          <include>config/*.schema.json</include>
           <include>config/tocsin.yaml</include>
           <include>docs/runbooks/**</include>
           <include>rules/**</include>
@@ -1372,7 +1372,7 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
                     <data>
                       <type>directory</type>
                       <src>${project.basedir}</src>
-                      <includes>config/exporters/**,config/tocsin.yaml,config/tocsin.schema.json,rules/**,docs/runbooks/**</includes>
+                      <includes>config/exporters/**,config/tocsin.yaml,config/*.schema.json,rules/**,docs/runbooks/**</includes>
                       <conffile>true</conffile>
                       <mapper>
                         <type>perm</type>

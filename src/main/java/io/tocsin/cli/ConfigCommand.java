@@ -1,9 +1,12 @@
 package io.tocsin.cli;
 
 import io.tocsin.config.Kinds;
+import io.tocsin.model.FileText;
 import io.tocsin.platform.settings.ConfigPage;
 import io.tocsin.platform.settings.ConfigReference;
 import io.tocsin.platform.settings.ConfigSchema;
+import io.tocsin.platform.settings.ShippedFiles;
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,9 +49,20 @@ final class ConfigCommand extends CommandGroup {
             },
             footer = {"", "Example:", "  ./tocsin config schema > config/tocsin.schema.json"})
     static final class Schema extends Subcommand {
+        private static final String OF_SCENARIOS = "config/scenario.schema.json";
+
+        @Option(
+                names = "--scenarios",
+                description = "Print that of scenario files, to be saved as " + OF_SCENARIOS + ".")
+        private boolean scenarios;
+
         @Override
-        int run() {
-            terminal.out().println(Json.pretty(ConfigSchema.document(Kinds.KEYS)));
+        int run() throws IOException {
+            reply.styled(
+                    scenarios
+                            ? FileText.decode(ShippedFiles.read(OF_SCENARIOS).get(OF_SCENARIOS))
+                                    .strip()
+                            : Json.pretty(ConfigSchema.document(Kinds.KEYS)));
             return 0;
         }
     }

@@ -20,6 +20,8 @@ class ShippedFilesCommandsTest {
         assertThat(cli.run("config", "reference", "--markdown").out())
                 .isEqualTo(Files.readString(Path.of("docs/reference/configuration.md")));
         assertThat(cli.run("config", "schema").out()).isEqualTo(Files.readString(Path.of("config/tocsin.schema.json")));
+        assertThat(cli.run("config", "schema", "--scenarios").out())
+                .isEqualTo(Files.readString(Path.of("config/scenario.schema.json")));
     }
 
     @Test
