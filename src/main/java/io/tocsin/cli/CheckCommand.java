@@ -3,6 +3,9 @@ package io.tocsin.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.api.access.AccountChanges;
 import io.tocsin.api.access.AccountsSettings;
+import io.tocsin.cli.update.DefaultFiles;
+import io.tocsin.cli.update.Installation;
+import io.tocsin.cli.update.UpdatePlan;
 import io.tocsin.config.ConfigPlace;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
@@ -11,6 +14,7 @@ import io.tocsin.evaluate.rules.ExternalReference;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Text;
+import io.tocsin.platform.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +97,25 @@ final class CheckCommand extends Subcommand {
             run.keepOnly(absolute(folder));
         }
         reply.print(() -> document(run), () -> print(run));
+        if (!file && Files.isDirectory(rules)) {
+            noteNewerDefaults(new Installation(rules, config.file(project)));
+        }
         return run.errors() == 0 ? 0 : Exit.NEGATIVE;
+    }
+
+    /** This is a remark and no warning, as it is fine to stay with the former defaults. */
+    private void noteNewerDefaults(Installation site) {
+        try {
+            int files = UpdatePlan.of(site, DefaultFiles.shipped(), List.of())
+                    .changes()
+                    .size();
+            if (files > 0) {
+                reply.note("newer defaults are available for " + Text.counted(files, "file")
+                        + "; \"tocsin rules update --dry-run\" lists them");
+            }
+        } catch (IOException unreadable) {
+            reply.note("your files were not compared with the defaults: " + FileErrors.text(unreadable));
+        }
     }
 
     /** Whether a file is the configuration in force, or one that belongs to it. */

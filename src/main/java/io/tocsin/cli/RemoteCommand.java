@@ -24,6 +24,12 @@ abstract class RemoteCommand extends Subcommand {
         return api;
     }
 
+    /** Whether the user has named a member or has a token, for a command that can do without a member. */
+    final boolean namesMember() {
+        return server.isGiven(terminal)
+                || spec.parent().userObject() instanceof RemoteCommand parent && parent.server.isGiven(terminal);
+    }
+
     /** The path of an alert in the API, given its id or the beginning of it; see {@link AlertIds#complete}. */
     final String alertPath(String typed) {
         return "/api/v1/alerts/" + ApiClient.encode(AlertIds.complete(terminal, api(), typed));

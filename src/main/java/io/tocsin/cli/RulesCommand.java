@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
             RulesCommand.ListRules.class,
             RulesCommand.Show.class,
             RulesDiffCommand.class,
+            RulesUpdateCommand.class,
             RulesPullCommand.class,
             RulesPushCommand.class
         },

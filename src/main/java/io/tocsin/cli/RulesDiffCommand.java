@@ -91,22 +91,18 @@ final class RulesDiffCommand extends Subcommand {
                 .map(name -> new Difference(
                         name,
                         !own.containsKey(name) ? "missing" : shipped.containsKey(name) ? "changed" : "added",
-                        lines(name, shipped.get(name), own.get(name))))
+                        lines("shipped/" + name, "rules/" + name, shipped.get(name), own.get(name))))
                 .toList();
     }
 
     /** The unified difference of a file that both have; otherwise nothing. */
-    private static List<String> lines(String name, String shipped, String own) {
+    static List<String> lines(String shippedName, String ownName, String shipped, String own) {
         if (shipped == null || own == null) {
             return List.of();
         }
         List<String> before = shipped.lines().toList();
         return UnifiedDiffUtils.generateUnifiedDiff(
-                "shipped/" + name,
-                "rules/" + name,
-                before,
-                DiffUtils.diff(before, own.lines().toList()),
-                CONTEXT);
+                shippedName, ownName, before, DiffUtils.diff(before, own.lines().toList()), CONTEXT);
     }
 
     private static JsonNode document(List<Difference> differences) {
@@ -134,7 +130,7 @@ final class RulesDiffCommand extends Subcommand {
         }
     }
 
-    private static String coloured(AnsiStyle ansi, String line) {
+    static String coloured(AnsiStyle ansi, String line) {
         String clean = Text.clean(line.replace("\t", "    "));
         return clean.startsWith("+") ? ansi.green(clean) : clean.startsWith("-") ? ansi.red(clean) : ansi.faint(clean);
     }

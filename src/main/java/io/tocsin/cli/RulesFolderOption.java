@@ -45,7 +45,7 @@ final class RulesFolderOption {
     }
 
     /** Null if the member shares none. */
-    private static RuleTree sharedRules(ApiClient api) {
+    static RuleTree sharedRules(ApiClient api) {
         ApiClient.Response response = api.request(RulesPullCommand.FILES);
         JsonNode answer = response.status() == 404 ? Json.object() : api.document(RulesPullCommand.FILES, response);
         return answer.path("shared").asBoolean() ? RulesPullCommand.filesOf(answer) : null;

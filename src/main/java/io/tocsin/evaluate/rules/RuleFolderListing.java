@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * control use them; folders more than {@value #MAX_DEPTH} levels deep are not entered.
  */
 public final class RuleFolderListing {
+    /** The file that marks a folder as half updated. It counts as a problem, so that no mix of old and new rules goes into force. */
+    public static final String UNFINISHED_UPDATE = ".unfinished-update";
+
     @Limit("levels of folders below the rules folder")
     private static final int MAX_DEPTH = 8;
 
@@ -115,6 +118,8 @@ public final class RuleFolderListing {
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             if (file.equals(folder)) {
                 add(file, "is not a folder", "rules.path names a folder with rule files");
+            } else if (file.endsWith(UNFINISHED_UPDATE)) {
+                add(file, "\"tocsin rules update\" has not finished", "run it again");
             } else if (!isWanted(file)) {
                 return FileVisitResult.CONTINUE;
             } else if (attributes.isSymbolicLink()) {
