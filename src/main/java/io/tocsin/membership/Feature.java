@@ -33,7 +33,9 @@ public enum Feature {
     /** An earlier release takes a result for a sign of life of its node, and never ends its series. */
     QUERY_RESULTS(23, "collect.queries"),
     /** An earlier release runs the rules of its own folder. */
-    SHARED_RULES(26, "shared rules");
+    SHARED_RULES(26, "shared rules"),
+    /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
+    RULE_LANGUAGE(27, "the rules of this release");
 
     private final int schema;
     private final String words;

@@ -1,0 +1,2 @@
+-- No table changes. From this version on, the stored and shared rules may have forms that earlier releases cannot compile, such as
+-- exceptions and marked limits. Members tell by this version who understands them, and an earlier release no longer starts.
