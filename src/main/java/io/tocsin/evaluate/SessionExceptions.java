@@ -7,6 +7,7 @@ import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.model.Finding;
+import io.tocsin.model.LimitType;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
@@ -33,6 +34,9 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
 
     private ExceptionLookup lookup;
 
+    /** As it was before the last reload; null if there was none. */
+    private ExceptionLookup former;
+
     /** The series that the filter has asked for last, which spares it the search by key. */
     private Series filtered;
 
@@ -43,11 +47,11 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
         this.cluster = cluster;
         this.series = series;
         this.labels = labels;
-        use(ExceptionTable.EMPTY);
     }
 
-    /** Goes on with another table. All facts have to go into a new session afterwards. */
+    /** Begins or goes on with a table. All facts have to go into a new session afterwards. */
     void use(ExceptionTable table) {
+        former = lookup;
         lookup = new ExceptionLookup(table, cluster, labels::forExceptions, this::reading);
         shared.clear();
         series.all().forEach(one -> one.exceptions = null);
@@ -136,6 +140,27 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
                         && finding.subject().equals(reading.subject())
                 ? find(finding.alertType(), finding.severity(), reading)
                 : lookup.find(finding, one.facts(), builtIn);
+    }
+
+    /**
+     * Whether a finding only keeps its alert open down to the clearing level of a limit that the last reload has loosened beyond its
+     * value. Whoever allows 92 for a disk that stays at 90 wants that alert to end, and it would never have opened under this limit.
+     *
+     * @param one as {@link #apply} has returned it
+     */
+    public boolean isWithinLoosenedLimit(Standing one) {
+        Finding found = one.finding();
+        Double written = table().writtenLimit(one.rule().name());
+        if (former == null || written == null || found.value() == null || found.limit() == null) {
+            return false;
+        }
+        Finding drawn =
+                found.severity(table().raisedBy(one.rule().name()).get(0).severity(), found.message());
+        int sign = found.limitType() == LimitType.MIN ? -1 : 1;
+        double limit = sign * lookup.find(drawn, one.facts(), false).limitOr(written);
+        return limit > sign * former.find(drawn, one.facts(), false).limitOr(written)
+                && (limit > sign * found.value() || limit == sign * found.value() && limit > sign * found.limit())
+                && table().raisedBy(one.rule().name()).get(0).keepsOpen();
     }
 
     /** Whether a row switches off a stored reason of an alert, whose rule may find nothing at present for lack of readings. */

@@ -186,6 +186,11 @@ public final class AlertEvidence {
             setInternal(life.alert().key(), null);
         }
         List<Standing> standing = standing(life);
+        if (cause == Cause.RULES) {
+            standing = standing.stream()
+                    .filter(one -> !session.exceptions().isWithinLoosenedLimit(one))
+                    .toList();
+        }
         Instant noReadingsUntil = now.isBefore(pausedUntil) ? pausedUntil : restoredAt;
         Cause effective = standing.isEmpty() && isOff(life) ? Cause.RULES : effectiveCause(life, cause);
         LostEvidence evidence = new LostEvidence(

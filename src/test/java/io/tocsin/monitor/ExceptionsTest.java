@@ -63,6 +63,20 @@ class ExceptionsTest extends TeamsFixture {
     }
 
     @Test
+    void alertWithinItsRaisedLimitEndsAboveTheClearingLevelButSurvivesOtherEdits() throws Exception {
+        String row = "memory_usage,warning,db1,,92,,";
+        memory(60, 90);
+        save(row);
+        memory(60, 90);
+        assertThat(fixture.alerts()).isEmpty();
+
+        memory(60, 93);
+        memory(60, 90);
+        save("memory_usage,,db2,,,,off", row);
+        assertThat(fixture.isOpen("memory_usage")).isTrue();
+    }
+
+    @Test
     void clearingLevelMovesWithALoweredLimit() throws Exception {
         save("memory_usage,warning,db*,,60,,");
         memory(30, 10);

@@ -70,6 +70,10 @@ final class ReloadLog {
         addRules(block, "New", difference.added(), attempt.inForce());
         addRules(block, "Changed", difference.changed(), attempt.inForce());
         addRules(block, "Removed", difference.removed(), attempt.before());
+        int exceptions = attempt.inForce().exceptions().rows().size();
+        if (exceptions + attempt.before().exceptions().rows().size() > 0) {
+            block.with("Exceptions", Text.counted(exceptions, "row") + " in force");
+        }
         block.with("Scenarios", scenarios(attempt.prepared().scenarios()))
                 .with(
                         "Time",

@@ -1,6 +1,7 @@
 package io.tocsin.config.reload;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.exceptions.ExceptionRow;
 import io.tocsin.evaluate.rules.RuleAttributes;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleShape;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
  *   <li>or the scenario also fails under the rules in force.
  * </ul>
  *
- * <p>Disabling a rule counts like a changed number. Enabling one does not, as it may have been edited meanwhile.
+ * <p>Changing exceptions or disabling a rule counts like a changed number. Enabling one does not, as it may have been edited meanwhile.
  *
  * <p>A scenario is beside the rules whose file has the same name up to the extension, its stem.
  */
@@ -40,7 +41,10 @@ final class ThresholdOnlyChange {
     /** The stems with a rule that is disabled. */
     private final Set<String> disabled;
 
+    private final boolean changedExceptions;
+
     ThresholdOnlyChange(RuleSet before, RuleSet after) {
+        changedExceptions = !exceptions(before).equals(exceptions(after));
         disabled = after.rules().stream()
                 .filter(RuleAttributes::isDisabled)
                 .map(rule -> stem(rule.ref().file()))
@@ -53,6 +57,10 @@ final class ThresholdOnlyChange {
                 .map(Map.Entry::getKey)
                 .filter(this::sameShape)
                 .collect(Collectors.toSet());
+    }
+
+    private static List<String> exceptions(RuleSet rules) {
+        return rules.exceptions().rows().stream().map(ExceptionRow::text).toList();
     }
 
     private static boolean isEnabledAgain(RuleInfo rule, RuleSet before) {
@@ -129,13 +137,14 @@ final class ThresholdOnlyChange {
                     "change it too if the rule stays disabled",
                     true);
         }
+        String otherwise =
+                changedExceptions ? "fails under the changed exceptions: " : "also fails under the rules in force: ";
         boolean expectsOldNumber = !changedNumbers.isEmpty() && explainedByNumbers(problem.file());
         return new RuleProblem(
                 problem.file(),
                 problem.line(),
                 problem.column(),
-                (expectsOldNumber ? "expects the old number: " : "also fails under the rules in force: ")
-                        + problem.what(),
+                (expectsOldNumber ? "expects the old number: " : otherwise) + problem.what(),
                 expectsOldNumber ? "change it too" : "./tocsin test shows why",
                 true);
     }

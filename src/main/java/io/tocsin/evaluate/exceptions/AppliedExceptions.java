@@ -38,6 +38,11 @@ public record AppliedExceptions(ExceptionRow limit, ExceptionRow hold, Exception
         return finding.context().get(LIMIT_SET_BY) instanceof String place ? place : null;
     }
 
+    /** The limit in force for a rule with this one of its own. */
+    public double limitOr(double written) {
+        return limit == null ? written : limit.limit();
+    }
+
     /** Whether the findings raise no alert. */
     public boolean off() {
         return becomes != null && becomes.off();

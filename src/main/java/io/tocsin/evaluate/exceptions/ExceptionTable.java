@@ -31,8 +31,9 @@ public final class ExceptionTable {
      * @param alertType its type
      * @param severity null if the rule computes it
      * @param limit null if it has none that a row can set
+     * @param keepsOpen whether it may keep an alert open within that limit
      */
-    public record Raised(String alertType, Severity severity, Double limit) {}
+    public record Raised(String alertType, Severity severity, Double limit, boolean keepsOpen) {}
 
     private record Level(String alertType, Severity severity) {}
 

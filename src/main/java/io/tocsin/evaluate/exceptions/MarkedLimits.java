@@ -44,10 +44,9 @@ public final class MarkedLimits {
      */
     public static double inForce(double written, String alertType, Severity severity, Object about) {
         Lookup exceptions = CURRENT.get()[0];
-        ExceptionRow row = exceptions == null
-                ? null
-                : exceptions.find(alertType, severity, about).limit();
-        return row == null ? written : row.limit();
+        return exceptions == null
+                ? written
+                : exceptions.find(alertType, severity, about).limitOr(written);
     }
 
     /** The same for {@code limit(85)}. Its own name lets explanations show a compiled constraint as it was written. */

@@ -42,7 +42,7 @@ public final class ExceptionFiles {
         }
         Map<String, List<ExceptionTable.Raised>> byRule = new HashMap<>();
         raised.forEach(one -> byRule.computeIfAbsent(one.rule().name(), any -> new ArrayList<>(1))
-                .add(new ExceptionTable.Raised(one.alertType(), one.severity(), one.limit())));
+                .add(new ExceptionTable.Raised(one.alertType(), one.severity(), one.limit(), one.keepsOpen())));
         table = new ExceptionTable(rows, byRule);
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
  * @param limit the limit that exceptions can replace; null if it has none
  * @param side which side of the limit is bad; null if its finding does not show the limit itself
  * @param hold its hold; null if it computes that
+ * @param keepsOpen whether it may keep an alert open within its limit
  * @param node the nodes that a row applies to; all for a rule
  * @param labels the series that a row applies to; all for a rule
  */
@@ -26,6 +27,7 @@ record RaisedAlert(
         Double limit,
         LimitType side,
         Duration hold,
+        boolean keepsOpen,
         NodePattern node,
         LimitLabels labels) {
 
@@ -40,6 +42,7 @@ record RaisedAlert(
                                 marks.limitOf(rule),
                                 side(finding),
                                 hold(finding),
+                                ShownLimit.keepsAnAlertOpen(rule),
                                 ExceptionSelector.ANY,
                                 LimitLabels.ANY)))
                 .toList();
@@ -54,6 +57,7 @@ record RaisedAlert(
                 side == null ? null : row.limit(),
                 side,
                 row.hold(),
+                row.clear() != row.limit(),
                 row.node(),
                 row.labels());
     }

@@ -62,7 +62,7 @@ record ShownLimit(RuleOutline rule, RightSide.Argument shown, Comparison compare
     }
 
     /** Such a rule compares with the value at which the alert ends, and shows the limit at which it fired. */
-    private static boolean keepsAnAlertOpen(RuleOutline rule) {
+    static boolean keepsAnAlertOpen(RuleOutline rule) {
         return rule.patterns().stream()
                 .anyMatch(pattern -> "Alert".equals(pattern.tree().getObjectType()));
     }

@@ -7,6 +7,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.ClusterMonitor;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Explains a failed expectation from the alerts, rules and facts at its time. */
 final class FailureExplanation {
@@ -158,6 +160,7 @@ final class FailureExplanation {
             return;
         }
         candidates.stream().limit(MAX_RULES).forEach(rule -> why.add(matches(rule)));
+        why.addAll(exceptionsFor(alertType.toString(), node));
         Set<String> facts = new LinkedHashSet<>();
         candidates.forEach(rule -> facts.addAll(windowsFor(rule, node)));
         candidates.forEach(rule -> facts.addAll(factsFor(rule, node)));
@@ -165,6 +168,21 @@ final class FailureExplanation {
             why.add("no telemetry" + (node == null ? "" : " of " + FactText.value(node)) + " for these rules was sent");
         }
         facts.stream().limit(MAX_FACTS).forEach(fact -> why.add("  present: " + fact));
+    }
+
+    /** The rows of exceptions for a type, without those for another single node. */
+    private List<String> exceptionsFor(String alertType, Object node) {
+        return simulator.monitors().stream()
+                .limit(1)
+                .flatMap(monitor -> monitor.session().exceptions().table().rows().stream())
+                .filter(row -> Stream.of(Severity.values())
+                        .anyMatch(own -> row.selector().selects(alertType, own)))
+                .filter(row -> node == null
+                        || row.selector().onlyNode() == null
+                        || node.equals(row.selector().onlyNode()))
+                .limit(MAX_RULES)
+                .map(row -> "the exception at " + row.place() + " may apply: " + FactText.value(row.text()))
+                .toList();
     }
 
     /** Whether and how often a rule matched. */
