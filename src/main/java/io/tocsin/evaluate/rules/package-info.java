@@ -6,6 +6,8 @@
  *
  * <ul>
  *   <li>{@link RuleFolderListing} decides which files are read, and {@link UnreadFiles} warns about the others.
+ *   <li>{@link DrlFiles} parses and checks the DRL of a folder. {@link ConstraintReader} gives each constraint a
+ *       {@link ConstraintTree}, which windows, inputs and checks walk.
  *   <li>{@link RuleLint} calls the checks that find errors and warnings, such as {@link PatternCheck}.
  *       {@link ForbiddenCode} lists what a rule may not call.
  *   <li>{@link Alternatives} tells users what to write instead of a refused form. {@link RuleAttributes} checks
