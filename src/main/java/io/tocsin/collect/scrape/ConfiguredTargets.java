@@ -4,9 +4,12 @@ import io.tocsin.bus.InvalidMessage;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.model.NodeSource;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Lists the scrape targets that are known without asking a server: those in the configuration and in its files. */
 final class ConfiguredTargets {
@@ -19,22 +22,19 @@ final class ConfiguredTargets {
                 .forEach(name ->
                         new TargetFiles(name).read(Map.of()).lists().values().forEach(groups::addAll));
         CollectorContext here = new CollectorContext(cluster, host, null, null);
-        List<NodeSource> sources = new ArrayList<>();
+        Set<ScrapeTarget> targets = new LinkedHashSet<>();
         for (TargetGroup group : groups) {
             for (String address : group.targets()) {
                 try {
-                    ScrapeTarget target = ScrapeTarget.of(job, address, group.labels(), mapping, here);
-                    sources.add(new NodeSource(
-                            target.cluster(),
-                            target.node(),
-                            target.labels(),
-                            job.every().multipliedBy(3).plus(job.timeout()),
-                            true));
+                    targets.add(ScrapeTarget.of(job, address, group.labels(), mapping, here));
                 } catch (IllegalArgumentException | InvalidMessage invalid) {
                     continue;
                 }
             }
         }
-        return sources;
+        Duration ttl = job.every().multipliedBy(3).plus(job.timeout());
+        return TargetCollisions.resolve(targets, mapping, reportedWhenRunning -> {}).stream()
+                .map(target -> new NodeSource(target.cluster(), target.node(), target.labels(), ttl, true))
+                .toList();
     }
 }

@@ -11,7 +11,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +28,14 @@ import java.util.TreeMap;
  * @param node the node that it reports about
  */
 record ScrapeTarget(String job, TargetAddress address, Map<String, String> labels, String cluster, String node) {
+    /** The label with the exporter of a target that is named after what it probes. */
+    static final String PROBED_BY = "probed_by";
+
+    /** The label that tells apart several probes of one address. */
+    static final String PROBE_MODULE = "probe_module";
+
     /** The labels that tell the targets of a job apart. */
-    static final Set<String> IDENTITY = Set.of("instance", "metrics_path");
+    static final Set<String> IDENTITY = Set.of("instance", "metrics_path", PROBED_BY, PROBE_MODULE);
 
     // labels of a source that say how its target is requested; the last one is a prefix
     static final String SCHEME = "__scheme__";
@@ -97,20 +102,9 @@ record ScrapeTarget(String job, TargetAddress address, Map<String, String> label
         return whole.toString();
     }
 
-    /** The targets of a job. Those that have the same labels get their path as another one. */
-    static List<ScrapeTarget> distinct(Set<ScrapeTarget> all) {
-        Map<Map<String, String>, List<ScrapeTarget>> byLabels = new LinkedHashMap<>();
-        all.forEach(one ->
-                byLabels.computeIfAbsent(one.labels, any -> new ArrayList<>()).add(one));
-        List<ScrapeTarget> distinct = new ArrayList<>();
-        byLabels.values().forEach(same -> same.forEach(one -> distinct.add(same.size() == 1 ? one : one.withPath())));
-        return distinct;
-    }
-
-    private ScrapeTarget withPath() {
-        Map<String, String> more = new HashMap<>(labels);
-        more.putIfAbsent("metrics_path", address.url().getRawPath());
-        return new ScrapeTarget(job, address, more, cluster, node);
+    /** Whether it is named after what its exporter probes, so that the exporter says nothing about the node by answering. */
+    boolean isProbed() {
+        return labels.containsKey(PROBED_BY);
     }
 
     /**
@@ -156,7 +150,7 @@ record ScrapeTarget(String job, TargetAddress address, Map<String, String> label
      * @param last whether its job has no other target on its node
      */
     Telemetry gone(boolean last, Instant now) {
-        String reason = "job " + job + " no longer finds " + address;
+        String reason = "job " + job + " no longer finds " + name();
         return gone(last ? Map.of("reason", reason, SystemState.CHECK, job) : Map.of("reason", reason), now);
     }
 
@@ -180,6 +174,11 @@ record ScrapeTarget(String job, TargetAddress address, Map<String, String> label
     private Telemetry gone(Map<String, Object> data, Instant now) {
         Head head = Head.of(cluster, node, now, Duration.ofMinutes(1)).labelled(identity());
         return new SystemState(head, SystemState.SERIES_GONE, data);
+    }
+
+    /** What people call it: the address that it probes, or else {@code host:port}. */
+    String name() {
+        return isProbed() ? labels.getOrDefault("instance", node) : address.toString();
     }
 
     /** The cluster and the node. */

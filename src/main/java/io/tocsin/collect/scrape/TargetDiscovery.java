@@ -205,11 +205,12 @@ final class TargetDiscovery {
                 .map(TargetDiscovery::apartFromQuery)
                 .collect(Collectors.toSet());
         targets.removeIf(target -> target.address().lacksQuery() && whole.contains(apartFromQuery(target)));
-        return ScrapeTarget.distinct(targets);
+        return TargetCollisions.resolve(targets, scope.mapping(), problems);
     }
 
     private static List<Object> apartFromQuery(ScrapeTarget target) {
-        return List.of(target.address().shown(), target.labels());
+        String probed = ProbedAddress.storable(target.address().url().getRawQuery());
+        return List.of(target.address().shown(), probed, target.labels());
     }
 
     private static List<String> limited(Set<String> problems) {

@@ -34,7 +34,8 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
     }
 
     /**
-     * The same without what may be a secret: queries, targets with a user name, and labels for Prometheus that are not read.
+     * The same without what may be a secret: queries, targets with a user name, and labels for Prometheus that are not read. The
+     * {@linkplain ProbedAddress address that a target probes} stays, as the target may be named after it.
      *
      * @param withheld gives what stands for a query, or for the value of a parameter
      */
@@ -42,7 +43,10 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
         Map<String, String> safe = new LinkedHashMap<>();
         labels.forEach((name, value) -> {
             if (name.startsWith(ScrapeTarget.PARAMETER)) {
-                safe.put(name, withheld.apply(value));
+                String probed = ProbedAddress.withoutSecrets(name.substring(ScrapeTarget.PARAMETER.length()), value)
+                        .orElse("");
+                // the placeholder is a fragment, which is no part of the name of a target
+                safe.put(name, probed + "#" + withheld.apply(value));
             } else if (name.equals(ScrapeTarget.PATH)) {
                 safe.put(name, withoutQuery(value, withheld));
             } else if (name.equals(ScrapeTarget.SCHEME) || !name.startsWith("__")) {
@@ -60,7 +64,11 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 
     private static String withoutQuery(String address, UnaryOperator<String> withheld) {
         int query = address.indexOf('?') + 1;
-        return query == 0 ? address : address.substring(0, query) + withheld.apply(address.substring(query));
+        return query == 0
+                ? address
+                : address.substring(0, query)
+                        + withheld.apply(address.substring(query))
+                        + ProbedAddress.storable(address.substring(query));
     }
 
     /**

@@ -303,6 +303,7 @@ final class TargetScraper {
         if (sharesNode) {
             information.removeAll(ScrapeTarget.IDENTITY);
         }
+        information.remove(ScrapeTarget.PROBED_BY);
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("url", target.address().shown());
         details.put("samples", samples);
@@ -399,7 +400,7 @@ final class TargetScraper {
     JsonObject status() {
         return new JsonObject()
                 .put("job", job.job())
-                .put("target", target.address().toString())
+                .put("target", target.name())
                 .put("url", target.address().shown())
                 .put("cluster", target.cluster())
                 .put("node", target.node())

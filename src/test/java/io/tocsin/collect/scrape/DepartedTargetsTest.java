@@ -282,4 +282,20 @@ class DepartedTargetsTest {
         listing("pattern");
         runUntil(problems::isEmpty);
     }
+
+    @Test
+    void probedSiteThatLeavesDuringARestartIsGone() throws Exception {
+        String probe = "http://blackbox:9115/probe?key=SECRETMARK&target=";
+        start(listing("targets", probe + "shop", probe + "blog", probe + "https://ann:SECRETMARK@wiki/?SECRETMARK"));
+        runUntil(() -> isStored("wiki"));
+        assertThat(scraped()).containsExactlyInAnyOrder("shop", "blog", "wiki");
+        assertThat(stored.get("app")).doesNotContain("SECRETMARK");
+        stop();
+
+        start(listing("targets", probe + "shop", probe + "blog"));
+        runUntil(() -> !isStored("wiki"));
+
+        assertThat(gone()).extracting(SystemState::node).containsExactly("wiki");
+        assertThat(gone().get(0).labels()).containsEntry("instance", "https://wiki/");
+    }
 }
