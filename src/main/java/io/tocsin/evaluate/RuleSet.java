@@ -166,8 +166,7 @@ public final class RuleSet implements AutoCloseable {
     }
 
     /**
-     * The same rules with further or changed tables of exceptions, for simulations. Compiles nothing, and keeps the {@link #hash} and
-     * the {@link #texts}. Close only this one.
+     * The same rules with further or changed tables of exceptions, for simulations. Compiles nothing; close both.
      *
      * @param tables their texts by file name
      * @throws RuleProblems with the errors of their rows
@@ -175,11 +174,7 @@ public final class RuleSet implements AutoCloseable {
     public RuleSet withExceptions(Map<String, String> tables) throws RuleProblems {
         Map<String, String> all = new TreeMap<>(texts);
         all.putAll(tables);
-        RuleFiles files = new RuleFiles(all, drlFiles);
-        if (!files.errors().isEmpty()) {
-            throw new RuleProblems(files.errors());
-        }
-        return new RuleSet(this, routes, files.exceptions(), rules);
+        return edited(all);
     }
 
     /** The rows of all tables of exceptions. */
@@ -374,7 +369,7 @@ public final class RuleSet implements AutoCloseable {
         if (!groups.containsKey(rule)) {
             return info == null ? null : info.text();
         }
-        return groups.get(rule).drl(rule).orElseThrow();
+        return groups.get(rule).drl(rule, false).orElseThrow();
     }
 
     private static boolean isRow(RuleInfo rule) {
@@ -510,7 +505,9 @@ public final class RuleSet implements AutoCloseable {
     public WhyNot whyNot(String name) {
         RuleInfo named = rules.get(name);
         if (groups.containsKey(name)) {
-            return rowExplanations.of(named, () -> drl(name));
+            boolean marked = exceptions.setsLimits() && exceptions.writtenLimit(name) != null;
+            return rowExplanations.of(
+                    named, () -> groups.get(name).drl(name, marked).orElseThrow());
         }
         synchronized (compiled) {
             if (whyNots == null) {

@@ -37,9 +37,6 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
     /** As it was before the last reload; null if there was none. */
     private ExceptionLookup former;
 
-    /** The series that the filter has asked for last, which spares it the search by key. */
-    private Series filtered;
-
     /** The rows of a series for one type and severity, as a link of the list for all that rules have asked for. */
     record KnownRows(String alertType, Severity severity, AppliedExceptions rows, KnownRows next) {}
 
@@ -72,19 +69,16 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
         if (!table().setsLimits()) {
             return null;
         }
-        filtered = (Series) fact;
-        return this;
+        return (alertType, severity, about) ->
+                about == fact.reading ? rowsOf((Series) fact, alertType, severity) : find(alertType, severity, about);
     }
 
     @Override
     public AppliedExceptions find(String alertType, Severity severity, Object about) {
-        Series one = filtered;
-        if (one == null || one.reading != about) {
-            if (!table().selects(alertType, severity)) {
-                return AppliedExceptions.NONE;
-            }
-            one = seriesOf(about);
+        if (!table().selects(alertType, severity)) {
+            return AppliedExceptions.NONE;
         }
+        Series one = seriesOf(about);
         return one == null ? lookup.find(alertType, severity, about) : rowsOf(one, alertType, severity);
     }
 
@@ -100,6 +94,10 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
                 return known.rows;
             }
         }
+        return lookUp(one, alertType, severity);
+    }
+
+    private AppliedExceptions lookUp(Series one, String alertType, Severity severity) {
         if (shared.size() > series.size()) {
             shared.clear();
         }
@@ -121,7 +119,9 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
         List<Standing> changed = new ArrayList<>(findings.size());
         for (Standing one : findings) {
             AppliedExceptions rows = rowsOf(one, builtIn);
-            if (!rows.off()) {
+            if (rows.equals(AppliedExceptions.NONE)) {
+                changed.add(one);
+            } else if (!rows.off()) {
                 Finding finding = rows.change(
                         one.finding(), table().writtenLimit(one.rule().name()), reached);
                 changed.add(new Standing(finding, one.rule(), one.facts(), one.omitted(), one.counted()));

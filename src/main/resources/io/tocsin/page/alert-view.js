@@ -63,7 +63,7 @@ export function view() {
         ${why.data ? copyButton(alert, why.data, notesOf(alert), consequences) : nothing}</div>
         ${why.data ? html`${timeline(alert, why.data)}${recoveryStop(alert, why.data.transitions)}` : loading}</section>
       <section class="panel pad" aria-labelledby="reasons-title"><h2 id="reasons-title">${alert.fired_at ? 'Why it fired' : 'Reasons'}</h2>
-        ${why.data ? html`${suppressions(why.data.suppressed_by)}${reasons(alert, why.data)}${exceptionOffer(alert)}${routing(alert, why.data.routed_by)}` : loading}</section>
+        ${why.data ? html`${suppressions(why.data.suppressed_by)}${reasons(alert, why.data)}${routing(alert, why.data.routed_by)}${exceptionOffer(alert)}` : loading}</section>
     </div>
     <div class="columns">${otherOccurrences(alert)}${details(alert)}</div>
   </article>`;

@@ -54,7 +54,7 @@ export function exceptionTable(rows) {
  */
 export function offeredRows(alert, raised) {
   const row = (cells) => COLUMNS.map((name) => csvCell(String({ alert: alert.alert_type, ...place(alert), ...cells }[name] ?? ''))).join(',');
-  const rows = [['Wait longer', row({ hold: '30m' })], ['Switch it off', row({ becomes: 'off' })]];
+  const rows = [['Another hold', row({ hold: '30m' })], ['Switch it off', row({ becomes: 'off' })]];
   return typeof raised?.limit === 'number' ? [['Another limit', row({ severity: raised.severity, limit: nextLimit(alert, raised.limit) })], ...rows] : rows;
 }
 
@@ -67,7 +67,7 @@ function place({ node, subject, labels = {} }) {
   // in the column node, some characters are wildcards or mistakes
   const plain = /^\w[\w.:@-]*$/.test(node ?? '');
   const part = plain && subject.startsWith(node) ? subject.slice(node.length) : '';
-  const naming = Object.entries(labels).filter(([name, value]) => /^\w+$/.test(name) && part && (part === value || part === `/${value}`));
+  const naming = Object.entries(labels).filter(([name, value]) => /^\w+$/.test(name) && value && (part.endsWith(`/${value}`) || part.includes(`${name}=${value}`)));
   const matchers = naming.length || (plain && subject === node) ? naming : [['subject', subject]];
   return { node: plain ? node : '', labels: matchers.map(([name, value]) => `${name}=${/^[\w./:@-]+$/.test(value) ? value : JSON.stringify(value)}`).join(' ') };
 }

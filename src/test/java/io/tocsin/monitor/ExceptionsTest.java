@@ -112,13 +112,21 @@ class ExceptionsTest extends TeamsFixture {
                 .isEqualTo(
                         "usagePercent > limit(85): is 90, 2 short of 92; limit 92 instead of 85 (site/exceptions.csv:2)");
         assertThat(whyNot("queue_depth of any node is too high, warning"))
-                .contains("limit 3000 instead of 1000 (site/exceptions.csv:3)");
+                .contains("short of 3000", "limit 3000 instead of 1000 (site/exceptions.csv:3)");
         memory(15, 99);
         assertThat(whyNot("memory is at 95")).isEqualTo("it holds, but it is switched off (site/exceptions.csv:4)");
     }
 
     private String whyNot(String rule) {
         return WhyNotService.explain(rule, "db1", fixture.monitor()).getString("says");
+    }
+
+    @Test
+    void alertStillEndsUnderALimitThatIsSmallerThanTheDistanceToItsClearingLevel() throws Exception {
+        save("queue_depth_high,warning,db1,,100,0s,");
+        queue(15, 101);
+        queue(15, 0);
+        assertThat(fixture.kinds("queue_depth_high")).containsExactly("FIRED", "RESOLVED");
     }
 
     @Test

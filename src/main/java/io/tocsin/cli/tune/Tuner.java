@@ -81,18 +81,22 @@ public final class Tuner {
             report.note(
                     "the rules folder differs from the rules that the member has in force; this report is about the folder");
         }
-        prepare(toTry(alerts));
-        progress.accept("replaying " + Text.counted(Math.min(MAX_ALERTS, alerts.size()), "alert"));
-        for (int i = 0; i < alerts.size(); i++) {
-            try {
-                if (i >= MAX_ALERTS) {
-                    throw new CannotReplay("only the newest " + MAX_ALERTS + " alerts are replayed");
+        try {
+            prepare(toTry(alerts));
+            progress.accept("replaying " + Text.counted(Math.min(MAX_ALERTS, alerts.size()), "alert"));
+            for (int i = 0; i < alerts.size(); i++) {
+                try {
+                    if (i >= MAX_ALERTS) {
+                        throw new CannotReplay("only the newest " + MAX_ALERTS + " alerts are replayed");
+                    }
+                    add(alerts.get(i));
+                } catch (CannotReplay unusable) {
+                    report.notReplayed(alerts.get(i), unusable.getMessage());
+                    addUnreplayed(alerts.get(i));
                 }
-                add(alerts.get(i));
-            } catch (CannotReplay unusable) {
-                report.notReplayed(alerts.get(i), unusable.getMessage());
-                addUnreplayed(alerts.get(i));
             }
+        } finally {
+            variants.values().forEach(RuleSet::close);
         }
         return JsonObject.of(
                         "alert_type",

@@ -10,7 +10,15 @@ import java.util.function.Supplier;
  * were facts instead, each comparison would be a join, and every healthy reading would have to go through the engine.
  */
 public final class MarkedLimits {
-    private static final ThreadLocal<Lookup[]> CURRENT = ThreadLocal.withInitial(() -> new Lookup[1]);
+    private static final ThreadLocal<Scope> CURRENT = ThreadLocal.withInitial(Scope::new);
+
+    /** After so many uses, a scope is replaced: a reference in an old object takes the garbage collector more time to track. */
+    private static final int SCOPE_USES = 1024;
+
+    private static final class Scope {
+        private Lookup exceptions;
+        private int uses;
+    }
 
     private MarkedLimits() {}
 
@@ -27,13 +35,17 @@ public final class MarkedLimits {
 
     /** Evaluates rules on this thread under some exceptions. */
     public static <T> T under(Lookup exceptions, Supplier<T> evaluation) {
-        Lookup[] current = CURRENT.get();
-        Lookup before = current[0];
-        current[0] = exceptions;
+        Scope current = CURRENT.get();
+        Lookup before = current.exceptions;
+        if (before == null && ++current.uses == SCOPE_USES) {
+            current = new Scope();
+            CURRENT.set(current);
+        }
+        current.exceptions = exceptions;
         try {
             return evaluation.get();
         } finally {
-            current[0] = before;
+            current.exceptions = before;
         }
     }
 
@@ -43,7 +55,7 @@ public final class MarkedLimits {
      * @param about as for {@link Lookup#find}
      */
     public static double inForce(double written, String alertType, Severity severity, Object about) {
-        Lookup exceptions = CURRENT.get()[0];
+        Lookup exceptions = CURRENT.get().exceptions;
         return exceptions == null
                 ? written
                 : exceptions.find(alertType, severity, about).limitOr(written);

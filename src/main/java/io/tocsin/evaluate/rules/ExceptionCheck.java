@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Compares rows of exceptions with the rules and with each other, to find those that cannot do what they say. */
 final class ExceptionCheck {
@@ -33,9 +32,9 @@ final class ExceptionCheck {
     private final Set<String> types = new TreeSet<>(BUILT_IN);
 
     /** @param rows in the order in which they count */
-    ExceptionCheck(List<ExceptionRow> rows, List<RaisedAlert> raised) {
+    ExceptionCheck(List<ExceptionRow> rows, Map<String, List<RaisedAlert>> raised) {
         this.rows = rows;
-        this.raised = raised.stream().collect(Collectors.groupingBy(RaisedAlert::alertType));
+        this.raised = raised;
         types.addAll(this.raised.keySet());
     }
 

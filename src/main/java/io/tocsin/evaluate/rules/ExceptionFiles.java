@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The tables of exceptions among the rules, read and checked as one table. Rows with a mistake in a cell are left out. */
 public final class ExceptionFiles {
@@ -27,6 +28,7 @@ public final class ExceptionFiles {
     private final List<RuleProblem> problems = new ArrayList<>();
     private final List<ExceptionRow> rows = new ArrayList<>();
     private final ExceptionTable table;
+    private final Map<String, List<RaisedAlert>> byType;
     private int errors;
 
     /**
@@ -35,8 +37,9 @@ public final class ExceptionFiles {
      * @param raised what the enabled rules and the rows of limit tables raise
      */
     ExceptionFiles(Map<String, String> texts, List<RaisedAlert> raised) {
+        byType = raised.stream().collect(Collectors.groupingBy(RaisedAlert::alertType));
         new TreeMap<>(texts).forEach((file, text) -> read(file, RuleFolder.normal(text)));
-        ExceptionCheck check = new ExceptionCheck(rows, raised);
+        ExceptionCheck check = new ExceptionCheck(rows, byType);
         for (int i = 0; i < rows.size() && errors < MOST_ERRORS; i++) {
             report(check.problem(rows.get(i)));
         }
@@ -86,12 +89,20 @@ public final class ExceptionFiles {
             }
             if (line.syntaxError() != null) {
                 report(line.syntaxError());
-            } else if (line.size() != header.size()) {
+            } else if (!hasAllCells(line, names(header))) {
                 report(line.wrongSize(header.size(), "put a cell that contains the separator into quotes"));
             } else {
-                new ExceptionRowParser(line, names(header), this::report).row().ifPresent(rows::add);
+                new ExceptionRowParser(line, names(header), byType, this::report)
+                        .row()
+                        .ifPresent(rows::add);
             }
         }
+    }
+
+    /** Only a comment may be left out: in a row that lacks another comma, a value would select or change the wrong thing. */
+    private static boolean hasAllCells(TableLine line, List<String> columns) {
+        return line.size() == columns.size()
+                || line.size() == columns.size() - 1 && columns.get(line.size()).equals("comment");
     }
 
     private static RuleProblem problemOf(TableLine header) {

@@ -8,6 +8,7 @@ import io.tocsin.model.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,11 +23,22 @@ final class ExceptionRowParser {
     private final TableLine line;
     private final List<String> columns;
     private final Consumer<RuleProblem> problems;
+    private final Map<String, List<RaisedAlert>> raised;
     private boolean failed;
 
-    /** @param columns the names in the header */
-    ExceptionRowParser(TableLine line, List<String> columns, Consumer<RuleProblem> problems) {
+    /**
+     * For one line.
+     *
+     * @param columns the names in the header
+     * @param raised what the rules raise, by type
+     */
+    ExceptionRowParser(
+            TableLine line,
+            List<String> columns,
+            Map<String, List<RaisedAlert>> raised,
+            Consumer<RuleProblem> problems) {
         this.line = line;
+        this.raised = raised;
         this.columns = columns;
         this.problems = problems;
     }
@@ -44,8 +56,11 @@ final class ExceptionRowParser {
                 line.number(),
                 line.text(),
                 selector,
-                read("limit", null, this::number),
-                read("hold", null, cell -> cell.equals("0") ? Duration.ZERO : Text.duration(cell)),
+                read("limit", null, cell -> limit(cell, selector)),
+                read(
+                        "hold",
+                        null,
+                        cell -> cell.equals("0") ? Duration.ZERO : LimitUnit.duration(cell, line.separator())),
                 off ? null : read("becomes", null, cell -> severity(cell, OUTCOMES)),
                 off);
         if (!failed) {
@@ -99,11 +114,46 @@ final class ExceptionRowParser {
         return Severity.valueOf(word.toUpperCase(Locale.ROOT));
     }
 
+    /** Reads a limit in the unit of the rows that it is for. The unit of a rule in DRL is unknown, so its limit is a plain number. */
+    private Double limit(String cell, ExceptionSelector selector) {
+        List<RaisedAlert> limited = raised.getOrDefault(selector.alert().text(), List.of()).stream()
+                .filter(one -> one.limit() != null && selector.selects(one.alertType(), one.severity()))
+                .toList();
+        if (limited.isEmpty()) {
+            return LimitUnit.NONE.read(cell, line.separator());
+        }
+        if (limited.stream().anyMatch(one -> one.unit() == null)) {
+            return number(cell);
+        }
+        RaisedAlert first = limited.get(0);
+        if (limited.stream()
+                .anyMatch(one -> one.side() != first.side()
+                        || one.unit().factor() != first.unit().factor())) {
+            throw new IllegalArgumentException(
+                    "the rows of " + first.alertType() + " differ in their units or directions; change them in "
+                            + first.rule().file());
+        }
+        double limit = first.unit().read(cell, line.separator());
+        // 7 beside a written "14 days" is seven seconds
+        if (first.unit().kind() != LimitUnit.Kind.NUMBER
+                && LimitUnit.writtenIn(cell) == null
+                && limit > 0
+                && limit * 1000 < first.limit()) {
+            problems.accept(line.problem(
+                            columns.indexOf("limit"),
+                            cell + " means " + first.unit().text(limit) + " instead of "
+                                    + first.unit().text(first.limit()),
+                            "write its unit")
+                    .asWarning());
+        }
+        return limit;
+    }
+
     private Double number(String cell) {
         String plain = CsvNumber.plain(cell, line.separator());
         if (plain == null || !Double.isFinite(Double.parseDouble(plain))) {
             throw new IllegalArgumentException(
-                    Text.quoted(cell, 60) + " is not a number; write one without a unit, such as 92");
+                    Text.quoted(cell, 60) + " is not a number; write it as in the rule, without a unit");
         }
         return Double.valueOf(plain);
     }
@@ -123,7 +173,7 @@ final class ExceptionRowParser {
     }
 
     private String cell(String column) {
-        return columns.contains(column)
+        return columns.contains(column) && columns.indexOf(column) < line.size()
                 ? line.cell(columns.indexOf(column)).replaceAll("\\h", " ").strip()
                 : "";
     }

@@ -148,21 +148,22 @@ public final class LimitDrl {
      * The rules that a row stands for, written as a person would write them.
      *
      * @param above the rows of the same group above it that some of its nodes may fit, to which it does not apply
+     * @param marked whether to write only the rule that opens alerts, with a limit that follows exceptions
      */
-    static String of(LimitRow row, List<LimitRow> above) {
+    static String of(LimitRow row, List<LimitRow> above, boolean marked) {
         Field field = field(row);
         String beyond = field.pattern() + " " + row.direction().operator + " ";
-        String limit = number(row.limit());
+        String limit = marked ? "limit(" + number(row.limit()) + ")" : number(row.limit());
         String series = coverage(row) + nodes(row, above) + labels(row, above, field);
         String raises = "/** Stands for " + row.rule().place() + ". */\n"
-                + rule(row, beyond + limit + series + ")", field, false);
-        if (row.clear() == row.limit()) {
+                + rule(row, beyond + limit + series + ")", field, false, marked);
+        if (marked || row.clear() == row.limit()) {
             return raises;
         }
         String inHysteresis = beyond + number(row.clear()) + ", " + field.name()
                 + (row.direction() == LimitDirection.MAX ? " <= " : " >= ") + limit + series;
         String alert = OPEN_ALERT.formatted(row.alertType(), row.severity().name());
-        return raises + "\n" + rule(row, inHysteresis + alert, field, true);
+        return raises + "\n" + rule(row, inHysteresis + alert, field, true, false);
     }
 
     private static Field field(LimitRow row) {
@@ -181,7 +182,7 @@ public final class LimitDrl {
     }
 
     /** @param still whether it is the rule that keeps an alert open */
-    private static String rule(LimitRow row, String left, Field field, boolean still) {
+    private static String rule(LimitRow row, String left, Field field, boolean still, boolean marked) {
         LimitType shown = row.direction().shown;
         String limit = number(still ? row.clear() : row.limit());
         String calls = (shown == null ? "" : "." + shown.wire() + "(" + limit + ")")

@@ -123,19 +123,19 @@ public final class LimitGroup {
     /** The DRL that each row stands for, by the name of the row. */
     Map<String, String> drl() {
         Map<String, String> drl = new HashMap<>();
-        rows.all().forEach(row -> drl.put(row.rule().name(), drl(row)));
+        rows.all().forEach(row -> drl.put(row.rule().name(), drl(row, false)));
         return drl;
     }
 
-    /** The DRL that a row stands for; empty if it is not in this group. */
-    public Optional<String> drl(String rule) {
+    /** The DRL that a row stands for, with its limit marked for exceptions or plain; empty if it is not in this group. */
+    public Optional<String> drl(String rule, boolean marked) {
         return rows.all().stream()
                 .filter(row -> row.rule().name().equals(rule))
                 .findFirst()
-                .map(this::drl);
+                .map(row -> drl(row, marked));
     }
 
-    private String drl(LimitRow row) {
+    private String drl(LimitRow row, boolean marked) {
         // if a row without labels above it fitted the node of a row for a single one, that would be an error
         List<LimitRow> above = row.node().exact() && !labelled
                 ? List.of()
@@ -143,7 +143,7 @@ public final class LimitGroup {
                         .takeWhile(other -> other != row)
                         .filter(other -> other.node().overlaps(row.node()))
                         .toList();
-        return LimitDrl.of(row, above);
+        return LimitDrl.of(row, above, marked);
     }
 
     /** The row behind a match of the rules of {@link LimitDrl}; empty for other rules. */

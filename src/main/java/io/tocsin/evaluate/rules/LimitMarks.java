@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public final class LimitMarks {
     static final String NAME = "limit";
 
-    private static final Pattern NUMBER = Pattern.compile("[+-]?\\d[\\d_]*(\\.\\d+)?([eE][+-]?\\d{1,2})?[dDL]?");
+    private static final Pattern NUMBER = Pattern.compile("[+-]?\\d[\\d_]*(\\.\\d+)?([eE][+-]?\\d{1,3})?[dDL]?");
     private static final Pattern ABOUT = Pattern.compile("([\\w$]+)((?:\\.\\w+\\(\\))?)");
     private static final Pattern COMPILED =
             Pattern.compile("MarkedLimits\\.(marked|inForce)\\(([^,]+), \"[^\"]*\", [\\w.]+, [\\w$.]+(?:\\(\\))?\\)");
@@ -42,7 +42,10 @@ public final class LimitMarks {
             file.rules().stream()
                     .sorted(Comparator.comparing(rule -> RuleAttributes.isDisabled(rule.info())))
                     .forEach(this::read);
-            uses.forEach(this::check);
+            // the mark may be in a rule that cannot be read, whose error says enough
+            if (file.problems().isEmpty() && problems.isEmpty()) {
+                uses.forEach(this::check);
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
  * @param alertType the type of its alerts
  * @param severity its own severity; null if it computes that
  * @param limit the limit that exceptions can replace; null if it has none
+ * @param unit the unit of that limit; null for a rule in DRL, where it is unknown
  * @param side which side of the limit is bad; null if its finding does not show the limit itself
  * @param hold its hold; null if it computes that
  * @param keepsOpen whether it may keep an alert open within its limit
@@ -25,6 +26,7 @@ record RaisedAlert(
         String alertType,
         Severity severity,
         Double limit,
+        LimitUnit unit,
         LimitType side,
         Duration hold,
         boolean keepsOpen,
@@ -40,6 +42,7 @@ record RaisedAlert(
                                 type,
                                 severity(finding),
                                 marks.limitOf(rule),
+                                null,
                                 side(finding),
                                 hold(finding),
                                 ShownLimit.keepsAnAlertOpen(rule),
@@ -55,6 +58,7 @@ record RaisedAlert(
                 row.alertType(),
                 row.severity(),
                 side == null ? null : row.limit(),
+                row.unit(),
                 side,
                 row.hold(),
                 row.clear() != row.limit(),

@@ -48,6 +48,7 @@ class ExceptionFilesTest {
             *,,,,,,off                             -> 2: the row would switch off every type
             ,critical,**,env=~.*,,,OFF             -> 2: the row would switch off every type
             disk_usage,warning,,,NaN,,             -> 2: limit: "NaN" is not a number
+            disk_usage,warning,,,2 GiB,,           -> 2: limit: "2 GiB" is not a number
             disk_usage,,,,,soon,                   -> 2: hold:
             disk_usage,,,,,,of                     -> 2: becomes: "of" is unknown
             disk_usage,,db1|db2,,,,off             -> 2: node: "db1|db2" is not one name
@@ -79,6 +80,15 @@ class ExceptionFilesTest {
         RuleFiles files = read("x.csv", "\ufeffLimit;Comment;ALERT\r\n92,5;\"two\r\nlines\";network_usage\r\n");
         assertThat(files.errors()).isEmpty();
         assertThat(files.exceptions().rows()).extracting(ExceptionRow::limit).containsExactly(92.5);
+    }
+
+    @Test
+    void limitForARowIsConvertedToItsUnit() throws IOException {
+        assertThat(read("x.csv", "alert,limit,comment\nbackup_age_hours_high,2 days")
+                        .exceptions()
+                        .rows())
+                .extracting(ExceptionRow::limit)
+                .containsExactly(48.0);
     }
 
     @Test
