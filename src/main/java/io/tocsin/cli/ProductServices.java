@@ -8,6 +8,7 @@ import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +145,12 @@ public record ProductServices(
      * @param rules the rules folder to evaluate
      * @param against the rules folder to compare with; null for none
      * @param html the file for an HTML report; null for none
+     * @param stuckAfter how long one piece of work may take before its rule counts as stuck
      */
-    public record ReplayOptions(List<Path> files, Path rules, Path against, Path html) {}
+    public record ReplayOptions(List<Path> files, Path rules, Path against, Path html, Duration stuckAfter) {
+        /** With the default of {@code rules.stuck_after}. */
+        public ReplayOptions(List<Path> files, Path rules, Path against, Path html) {
+            this(files, rules, against, html, Duration.ofSeconds(10));
+        }
+    }
 }

@@ -1,8 +1,15 @@
 package io.tocsin.cli;
 
+import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.ConfigProblems;
+import io.tocsin.config.Overrides;
+import io.tocsin.model.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -40,6 +47,19 @@ final class ReplayCommand extends Subcommand {
     @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML report with a timeline.")
     private Path html;
 
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "Configuration file, of which only rules.stuck_after counts. Default: config/tocsin.yaml if it exists.")
+    private Path config;
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Set a configuration value, such as rules.stuck_after=1m.")
+    private Map<String, String> overrides = new LinkedHashMap<>();
+
     @Override
     int run() throws Exception {
         folder("--rules", rules);
@@ -51,9 +71,41 @@ final class ReplayCommand extends Subcommand {
         }
         return services.replays()
                 .run(
-                        new ProductServices.ReplayOptions(files, rules, against, html),
+                        new ProductServices.ReplayOptions(files, rules, against, html, stuckAfter()),
                         terminal,
                         output.options(terminal));
+    }
+
+    /** A configuration that nobody has named does not stop a replay, as its secrets may be missing on this machine. */
+    private Duration stuckAfter() {
+        Path file = config != null ? config : new ConfigOptions().file(null);
+        try {
+            return stuckAfter(file, terminal.env());
+        } catch (ConfigProblems problems) {
+            if (config != null) {
+                throw invalid(problems);
+            }
+        }
+        try {
+            Duration limit = stuckAfter(null, Map.of());
+            terminal.err()
+                    .println("tocsin: the configuration has errors, so rules.stuck_after is " + Text.duration(limit));
+            return limit;
+        } catch (ConfigProblems problems) {
+            throw invalid(problems);
+        }
+    }
+
+    private Duration stuckAfter(Path file, Map<String, String> environment) throws ConfigProblems {
+        return ConfigLoader.load(file, overrides, environment, new Overrides(rules, null))
+                .settings()
+                .rules()
+                .stuckAfter();
+    }
+
+    private Exit invalid(ConfigProblems problems) {
+        problems.problems().forEach(terminal.err()::println);
+        return Exit.failure("the configuration has errors");
     }
 
     private static void folder(String option, Path path) {

@@ -9,6 +9,7 @@ import io.tocsin.evaluate.rules.RuleProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -465,6 +466,22 @@ class LocalCommandsTest {
         Result result = cli.run(command.split(" "));
         assertThat(result.code()).isEqualTo(2);
         assertThat(result.err()).startsWith("tocsin: " + sentence + "\n");
+    }
+
+    @Test
+    void replayFollowsTheConfiguredTimeForAStuckRule(@TempDir Path home) throws IOException {
+        List<Duration> limits = new ArrayList<>();
+        cli.replays = (past, terminal, output) -> {
+            limits.add(past.stuckAfter());
+            return 0;
+        };
+        String file = Files.writeString(home.resolve("tocsin.yaml"), "rules: {stuck_after: 45s}")
+                .toString();
+        cli.run("replay", "--rules", "rules", "--config", file, "past.csv");
+        cli.run("replay", "--rules", "rules", "--set", "rules.stuck_after=2m", "past.csv");
+        Result wrong = cli.run("replay", "--rules", "rules", "--set", "rules.stuck_after=soon", "past.csv");
+        assertThat(limits).containsExactly(Duration.ofSeconds(45), Duration.ofMinutes(2));
+        assertThat(wrong.err()).contains("rules.stuck_after", "soon");
     }
 
     @Test

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +31,6 @@ import java.util.stream.Collectors;
 public final class Replay {
     private static final int SUCCEEDED = 0;
     private static final int FAILED = 2;
-    private static final Duration STUCK_AFTER = Duration.ofSeconds(10);
     private static final Set<String> SHIPPED_RECEIVERS = Set.of("log", "slack", "pagerduty");
     private static final int MAX_FAULT_LENGTH = 200;
 
@@ -40,17 +38,11 @@ public final class Replay {
     private final Terminal terminal;
     private final ProductServices.OutputOptions output;
     private final ProgressBar progress;
-    private final Duration stuckAfter;
 
-    private Replay(
-            ProductServices.ReplayOptions input,
-            Terminal terminal,
-            ProductServices.OutputOptions output,
-            Duration stuckAfter) {
+    private Replay(ProductServices.ReplayOptions input, Terminal terminal, ProductServices.OutputOptions output) {
         this.input = input;
         this.terminal = terminal;
         this.output = output;
-        this.stuckAfter = stuckAfter;
         this.progress = new ProgressBar(terminal, output.quiet());
     }
 
@@ -61,17 +53,7 @@ public final class Replay {
      */
     public static int run(ProductServices.ReplayOptions input, Terminal terminal, ProductServices.OutputOptions output)
             throws InterruptedException {
-        return run(input, terminal, output, STUCK_AFTER);
-    }
-
-    /** The same with another time after which a rule counts as stuck. */
-    static int run(
-            ProductServices.ReplayOptions input,
-            Terminal terminal,
-            ProductServices.OutputOptions output,
-            Duration stuckAfter)
-            throws InterruptedException {
-        Replay replay = new Replay(input, terminal, output, stuckAfter);
+        Replay replay = new Replay(input, terminal, output);
         try {
             return replay.run();
         } catch (ReplayFault | RecordingException fault) {
@@ -127,7 +109,7 @@ public final class Replay {
             if (before != null) {
                 engines.add(new ReplayEngine(before, Text.clean(input.against().toString())));
             }
-            ReplayRunner.run(source, engines, progress, stuckAfter);
+            ReplayRunner.run(source, engines, progress, input.stuckAfter());
             if (engines.get(0).outcome().begin() == null) {
                 throw new ReplayFault("the recording is empty: " + String.join("; ", source.notes()));
             }

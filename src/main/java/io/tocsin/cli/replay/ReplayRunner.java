@@ -81,7 +81,9 @@ final class ReplayRunner {
                 stuck = true;
                 failure = new ReplayFault("with " + engine.folder() + ": " + detector.describe(found) + ", at "
                         + engine.outcome().end() + " of the input, in cluster "
-                        + Text.clean(found.work().subject()));
+                        + Text.clean(found.work().subject())
+                        + "; on a slow machine, allow more time with --set rules.stuck_after="
+                        + Text.duration(limit.multipliedBy(6)));
             }
         }
 

@@ -134,10 +134,9 @@ class ReplayTest {
         try (RuleBlocker blocker = new RuleBlocker()) {
             Path past = file("memory.csv", HEADER + BEGIN + ",resource_usage," + blocker.node() + ",memory,50,\n");
             code = Replay.run(
-                    new ProductServices.ReplayOptions(List.of(past), other, rules, null),
+                    new ProductServices.ReplayOptions(List.of(past), other, rules, null, Duration.ofSeconds(1)),
                     terminal.pipe(),
-                    new ProductServices.OutputOptions(false, false, false),
-                    Duration.ofSeconds(1));
+                    new ProductServices.OutputOptions(false, false, false));
             blocker.release();
         }
         assertThat(code).isEqualTo(2);
