@@ -101,12 +101,12 @@ cases:
 - name: an escalation that is due while only the quiet time runs wakes no one
   timeline:
   - at: 0s
-    send: {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 99, ttl: 3h}
-  - at: 9m30s
-    send: {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5, ttl: 3h}
+    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 99, ttl: 3h}
+  - at: 5m45s
+    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 5, ttl: 3h}
   - at: 20m
     expect:
-      alerts: [{alert_type: cpu_usage, state: resolved}]
+      alerts: [{alert_type: disk_usage, state: resolved}]
       escalations: []
 - name: a level at which no one is on call is passed over
   oncall: {rotas: {oncall: {people: [ann], restrict: "09:00-17:00"}, manager: {people: [eve]}}}

@@ -23,3 +23,24 @@ cases:
     send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 80, ttl: 1h}
   - at: 30m
     expect: {alerts: [], notifications: []}
+- name: a usage that swings around the limit is one alert
+  timeline:
+  - at: 0s
+    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 81, ttl: 12h}
+  - at: 30m
+    expect:
+      alerts: [{alert_type: network_usage, node: n1, state: firing, severity: warning}]
+  - at: 31m
+    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 79, ttl: 12h}
+  - at: 40m
+    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 81, ttl: 12h}
+  - at: 50m
+    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 71, ttl: 12h}
+  - at: 1h
+    expect:
+      alerts: []
+  - at: 61m
+    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 70, ttl: 12h}
+  - at: 63m
+    expect:
+      alerts: [{alert_type: network_usage, node: n1, state: resolved}]

@@ -25,12 +25,12 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  ./tocsin tune cpu_usage",
-            "  ./tocsin tune cpu_usage --diff | patch -p0",
+            "  ./tocsin tune memory_usage",
+            "  ./tocsin tune memory_usage --diff | patch -p0",
             "  ./tocsin tune queue_depth_high --limit 1500"
         })
 final class TuneCommand extends RemoteCommand {
-    @Parameters(paramLabel = "ALERT_TYPE", description = "Type of the alerts, such as cpu_usage.")
+    @Parameters(paramLabel = "ALERT_TYPE", description = "Type of the alerts, such as memory_usage.")
     private String alertType;
 
     @Option(names = "--since", paramLabel = "DURATION", description = "How far to look back. Default: 30d.")

@@ -44,7 +44,7 @@ class ExesdbGuideTest {
             resource_usage | {} |
             resource_usage | {"usage_percent": 89.5} | warning memory_usage
             resource_usage | {"usage_percent": 99} | critical memory_usage
-            resource_usage | {"resource_type": "cpu", "usage_percent": 99} | critical cpu_usage
+            resource_usage | {"resource_type": "cpu", "usage_percent": 99} | info cpu_usage
             resource_usage | {"resource_type": "disk", "usage_percent": 99} | critical disk_usage
             resource_usage | {"resource_type": "network", "usage_percent": 99} | warning network_usage
             metric_alert | {} | warning metric_alert

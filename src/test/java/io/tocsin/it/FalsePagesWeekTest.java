@@ -12,12 +12,12 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A week in which a nightly backup causes five false pages about the CPU, and one overload is real. */
+/** A week in which a nightly backup causes five false pages about the memory, and one overload is real. */
 class FalsePagesWeekTest {
     private static final Instant MONDAY = Instant.parse("2026-03-02T02:00:00Z");
 
-    /** For how many minutes the CPU is saturated in each night; the fourth is the overload. */
-    private static final int[] BUSY_MINUTES = {6, 8, 7, 25, 12, 9};
+    /** For how many minutes the memory is exhausted in each night; the fourth is the overload. */
+    private static final int[] BUSY_MINUTES = {3, 4, 3, 25, 8, 4};
 
     private static final int REAL = 3;
 
@@ -44,7 +44,7 @@ class FalsePagesWeekTest {
                                         "node",
                                         "db1",
                                         "resource_type",
-                                        "cpu",
+                                        "memory",
                                         "usage_percent",
                                         percent),
                                 RecordedNights.metric("db1", "connections", random.nextInt(50)));
@@ -56,39 +56,39 @@ class FalsePagesWeekTest {
     void adviceRemovesTheFalsePagesAndItsUndoingIsRefused() throws Exception {
         EditedRules rules = EditedRules.only(
                 home.resolve("rules"),
-                "threshold/cpu",
+                "threshold/memory",
                 "routing/slack",
                 "routing/pagerduty",
                 "escalation/ladder_critical");
         // they need rules that this folder lacks
         for (String scenario :
-                List.of("threshold/cpu", "routing/slack", "routing/pagerduty", "escalation/ladder_critical")) {
+                List.of("threshold/memory", "routing/slack", "routing/pagerduty", "escalation/ladder_critical")) {
             Files.delete(rules.folder().resolve(scenario + ".scenario.yaml"));
         }
-        Path cpu = rules.folder().resolve("threshold/cpu.drl");
-        String original = Files.readString(cpu);
+        Path memory = rules.folder().resolve("threshold/memory.drl");
+        String original = Files.readString(memory);
         try (RecordedNights started = new RecordedNights(home, rules.folder(), MONDAY.minusSeconds(60))) {
             nights = started;
             playWeek(MONDAY);
-            List<JsonObject> pages = nights.fired("cpu_usage");
+            List<JsonObject> pages = nights.fired("memory_usage");
             assertThat(pages).hasSize(6);
             for (int day = 0; day < pages.size(); day++) {
                 nights.mark(pages.get(day), day == REAL ? "real" : "noise");
             }
             Path tuesday = guardsBeforeTheCorrection(pages);
 
-            PackagedJar.Result advice = nights.onRules("tune", "cpu_usage");
+            PackagedJar.Result advice = nights.onRules("tune", "memory_usage");
             assertThat(advice.code()).as(advice.all()).isZero();
             assertThat(advice.out())
                     .contains(
                             "Replayed: 5 marked as noise, 1 as real, and 0 unmarked",
-                            "hold 10m instead of 2m and 5m: 4 of 5 false pages gone, no other page lost, 1 comes 8m later",
-                            "hold 30m instead of 2m and 5m: 5 of 5 false pages gone, 1 other page lost",
+                            "hold 5m instead of 30s: 4 of 5 false pages gone, no other page lost, 1 comes 4m30s later",
+                            "limit 110 instead of 85 and 95: 5 of 5 false pages gone, 1 other page lost",
                             "lost     " + pages.get(REAL).getString("id")
-                                    + "  Thu 5 Mar 02:05 UTC  db1 (real): would not fire",
-                            "Advice: hold 15m instead of 2m and 5m: 5 of 5 false pages gone, no other page lost, 1 comes 13m later.",
-                            "+cpu_usage,critical,db1,,,15m,");
-            assertThat(cpu).hasContent(original);
+                                    + "  Thu 5 Mar 02:03 UTC  db1 (real): would not fire",
+                            "Advice: hold 10m instead of 30s: 5 of 5 false pages gone, no other page lost, 1 comes 9m30s later.",
+                            "+memory_usage,critical,db1,,,10m,");
+            assertThat(memory).hasContent(original);
 
             nights.patch(advice.out());
             assertThat(nights.run("reload").out()).contains("rules reloaded");
@@ -109,26 +109,26 @@ class FalsePagesWeekTest {
                 .doesNotContain("connections");
         assertThat(Files.readAllLines(tuesday)).hasSizeLessThan(25);
         assertThat(Files.readString(thursday))
-                .contains("fires: [{alert_type: cpu_usage, subject: db1, severity: critical}]");
+                .contains("fires: [{alert_type: memory_usage, subject: db1, severity: critical}]");
         PackagedJar.Result test = nights.run("test", nights.rules.toString());
         assertThat(test.out()).contains("1 passed, 0 failed, 1 known failure");
         assertThat(test.code()).isZero();
         assertThat(nights.run("reload").code()).isZero();
         assertThat(nights.tocsin.output())
-                .contains("known failure: the guard \"cpu_usage on db1, Tue 3 Mar 2026 02:05 UTC\"");
+                .contains("known failure: the guard \"memory_usage on db1, Tue 3 Mar 2026 02:03 UTC\"");
         return tuesday;
     }
 
     /** The running appliance, and no replay, shows that the advice was right. */
     private void sameWeekAgainDoesWhatWasPromised(JsonObject real) {
         playWeek(MONDAY.plus(Duration.ofDays(7)));
-        List<JsonObject> all = nights.fired("cpu_usage");
+        List<JsonObject> all = nights.fired("memory_usage");
         assertThat(all).hasSize(7);
         JsonObject again = all.get(6);
         assertThat(Instant.parse(again.getString("fired_at")))
                 .isEqualTo(Instant.parse(real.getString("fired_at"))
                         .plus(Duration.ofDays(7))
-                        .plus(Duration.ofMinutes(13)));
+                        .plus(Duration.ofSeconds(9 * 60 + 30)));
         assertThat(receivers(again)).contains("pagerduty", "oncall").containsAll(receivers(real));
     }
 
@@ -146,10 +146,10 @@ class FalsePagesWeekTest {
 
     private void undoingIsRefused(Path exceptions, Path tuesday) throws Exception {
         String tuned = Files.readString(exceptions);
-        String night = "this edit would bring back a false page: \"cpu_usage on db1, Tue 3 Mar 2026 02:05 UTC\"";
-        Files.writeString(exceptions, tuned.replace("15m", "30m"));
+        String night = "this edit would bring back a false page: \"memory_usage on db1, Tue 3 Mar 2026 02:03 UTC\"";
+        Files.writeString(exceptions, tuned.replace("10m", "30m"));
         assertThat(nights.run("reload").out())
-                .contains("would lose a real page: \"cpu_usage on db1, Thu 5 Mar 2026 02:05 UTC\"");
+                .contains("would lose a real page: \"memory_usage on db1, Thu 5 Mar 2026 02:03 UTC\"");
 
         Files.delete(exceptions);
         PackagedJar.Result undone = nights.run("reload");
