@@ -547,6 +547,7 @@ configuration:
       counters: {list: true, about: counters whose names do not end with _total}
       drop: {list: true, about: metrics that become no readings of their own}
       one_per_node: {list: true, about: metrics of an exporter that runs once on a node}
+      buckets: {list: true, about: buckets of histograms that are kept as counters}
       background: {list: true, about: histograms and summaries of operations that no caller waits for}
       success_signs: {list: true, about: "gauges that are 0 while the exporter cannot collect, so that no missing series ends"}
       error_signs: {list: true, about: gauges that say the same by any other value than 0}

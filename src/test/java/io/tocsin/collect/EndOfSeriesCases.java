@@ -100,7 +100,8 @@ public abstract class EndOfSeriesCases {
                         List.of(),
                         List.of(),
                         List.of("own_ok"),
-                        List.of("own_error")));
+                        List.of("own_error"),
+                        List.of()));
     }
 
     @AfterAll

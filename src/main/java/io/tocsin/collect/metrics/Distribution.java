@@ -1,6 +1,7 @@
 package io.tocsin.collect.metrics;
 
 import io.tocsin.model.CounterStep;
+import java.util.Arrays;
 import java.util.List;
 
 /** The series of a classic histogram or of a summary. */
@@ -36,11 +37,31 @@ final class Distribution extends SeriesGroup {
             if (operations >= 0) {
                 readings.rate(CounterStep.of(count.before, count.value, count.appeared), at - before, at, batch);
             }
+            if (operations >= 0 && last.role == BUCKET && readings.keepsBuckets()) {
+                buckets(members, size, at - before, at, batch);
+            }
             if (operations > 0) {
                 statistics(members, size, operations, at, batch);
             }
         }
         return true;
+    }
+
+    private void buckets(GroupMember[] members, int size, long millis, long at, SampleBatch batch) {
+        List<GroupMember> buckets = Arrays.stream(members, 0, size)
+                .filter(one -> one.role == BUCKET)
+                .toList();
+        GroupMember all = members[size - 1];
+        // their first values count only if that of the count does
+        boolean appeared = CounterStep.of(all.before, all.value, all.appeared).kind() == CounterStep.Kind.APPEARED;
+        readings.buckets(
+                buckets.stream().mapToDouble(one -> one.bound).toArray(),
+                buckets.stream()
+                        .map(one -> CounterStep.of(one.before, one.value, appeared))
+                        .toList(),
+                millis,
+                at,
+                batch);
     }
 
     private void statistics(GroupMember[] members, int size, double operations, long at, SampleBatch batch) {

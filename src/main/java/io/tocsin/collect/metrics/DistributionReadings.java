@@ -33,6 +33,7 @@ final class DistributionReadings {
 
     private final Origin origin;
     private final String name;
+    private final KeptBuckets kept;
 
     /** The name without its unit; null if the values are no latencies. */
     private final String operation;
@@ -56,8 +57,10 @@ final class DistributionReadings {
      *
      * @param name without {@code _bucket}, {@code _sum} or {@code _count}
      * @param background whether no caller waits for its operations
+     * @param kept null if no bucket is kept
      */
-    DistributionReadings(Origin origin, String name, boolean background) {
+    DistributionReadings(Origin origin, String name, boolean background, KeptBuckets kept) {
+        this.kept = kept;
         this.origin = origin;
         this.name = name;
         String unit =
@@ -90,6 +93,15 @@ final class DistributionReadings {
                         Map.of("operation", operation)));
             }
         }
+    }
+
+    boolean keepsBuckets() {
+        return kept != null;
+    }
+
+    /** Adds the rates of the buckets that it {@linkplain #keepsBuckets keeps}, given the bounds and steps of all. */
+    void buckets(double[] bounds, List<CounterStep> steps, long millis, long at, SampleBatch batch) {
+        kept.read(origin, bounds, steps, millis, at, batch);
     }
 
     /**
@@ -183,6 +195,9 @@ final class DistributionReadings {
                             : new LatencyMetric(origin.head(), operation, 0, statistic, null).key());
         }
         suffixes.forEach(suffix -> all.add(new Metric(origin.head(), name + suffix, 0).key()));
+        if (kept != null) {
+            all.addAll(kept.keys(origin));
+        }
         return all;
     }
 

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param computed readings that are computed from several series
  * @param successSigns gauges that are 0 while their exporter cannot collect, so that the series which it leaves out have not ended
  * @param errorSigns gauges that say the same by any other value than 0
+ * @param buckets the buckets of histograms that become readings, as counters do
  */
 public record ExporterSettings(
         List<String> counters,
@@ -27,7 +28,8 @@ public record ExporterSettings(
         List<String> background,
         List<Computed> computed,
         List<String> successSigns,
-        List<String> errorSigns) {
+        List<String> errorSigns,
+        List<Bucket> buckets) {
     /**
      * The metrics in which node_exporter and windows_exporter describe the host that they run on. A target that has one proves
      * by its answer that its node is up; other exporters, such as mysqld_exporter, may run on another host.
@@ -52,16 +54,17 @@ public record ExporterSettings(
         computed = List.copyOf(computed);
         successSigns = List.copyOf(successSigns);
         errorSigns = List.copyOf(errorSigns);
+        buckets = List.copyOf(buckets);
     }
 
-    /** With no signs of failure but the built-in ones. */
+    /** With no signs of failure but the built-in ones, and no buckets. */
     public ExporterSettings(
             List<String> counters,
             List<String> drop,
             List<String> onePerNode,
             List<String> background,
             List<Computed> computed) {
-        this(counters, drop, onePerNode, background, computed, List.of(), List.of());
+        this(counters, drop, onePerNode, background, computed, List.of(), List.of(), List.of());
     }
 
     /** These and others. */
@@ -73,12 +76,21 @@ public record ExporterSettings(
                 joined(background, more.background),
                 joined(computed, more.computed),
                 joined(successSigns, more.successSigns),
-                joined(errorSigns, more.errorSigns));
+                joined(errorSigns, more.errorSigns),
+                joined(buckets, more.buckets));
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {
         return Stream.concat(some.stream(), more.stream()).toList();
     }
+
+    /**
+     * One bucket of a histogram.
+     *
+     * @param histogram the name without {@code _bucket}
+     * @param bound its finite upper bound, in the unit of the histogram
+     */
+    public record Bucket(String histogram, double bound) {}
 
     /** The types of computed readings. */
     public enum Type implements Wire {

@@ -1,5 +1,6 @@
 package io.tocsin.collect.metrics;
 
+import io.tocsin.collect.metrics.ExporterSettings.Bucket;
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.collect.metrics.ExporterSettings.Type;
@@ -41,6 +42,8 @@ public final class ExportersReader {
             "\\G\\s*+([+-]?)\\s*+([a-zA-Z_:][\\w:.]*)(?:\\{((?:[^\"{}]|\"(?:[^\"\\\\]|\\\\.)*+\")*+)})?(\\??)\\s*");
     private static final Pattern MATCHER = Pattern.compile("[^\",]*+(?:\"(?:[^\"\\\\]|\\\\.)*+\")?[^\",]*+");
     private static final Pattern LARGEST = Pattern.compile("\\s*max\\((.*)\\)\\s*", Pattern.DOTALL);
+    private static final Pattern BUCKET = Pattern.compile(
+            "([a-zA-Z_:][\\w:.]*)_bucket\\{\\s*le\\s*=\\s*(\"?)(-?\\d{1,30}(?:\\.\\d+)?(?:[eE][+-]?\\d\\d?)?)\\2\\s*}");
     private static final String ALLOWED =
             "allowed: names of metrics, joined by + and -, such as a_bytes{kind=\"x\"} + b_bytes?, or max(a_bytes, b_bytes)";
 
@@ -127,11 +130,26 @@ public final class ExportersReader {
                         .flatMap(type ->
                                 file.entries(type.wire(), entry -> computed(type, entry.name(), entry)).stream())
                         .toList();
-                all = all.and(file.with("computed", computed).build(ExporterSettings.class));
+                List<Bucket> buckets = file.list("buckets").stream()
+                        .map(text -> file.parsed("buckets", text, ExportersReader::bucket))
+                        .filter(Objects::nonNull)
+                        .toList();
+                all = all.and(
+                        file.with("computed", computed).with("buckets", buckets).build(ExporterSettings.class));
             }
         }
         own.problems().forEach(problem -> report.problem(problem.place(), problem.key(), problem.what()));
         return all;
+    }
+
+    private static Bucket bucket(String text) {
+        Matcher parts = BUCKET.matcher(text.strip());
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "found " + Text.quoted(text, 80)
+                            + "; allowed: a bucket with a number as le and no other label, such as request_seconds_bucket{le=\"0.5\"}");
+        }
+        return new Bucket(parts.group(1), Double.parseDouble(parts.group(3)));
     }
 
     /** Null, after reporting why, if it is invalid. */

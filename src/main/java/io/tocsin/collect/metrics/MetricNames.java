@@ -28,6 +28,7 @@ final class MetricNames {
      * @param background whether no caller waits for its operations
      * @param rate the name of its readings if it is a counter
      * @param sign how it tells whether a scrape is healthy; null if it does not
+     * @param buckets those that are kept if it is a histogram; null for none
      * @param uses the computed readings that it is part of
      */
     record Rule(
@@ -38,6 +39,7 @@ final class MetricNames {
             String name,
             String rate,
             ScrapeSign.Kind sign,
+            KeptBuckets buckets,
             List<Use> uses) {}
 
     /**
@@ -94,6 +96,7 @@ final class MetricNames {
                     name,
                     CounterRate.nameOf(name),
                     sign(name),
+                    KeptBuckets.of(name, settings),
                     uses(name));
             if (rules.size() >= MAX_NAMES) {
                 rules.clear();

@@ -167,7 +167,9 @@ public final class MetricsMapper {
                 own ? counter ? rule.rate() : rule.name() : null,
                 counter,
                 members.isEmpty() ? null : members.toArray(GroupMember[]::new),
-                whole ? new WholeHistogram(new DistributionReadings(origin, name, rule.background())) : null);
+                whole
+                        ? new WholeHistogram(new DistributionReadings(origin, name, rule.background(), rule.buckets()))
+                        : null);
     }
 
     /**
@@ -247,7 +249,7 @@ public final class MetricsMapper {
                         key -> new Distribution(
                                 key,
                                 known.groups(),
-                                new DistributionReadings(origin, rule.name(), rule.background()),
+                                new DistributionReadings(origin, rule.name(), rule.background(), rule.buckets()),
                                 type != MetricType.UNKNOWN));
         add(group.member(Double.doubleToLongBits(bound) * 31 + part, part, bound), members);
     }

@@ -4,6 +4,7 @@ import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A histogram whose buckets arrive together. Thread-safe. */
 final class WholeHistogram implements ReadingSource {
@@ -54,6 +55,12 @@ final class WholeHistogram implements ReadingSource {
                     ? CounterStep.delta(increases[all])
                     : CounterStep.of(counts[all] - increases[all], counts[all], appeared);
             readings.rate(counted, at - before.at, at, batch);
+            if (readings.keepsBuckets()) {
+                List<CounterStep> steps = IntStream.range(0, all)
+                        .mapToObj(i -> new CounterStep(counts[i] - increases[i], counts[i], counted.kind()))
+                        .toList();
+                readings.buckets(bounds, steps, at - before.at, at, batch);
+            }
         }
         double added = delta || restarted ? sum : sum - before.sum;
         if (increases[all] > 0 && all > 0) {
