@@ -90,8 +90,10 @@ public final class RuleInputs {
 
     private static RuleInput of(LimitRow row) {
         boolean checks = row.window() != null && row.metric().equals(Statistics.HEALTH_CHECK);
-        List<InputSelector> selectors =
-                selectors(row.metric(), checks, row.labels().matchers());
+        List<InputSelector> selectors = selectors(
+                row.window() == null ? List.of(row.metric()) : row.needs().readingNames(),
+                checks,
+                row.labels().matchers());
         String node = row.node().text();
         if (!node.equals("*")) {
             selectors.add(new InputSelector(
@@ -122,7 +124,9 @@ public final class RuleInputs {
         boolean reading = fact != null && Reading.class.isAssignableFrom(fact) && fact != ClusterHealth.class;
         if (WindowPattern.is(pattern)) {
             WindowPattern named = new WindowPattern(pattern, rule.text());
-            return named.problems().isEmpty() ? Stream.of(of(named.spec(), pattern, position)) : Stream.empty();
+            return named.problems().isEmpty()
+                    ? Stream.of(of(named.needs(rule.patterns()), pattern, position))
+                    : Stream.empty();
         }
         if (!reading && fact != Trend.class && fact != Source.class) {
             return Stream.empty();
@@ -148,9 +152,10 @@ public final class RuleInputs {
     }
 
     /** The series of a window or total: those of its metric, with the labels that it asks for by name. */
-    private static RuleInput of(WindowSpec spec, FactPattern pattern, int position) {
+    private static RuleInput of(WindowNeeds needs, FactPattern pattern, int position) {
+        WindowSpec spec = needs.spec();
         boolean checks = spec.metric().equals(Statistics.HEALTH_CHECK);
-        List<InputSelector> selectors = selectors(spec.metric(), checks, spec.matchers());
+        List<InputSelector> selectors = selectors(needs.readingNames(), checks, spec.matchers());
         String where = spec.where().isEmpty() ? "" : ", where == \"" + spec.where() + "\"";
         return new RuleInput(
                 pattern.name() + "(metric == \"" + spec.metric() + "\"" + where + ")",
@@ -161,10 +166,10 @@ public final class RuleInputs {
                 position);
     }
 
-    private static List<InputSelector> selectors(String metric, boolean checks, List<LabelMatcher> matchers) {
+    private static List<InputSelector> selectors(List<String> metrics, boolean checks, List<LabelMatcher> matchers) {
         List<InputSelector> selectors = new ArrayList<>();
         if (!checks) {
-            selectors.add(InputSelector.equalTo("metric", metric));
+            selectors.add(new InputSelector("metric", null, Operator.EQUALS, metrics));
         }
         for (LabelMatcher matcher : matchers) {
             if (matcher.isRegex() || !matcher.isEqual() || matcher.value().isEmpty()) {

@@ -28,7 +28,7 @@ class RuleInputsTest {
             Metric(name == "a" + "b")                                   -> any
             ResourceUsage(resourceType == ResourceType.DISK)            -> resourceType EQUALS [DISK]
             Trend(metric == "a", type == "metric", slopePerMinute > 1)  -> metric EQUALS [a], type EQUALS [metric]
-            Window(metric == "a", over == "1h", increase > 1)           -> metric EQUALS [a]
+            Window(metric == "a", over == "1h", increase > 1)           -> metric EQUALS [a, a_per_second]
             Total(metric == "a", where == "env=prod, code=~5..")        -> metric EQUALS [a], env EQUALS [prod]
             Total(metric == "health_check", where == "check=db")        -> checkName EQUALS [db]
             Source(check == "backup", silent)                           -> checkName EQUALS [backup]

@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(VertxExtension.class)
 class RuleInputServiceTest {
@@ -60,19 +62,25 @@ class RuleInputServiceTest {
         }
     }
 
-    @Test
-    void windowOfACounterIsToldTheNameOfItsRate(Vertx vertx) throws Exception {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Window(metric == "orders_total", over == "1h", increase > 5) | true  |
+            Window(metric == "orders", over == "1h", rate > 5)           | true  |
+            Window(metric == "orders", over == "1h", mean > 5)           | false | did you mean orders_per_second?
+            Metric(name == "orders_total", value > 5)                    | false | did you mean orders_per_second?
+            """)
+    void ruleFindsACounterByItsOwnNameOrIsToldThatOfItsRate(String pattern, boolean seen, String hint, Vertx vertx)
+            throws Exception {
         try (RuleSet rules = MonitorFixture.rules("""
-                        rule "grows" when $w : Window(metric == "orders_total", over == "1h", increase > 5)
+                        rule "grows" when $w : %s
                         then insertLogical(Finding.of("grows", $w).warning("m")); end
-                        """);
+                        """.formatted(pattern));
                 MonitorFixture fixture = new MonitorFixture(rules)) {
             fixture.put(1, new Metric(Head.of("default", "n1", at(1), null), "orders_per_second", 1));
             assertThat(input(ask(new RuleInputService(vertx, START), fixture.monitor(), rules))
                             .getMap())
-                    .containsEntry("input", "Window(metric == \"orders_total\")")
-                    .containsEntry("seen", false)
-                    .containsEntry("hint", "did you mean orders_per_second?");
+                    .containsEntry("seen", seen)
+                    .containsEntry("hint", hint);
         }
     }
 

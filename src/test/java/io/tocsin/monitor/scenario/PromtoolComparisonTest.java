@@ -9,6 +9,7 @@ import io.tocsin.monitor.scenario.GeneratedSeries.Target;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -189,7 +190,8 @@ class PromtoolComparisonTest {
 
     private static Recipe burn(String type, String over, String lately, double factor, int step, int failing) {
         String metric = type + "_total";
-        String promql = errors(metric, over, factor / 1000) + " and " + errors(metric, lately, factor / 1000);
+        String promql = errors(metric, over, factor / 1000) + " and " + errors(metric, lately, factor / 1000)
+                + " and on () vector(time()) > " + 15 * step;
         return new Recipe(
                 type, promql, "0s", "service", step, step / 4, 500, all -> requests(all, metric, 100, 20, failing));
     }
@@ -299,8 +301,10 @@ class PromtoolComparisonTest {
 
     /** The changes of the alerts of a recipe. */
     private static List<TimelineEvent> runInTocsin(Recipe recipe, GeneratedSeries series) throws Exception {
-        StringBuilder text =
-                new StringBuilder("cases:\n- name: generated\n  interval: " + recipe.interval() + "s\n  series:\n");
+        // the samples fall anywhere between the steps of the windows
+        Instant begins = ScenarioSimulator.BEGIN.plusSeconds(series.random.nextInt(recipe.step()));
+        StringBuilder text = new StringBuilder("cases:\n- name: generated\n  begins: " + begins + "\n  interval: "
+                + recipe.interval() + "s\n  series:\n");
         series.lines().forEach((name, values) -> text.append("    " + name + ": " + values + "\n"));
         text.append(
                 "  timeline: [{at: " + (recipe.length() - 1) * recipe.interval() + "s, expect: {recoveries: []}}]\n");
