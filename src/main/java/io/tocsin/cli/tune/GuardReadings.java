@@ -3,8 +3,10 @@ package io.tocsin.cli.tune;
 import io.tocsin.model.Because;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Source;
 import io.tocsin.model.Statistics;
+import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.Timing;
@@ -35,10 +37,7 @@ final class GuardReadings {
 
     /** @param around in the order of their receipt */
     GuardReadings(List<Because> reasons, List<Telemetry> around, Instant until) {
-        all = around.stream()
-                .filter(one -> (one instanceof Reading || one instanceof Timing)
-                        && !one.receivedAt().isAfter(until))
-                .toList();
+
         for (Because because : reasons) {
             facts.addAll(because.facts());
             namesAll &= because.omitted() == 0
@@ -52,6 +51,19 @@ final class GuardReadings {
         facts.stream().map(Because::series).filter(Objects::nonNull).forEach(named::add);
         namesAll &= facts.stream().noneMatch(Total.class::isInstance);
         looksBack |= !lookBack(reasons).isZero();
+        all = around.stream()
+                .filter(one -> !one.receivedAt().isAfter(until))
+                .map(one -> one instanceof Reading || one instanceof Timing ? one : endOfNamed(one))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The end of series that the rules have matched, without its instant, as a case has its own time; null for other events. */
+    private Telemetry endOfNamed(Telemetry event) {
+        List<String> keys = SeriesEnd.of(event) instanceof SeriesEnd.Named end
+                ? end.keys().stream().filter(named::contains).sorted().toList()
+                : List.of();
+        return keys.isEmpty() ? null : new SystemState(event.head(), SeriesEnd.TYPE, Map.of(SystemState.SERIES, keys));
     }
 
     /** Whether a rule of the alert has used a window, total or trend. */
@@ -86,7 +98,9 @@ final class GuardReadings {
             selections.add(select(reading -> reading.key().equals(last)));
         }
         Set<String> kinds = new HashSet<>();
-        select(reading -> named.contains(reading.key())).forEach(one -> kinds.add(((Reading) one).kind()));
+        select(reading -> named.contains(reading.key())).stream()
+                .filter(Reading.class::isInstance)
+                .forEach(one -> kinds.add(((Reading) one).kind()));
         Set<String> metrics = new HashSet<>();
         facts.stream()
                 .filter(Total.class::isInstance)
@@ -99,7 +113,7 @@ final class GuardReadings {
 
     private List<Telemetry> select(Predicate<Reading> wanted) {
         return all.stream()
-                .filter(one -> one instanceof Reading reading && wanted.test(reading))
+                .filter(one -> one instanceof Reading reading ? wanted.test(reading) : SeriesEnd.isOne(one))
                 .toList();
     }
 
@@ -124,10 +138,17 @@ final class GuardReadings {
     }
 
     static long countSeries(List<Telemetry> readings) {
-        return readings.stream().map(GuardReadings::series).distinct().count();
+        return readings.stream()
+                .filter(one -> !SeriesEnd.isOne(one))
+                .map(GuardReadings::series)
+                .distinct()
+                .count();
     }
 
     private static String series(Telemetry one) {
+        if (SeriesEnd.isOne(one)) {
+            return SeriesEnd.TYPE;
+        }
         return one instanceof Reading reading ? reading.key() : one.node() + "|" + ((Timing) one).operation();
     }
 }
