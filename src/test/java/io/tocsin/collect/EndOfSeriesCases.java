@@ -68,7 +68,8 @@ public abstract class EndOfSeriesCases {
     @BeforeAll
     void compile() throws Exception {
         String delay = ".quietFor(\"30s\")";
-        rules = MonitorFixture.rules(rule("slot", "$f : Metric(name == \"slot_inactive\", value > 0)", delay)
+        String drl = MonitorFixture.HEADER
+                + rule("slot", "$f : Metric(name == \"slot_inactive\", value > 0)", delay)
                 + rule("fresh", "$f : Metric(name == \"slot_inactive\", fresh, value > 0)", delay)
                 + rule("total", "$f : Total(metric == \"slot_inactive\", sum > 0)", delay)
                 + rule("window", "$f : Window(metric == \"slot_inactive\", over == \"3m\", maximum > 0)", delay)
@@ -88,7 +89,9 @@ public abstract class EndOfSeriesCases {
                 + rule("vanished", "$f : Metric(name == \"slot_inactive\", ended)", ".holdFor(\"1m\")")
                 + rule("none", "$f : Metric(name == \"connections\")\nnot Metric(name == \"slot_inactive\")", "")
                 + rule("slow", "$f : LatencyMetric(latencyMs > 500)", "")
-                + rule("disk", "$f : ResourceUsage(usagePercent > 90)", ""));
+                + rule("disk", "$f : ResourceUsage(usagePercent > 90)", "");
+        String table = "metric,node,direction,limit,clear,severity\nlag,*,max,30,10,warning\n";
+        rules = RuleSet.of(Map.of("threshold/x.drl", drl, "threshold/limits.csv", table));
         exporters = ConfigLoader.load(Path.of("config/tocsin.yaml"), Map.of(), Map.of(), new Overrides(null, null))
                 .settings()
                 .sources()
@@ -205,6 +208,16 @@ public abstract class EndOfSeriesCases {
         scrape(6, FAULT, REST);
         assertThat(types).noneMatch(monitor::isOpen);
         assertThat(monitor.isOpen("slot")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lag 40", "lag 20"})
+    void alertOfARowEndsAlsoBetweenItsLimitAndItsClearValue(String last) {
+        scrape(2, "lag 40", REST);
+        scrape(4, last, REST);
+        String id = monitor.alert("lag").id();
+        scrape(6, REST);
+        assertEnded(id);
     }
 
     @Test

@@ -21,7 +21,7 @@ import java.util.Set;
  * scrapes and those of a Prometheus alike. Scrapes are numbered as in {@link ScrapeHealth}. Thread-safe.
  */
 public final class TargetSeries {
-    @Limit("missing series of one target that wait for their end; further ones only turn stale")
+    @Limit("missing series of one target that wait for their end")
     static final int MOST_MISSING = 200_000;
 
     /** Keeps a message small enough to be recorded and forwarded like any other. */

@@ -114,7 +114,7 @@ public final class LimitDrl {
                 .filter(group -> !group.windowed())
                 .map(LimitGroup::metric)
                 .collect(Collectors.toSet()));
-        String readings = "Reading(MetricFilter.passes(this, \"" + filter + "\"), ";
+        String readings = "Reading(MetricFilter.passes(this, \"" + filter + "\"), " + EndedPatterns.NOT_ENDED + ", ";
         // a pattern of the type Window would match only those without a where
         return HEADER
                 + RULES.formatted(OF_READINGS.get(0), OF_READINGS.get(1), false, readings)

@@ -393,6 +393,9 @@ final class WhyNotAnswer {
         }
 
         private String expired(Object fact) {
+            if (fact instanceof Reading last && last.ended()) {
+                return " (the source has not reported this series since " + time(last.receivedAt()) + ")";
+            }
             return fact instanceof Reading reading && !reading.fresh() && reading.receivedAt() != null
                     ? " (the reading expired at " + time(expiry(reading)) + ")"
                     : "";
