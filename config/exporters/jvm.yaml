@@ -6,3 +6,7 @@ metric:
   jvm_heap_percent:
     used: jvm_memory_used_bytes{area="heap"}? + jvm_memory_bytes_used{area="heap"}? + jvm_memory_used_bytes{jvm_memory_type="heap"}?
     total: jvm_memory_max_bytes{area="heap"}? + jvm_memory_bytes_max{area="heap"}? + jvm_memory_limit_bytes{jvm_memory_type="heap"}?
+
+  jvm_descriptors_percent:
+    used: process_files_open_files
+    total: process_files_max_files

@@ -15,8 +15,11 @@ import org.junit.jupiter.api.Test;
 class ShippedRulesTest {
     private static final Pattern RUNBOOK = Pattern.compile("Runbook: (docs/runbooks/[a-z_]+\\.md)");
     /** The rules that apply all limit tables. */
-    private static final List<String> LIMIT_TABLES =
-            List.of("a figure is past the limit of its row", "an alert of a row stays until the figure is clear");
+    private static final List<String> LIMIT_TABLES = List.of(
+            "a figure is past the limit of its row",
+            "an alert of a row stays until the figure is clear",
+            "a window is past the limit of its row",
+            "an alert of a row stays until the window is clear");
 
     private static final List<String> START = List.of(
             "package rules;",

@@ -1,0 +1,11 @@
+# RabbitMQ with the plugin rabbitmq_prometheus.
+# docs/reference/mappings.md explains the keys.
+
+metric:
+  rabbitmq_processes_percent:
+    used: rabbitmq_erlang_processes_used
+    total: rabbitmq_erlang_processes_limit
+
+  rabbitmq_descriptors_percent:
+    used: rabbitmq_process_open_fds
+    total: rabbitmq_process_max_fds
