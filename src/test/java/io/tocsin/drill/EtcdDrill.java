@@ -1,0 +1,46 @@
+package io.tocsin.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.FreePorts;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** Breaks and repairs an etcd cluster of two members. The pages are those of the first. */
+class EtcdDrill extends Drill {
+    private static final String SIZE = "etcd_mvcc_db_total_size_in_bytes .*e\\+06";
+
+    @Test
+    void member() throws IOException {
+        Recorder pages = record("etcd-server", "etcd-client");
+        int secondClients = FreePorts.free();
+        Process first = start("a", port, metrics);
+        Process second = start("b", other, secondClients);
+        lab.set("ETCDCTL_ENDPOINTS", "127.0.0.1:" + metrics);
+        pages.step("it is healthy", "etcd_server_has_leader 1");
+        Lab.kill(second);
+        pages.step("the majority is lost", "etcd_server_has_leader 0").raises("etcd_no_leader critical", "no leader");
+        start("b", other, secondClients);
+        pages.step("it is back", "etcd_server_has_leader 1");
+
+        assertThat(lab.run("for i in $(seq 200); do yes | head -c 80000 | etcdctl put key || break; done"))
+                .contains("database space exceeded");
+        pages.step("old revisions fill the quota", SIZE).raises("etcd_quota critical", "of its quota");
+        lab.run(
+                "etcdctl compact --physical $(etcdctl get none -w fields | sed -n 's/^\"Revision\" : //p') && etcdctl defrag --cluster && etcdctl alarm disarm");
+        pages.stepWithout("it is compacted", SIZE);
+
+        Lab.kill(first);
+        pages.refused("the member is killed").raises("etcd_down critical", "etcd");
+        start("a", port, metrics);
+        pages.step("it is started", "etcd_server_has_leader 1").save("etcd/member");
+    }
+
+    private Process start(String name, int peers, int clients) throws IOException {
+        return lab.set("PEERS", "http://127.0.0.1:" + peers)
+                .set("CLIENTS", "http://127.0.0.1:" + clients)
+                .start("etcd --name " + name + " --listen-peer-urls $PEERS --initial-advertise-peer-urls $PEERS"
+                        + " --listen-client-urls $CLIENTS --advertise-client-urls $CLIENTS --quota-backend-bytes 3000000"
+                        + " --initial-cluster a=http://127.0.0.1:$PORT,b=http://127.0.0.1:$OTHER");
+    }
+}

@@ -1,0 +1,82 @@
+package io.tocsin.drill;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** Breaks and repairs a MariaDB replica. */
+class MysqlDrill extends Drill {
+    private static final String CLIENT = "mariadb --no-defaults -h 127.0.0.1";
+    private static final String BEHIND = "mysql_slave_status_seconds_behind_master.* ";
+
+    @Test
+    void replica() throws IOException {
+        Recorder pages = record("mariadb-server", "prometheus-mysqld-exporter");
+        lab.run(
+                "mariadb-install-db --no-defaults --datadir=$HOME/$PORT --auth-root-authentication-method=normal --skip-test-db"
+                        + " --innodb-log-file-size=8M && cp -r $PORT $OTHER");
+        Process server = server(port);
+        server(other);
+        lab.set("DATA_SOURCE_NAME", "root@tcp(127.0.0.1:" + port + ")/")
+                .start("prometheus-mysqld-exporter --config.my-cnf=/dev/null --web.listen-address=127.0.0.1:$METRICS");
+        pages.step(
+                "it is healthy, and not part of a Galera cluster", "mysql_up 1", "mysql_global_status_wsrep_ready 0");
+
+        sql(port, "create user app@localhost");
+        for (int i = 0; i < 20; i++) {
+            lab.start(CLIENT + " -P $PORT -u app");
+        }
+        pages.step("clients take all connections", "mysql_global_status_threads_connected 2[01]")
+                .raises("mysql_connections critical", "connections");
+        await().untilAsserted(() -> sql(port, "kill user app"));
+        pages.step("they are ended", "mysql_global_status_threads_connected [12]");
+
+        replication(pages);
+        Lab.kill(server);
+        pages.step("MariaDB is killed", "mysql_up 0").raises("mysql_down critical", "is down");
+        server(port);
+        pages.step("it is started", "mysql_up 1").save("mysql/replica");
+    }
+
+    private void replication(Recorder pages) throws IOException {
+        sql(port, "change master to master_host='127.0.0.1', master_port=$OTHER, master_user='root'; start slave");
+        sql(other, "create database shop; create table shop.t (id int primary key)");
+        await().untilAsserted(() -> sql(port, "insert into shop.t values (1)"));
+        pages.step("it becomes a replica", BEHIND + "0");
+        sql(other, "insert into shop.t values (1)");
+        pages.step("a duplicate key stops it", "mysql_slave_status_slave_sql_running.* 0")
+                .raises("mysql_replica_stopped warning", "127.0.0.1");
+        sql(port, "delete from shop.t; start slave");
+        pages.step("the row is deleted", BEHIND + "0");
+
+        Process lock = lab.start(CLIENT + " -P $PORT -u root --init-command='lock table shop.t read'");
+        await().until(() -> sql(port, "show open tables where in_use > 0").contains("shop"));
+        sql(other, "insert into shop.t values (2)");
+        pages.step("a lock holds up a change", BEHIND + "[4-9]\\d").raises("mysql_replica_lag warning", "behind");
+        Lab.kill(lock);
+        pages.step("the lock is released", BEHIND + "0");
+
+        sql(port, "stop slave; change master to master_delay = 3600; start slave");
+        sql(other, "insert into shop.t values (3)");
+        pages.step("it is delayed by design", BEHIND + "[4-9]\\d");
+        sql(port, "stop slave io_thread");
+        pages.step("it stops receiving", "mysql_slave_status_slave_io_running.* 0")
+                .raises("mysql_replica_stopped warning", "127.0.0.1");
+        sql(port, "stop slave; reset slave all");
+        pages.stepWithout("it is promoted", "mysql_slave_status.*");
+    }
+
+    private Process server(int at) throws IOException {
+        Process server = lab.set("AT", at)
+                .start(
+                        "mariadbd --no-defaults --datadir=$HOME/$AT --bind-address=127.0.0.1 --port=$AT --socket=$HOME/$AT.socket"
+                                + " --server-id=$AT --log-bin=changes --max-connections=20 --innodb-log-file-size=8M");
+        await().untilAsserted(() -> sql(at, "select 1"));
+        return server;
+    }
+
+    private String sql(int at, String statement) {
+        return lab.run(CLIENT + " -u root -P " + at + " -e \"" + statement + "\"");
+    }
+}

@@ -1,0 +1,126 @@
+package io.tocsin.drill;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesLimit;
+import io.tocsin.evaluate.SessionSettings;
+import io.tocsin.model.Alert;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Notification;
+import io.tocsin.model.NotificationState;
+import io.tocsin.model.Severity;
+import io.tocsin.monitor.MonitorSettings;
+import io.tocsin.monitor.simulate.ClusterSimulator;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Plays saved pages through the default mappings and rules on a simulated clock, and notes what people are notified of. */
+final class Playback implements AutoCloseable {
+    /** The programs that a machine has only once. */
+    private static final Set<String> OF_THE_MACHINE = Set.of("linux", "systemd", "smart", "windows", "container");
+
+    private static final Set<ChangeKind> NEWS =
+            Set.of(ChangeKind.FIRED, ChangeKind.RAISED, ChangeKind.FELL, ChangeKind.RESOLVED);
+
+    /** How the pages reach Tocsin. */
+    enum Way {
+        /** Scraped every 30 seconds, beside a second instance of the program that stays healthy. */
+        SCRAPED,
+        /** By remote write, every 30 seconds. */
+        REMOTE_WRITE,
+        /** Scraped every minute, and Tocsin restarts after each notification of a fault. */
+        RESTARTED
+    }
+
+    private final Path home;
+    private final Way way;
+    private final Duration interval;
+    private final ClusterSimulator cluster;
+    private final List<PageCollector.Exporter> exporters = new ArrayList<>();
+    private final Map<String, Double> grown = new HashMap<>();
+    private Map<String, Double> before = Map.of();
+    private PageCollector collector;
+    private Instant now;
+
+    Playback(Path home, RuleSet rules, SavedPages pages, Way way) throws Exception {
+        this.home = home;
+        this.way = way;
+        interval = Duration.ofSeconds(way == Way.RESTARTED ? 60 : 30);
+        cluster = new ClusterSimulator(rules);
+        now = pages.begins();
+        String program = pages.name().split("/")[0];
+        Map<String, Double> healthy = pages.steps().get(0).samples();
+        exporters.add(new PageCollector.Exporter(program, "db1:9001", pages.types(), healthy));
+        if (!OF_THE_MACHINE.contains(program)) {
+            exporters.add(new PageCollector.Exporter("node", "db1:9100", Map.of(), Map.of("node_uname_info", 1.0)));
+            if (way == Way.SCRAPED) {
+                exporters.add(new PageCollector.Exporter(program, "db1:9002", pages.types(), healthy));
+            }
+        }
+        start();
+    }
+
+    private void start() throws Exception {
+        SessionSettings session = new SessionSettings(
+                "default", null, Duration.ofMinutes(1), Duration.ofHours(24), new SeriesLimit(100_000), ZoneOffset.UTC);
+        cluster.open(new MonitorSettings(session, Set.of("log", "slack")), now);
+        collector = new PageCollector(home, exporters, now, interval, way == Way.REMOTE_WRITE);
+    }
+
+    /** Plays a step, and returns its notifications without reminders: those to Slack, and the information in the log. */
+    List<Notification> play(SavedPages.Step step) throws Exception {
+        List<Notification> all = new ArrayList<>();
+        List<String> growing =
+                step.samples().keySet().stream().filter(step::keepsGrowing).toList();
+        for (long scrape = 0; scrape < step.lasts().dividedBy(interval); scrape++) {
+            Map<String, Double> page = new LinkedHashMap<>(step.samples());
+            grown.forEach((series, more) -> page.computeIfPresent(series, (any, value) -> value + more));
+            exporters.get(0).page = step.refused() ? null : page;
+            List<Notification> news = scrape();
+            all.addAll(news);
+            growing.forEach(series ->
+                    grown.merge(series, step.samples().get(series) - before.getOrDefault(series, 0.0), Double::sum));
+            if (way == Way.RESTARTED && news.stream().anyMatch(one -> one.change() == ChangeKind.FIRED)) {
+                collector.close();
+                start();
+            }
+        }
+        before = step.samples();
+        return all;
+    }
+
+    private List<Notification> scrape() throws InterruptedException {
+        now = now.plus(interval);
+        cluster.monitor().advance(now);
+        List<Notification> planned =
+                new ArrayList<>(cluster.commit().transaction().notifications());
+        cluster.monitor().put(collector.next(), now);
+        planned.addAll(cluster.commit().transaction().notifications());
+        return planned.stream()
+                .filter(one -> one.state() != NotificationState.SKIPPED && (one.first() || NEWS.contains(one.change())))
+                .filter(one -> one.receiver().equals(one.alert().severity() == Severity.INFO ? "log" : "slack"))
+                .toList();
+    }
+
+    List<Alert> openAlerts() {
+        return cluster.monitor().openAlerts();
+    }
+
+    /** The rules that have failed, each with the reason. */
+    Map<String, String> faults() {
+        return cluster.faults();
+    }
+
+    @Override
+    public void close() {
+        collector.close();
+        cluster.close();
+    }
+}

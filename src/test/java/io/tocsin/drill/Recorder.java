@@ -1,0 +1,115 @@
+package io.tocsin.drill;
+
+import static org.awaitility.Awaitility.await;
+
+import io.tocsin.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Saves the pages of one exporter during a drill, in the format of {@link SavedPages}. */
+final class Recorder {
+    private final URI url;
+    private final List<String> lines = new ArrayList<>();
+    private final Set<String> types = new HashSet<>();
+    private Map<String, String> samples = Map.of();
+    private int endOfHeader;
+
+    /** For the page at a port and path of loopback. {@code programs} names what is run, with versions. */
+    Recorder(Lab lab, String programs, int port, String path) {
+        url = URI.create("http://127.0.0.1:" + port + path);
+        lines.add("# recorded: " + programs);
+        lines.add("# begins: " + lab.run("date -u +%FT%H:%M:00Z"));
+    }
+
+    /** Saves the page as the next step, as soon as it has a whole line for each of some regular expressions. */
+    Recorder step(String name, String... signs) {
+        return step(name, page -> List.of(signs).stream().allMatch(sign -> has(page, sign)));
+    }
+
+    /** The same as soon as the page has lost the lines that match. */
+    Recorder stepWithout(String name, String sign) {
+        return step(name, page -> !has(page, sign));
+    }
+
+    /** Saves a step in which the exporter refuses connections. */
+    Recorder refused(String name) {
+        FreePorts.awaitClosed(url.getPort());
+        begin(name);
+        return header("scrape", "refused");
+    }
+
+    /** Says which alert the last step must raise, as {@code TYPE SEVERITY}, and a part of its message. */
+    Recorder raises(String alert, String says) {
+        return header("alert", alert).header("says", says);
+    }
+
+    /** Adds a line to the header of the last step. */
+    Recorder header(String key, String value) {
+        lines.add(endOfHeader++, "# " + key + ": " + value);
+        return this;
+    }
+
+    /** Writes the file, such as {@code redis/server}. */
+    void save(String name) throws IOException {
+        Path file = SavedPages.FOLDER.resolve(name + ".pages");
+        Files.createDirectories(file.getParent());
+        Files.write(file, lines);
+    }
+
+    private Recorder step(String name, Predicate<String> isReady) {
+        String page = await(name)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(this::fetch, isReady);
+        begin(name);
+        Map<String, String> now = new LinkedHashMap<>();
+        for (String line : page.lines().toList()) {
+            if (line.startsWith("# TYPE ") && types.add(line)) {
+                lines.add(line);
+            } else if (!line.startsWith("#") && !line.isBlank()) {
+                String series = line.substring(0, line.lastIndexOf(' '));
+                now.put(series, line);
+                if (!line.equals(samples.get(series))) {
+                    lines.add(line);
+                }
+            }
+        }
+        samples.keySet().stream().filter(series -> !now.containsKey(series)).forEach(gone -> lines.add("- " + gone));
+        samples = now;
+        return this;
+    }
+
+    private void begin(String name) {
+        lines.addAll(List.of("", "# step: " + name));
+        endOfHeader = lines.size();
+    }
+
+    private static boolean has(String page, String sign) {
+        return page.lines().anyMatch(Pattern.compile(sign).asMatchPredicate());
+    }
+
+    private String fetch() throws IOException {
+        URLConnection connection = url.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setRequestProperty("Accept", "text/plain");
+        connection.setReadTimeout(30_000);
+        try (InputStream page = connection.getInputStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

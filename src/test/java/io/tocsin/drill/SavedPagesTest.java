@@ -1,0 +1,121 @@
+package io.tocsin.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleFolder;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Notification;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The default alerts, on the pages of the drills. {@code -Dtocsin.drills=redis} plays only the files whose names have that in them. */
+@Order(2)
+class SavedPagesTest {
+    private static RuleSet rules;
+
+    @TempDir
+    Path home;
+
+    @BeforeAll
+    static void loadRules() throws Exception {
+        rules = RuleSet.of(RuleFolder.read(Path.of("rules"), false).texts());
+    }
+
+    static List<Arguments> pages() throws IOException {
+        Pattern chosen = Pattern.compile(System.getProperty("tocsin.drills", ""));
+        try (Stream<Path> files = Files.walk(SavedPages.FOLDER)) {
+            return files.filter(file -> file.toString().endsWith(".pages")
+                            && chosen.matcher(file.toString()).find())
+                    .sorted()
+                    .map(SavedPages::read)
+                    .flatMap(pages -> Stream.of(Playback.Way.values()).map(way -> Arguments.of(pages, way)))
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @MethodSource("pages")
+    void aFaultIsOneNotificationAndItsRepairAnother(SavedPages pages, Playback.Way way) throws Exception {
+        SoftAssertions softly = new SoftAssertions();
+        try (Playback playback = new Playback(home, rules, pages, way)) {
+            String open = null;
+            for (SavedPages.Step step : pages.steps()) {
+                List<Notification> sent = playback.play(step);
+                softly.assertThat(sent.stream()
+                                .map(SavedPagesTest::summary)
+                                .sorted()
+                                .toList())
+                        .as(step.name())
+                        .isEqualTo(expected(open, step.alert()));
+                sent.stream()
+                        .filter(one -> summary(one).equals(step.alert()))
+                        .forEach(one -> softly.assertThat(one.alert().message())
+                                .as(step.name())
+                                .contains(step.header().get("says")));
+                open = step.alert();
+            }
+            softly.assertAll();
+            assertThat(playback.openAlerts()).isEmpty();
+            assertThat(playback.faults()).isEmpty();
+        }
+    }
+
+    @Test
+    void threeHundredFailedUnitsAreOneMessageAtOnceAndOneForTheRest() throws Exception {
+        Map<String, Double> units = new HashMap<>();
+        for (int i = 0; i < 300; i++) {
+            units.put("node_systemd_unit_state{name=\"job@" + i + ".service\",state=\"failed\"}", 1.0);
+        }
+        SavedPages.Step failed = new SavedPages.Step("all fail", Map.of("for", "5m"), units);
+        SavedPages pages =
+                new SavedPages("systemd/many", Instant.parse("2026-01-05T03:00:00Z"), Map.of(), List.of(failed));
+        try (Playback playback = new Playback(home, rules, pages, Playback.Way.SCRAPED)) {
+            assertThat(playback.play(failed).stream()
+                            .collect(Collectors.groupingBy(
+                                    one -> Duration.between(one.createdAt(), one.nextAttemptAt()),
+                                    Collectors.counting())))
+                    .isEqualTo(Map.of(Duration.ZERO, 1L, Duration.ofSeconds(30), 299L));
+        }
+    }
+
+    private static String summary(Notification one) {
+        return one.alert().alertType() + " "
+                + (one.change() == ChangeKind.RESOLVED
+                        ? "resolved"
+                        : one.alert().severity().wire());
+    }
+
+    private static List<String> expected(String open, String next) {
+        List<String> expected = new ArrayList<>();
+        if (open != null && (next == null || !type(open).equals(type(next)))) {
+            expected.add(type(open) + " resolved");
+        }
+        if (next != null && !next.equals(open)) {
+            expected.add(next);
+        }
+        return expected.stream().sorted().toList();
+    }
+
+    private static String type(String alert) {
+        return alert.split(" ")[0];
+    }
+}
