@@ -193,7 +193,7 @@ public final class LimitDrl {
                 left,
                 row.alertType(),
                 row.severity().wire(),
-                row.message(still).drl(row, field.name(), name -> labelOfMatch(name, field)),
+                row.message(still).drl(row, field.name(), marked, name -> labelOfMatch(name, field)),
                 field.name(),
                 calls);
     }

@@ -107,14 +107,14 @@ record LimitRow(
                 message, runbook, text);
     }
 
-    /** The same with another limit; the value at which it clears moves by as much. */
+    /** The same with another limit; the value at which it clears moves by as much, but not below zero, which most metrics never reach. */
     LimitRow withLimit(double other) {
         // in decimals, so that 0.3 less a distance of 0.1 is 0.2
         double moved = BigDecimal.valueOf(other)
                 .add(BigDecimal.valueOf(clear))
                 .subtract(BigDecimal.valueOf(limit))
                 .doubleValue();
-        return with(rule, other, moved);
+        return with(rule, other, clear >= 0 && other >= 0 ? Math.max(0, moved) : moved);
     }
 
     /** The windows that the engine keeps for it; it must have a window. */

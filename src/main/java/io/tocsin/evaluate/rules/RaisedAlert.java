@@ -58,7 +58,9 @@ record RaisedAlert(
                 row.alertType(),
                 row.severity(),
                 side == null ? null : row.limit(),
-                row.unit(),
+                row.unit().equals(LimitUnit.NONE)
+                        ? LimitRow.unitOf(row.metric(), row.timestamp(), row.window())
+                        : row.unit(),
                 side,
                 row.hold(),
                 row.clear() != row.limit(),

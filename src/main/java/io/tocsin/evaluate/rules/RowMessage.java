@@ -155,14 +155,15 @@ record RowMessage(List<Part> parts) {
      * The expression in DRL that gives the message about the fact {@code $r}.
      *
      * @param field the field with its value
+     * @param marked whether the rule marks its limit
      * @param label the expression for a label, given its name
      */
-    String drl(LimitRow row, String field, UnaryOperator<String> label) {
+    String drl(LimitRow row, String field, boolean marked, UnaryOperator<String> label) {
         return parts.stream()
                 .map(part -> switch (part.shows) {
                     case TEXT -> LimitDrl.quoted(part.text);
                     case VALUE -> isAge(row, part) ? "$r.ageText()" : part.unit.drl("$r." + field + "()");
-                    case LIMIT -> LimitDrl.quoted(part.unit.text(row.limit()));
+                    case LIMIT -> marked ? part.unit.drl("limit()") : LimitDrl.quoted(part.unit.text(row.limit()));
                     case LABEL -> label.apply(part.text);
                     case SERIES -> "whichSeries($r)";
                 })
