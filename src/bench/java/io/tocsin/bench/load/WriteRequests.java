@@ -33,7 +33,7 @@ public final class WriteRequests {
     /** An encoded protobuf message. */
     public static byte[] message(Fields fields) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+        CodedOutputStream out = CodedOutputStream.newInstance(bytes, 128);
         try {
             fields.write(out);
             out.flush();
