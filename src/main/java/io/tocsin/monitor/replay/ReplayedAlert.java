@@ -39,8 +39,11 @@ public final class ReplayedAlert {
     }
 
     void add(Alert alert, Transition transition) {
+        // a pending alert has the severity of its worst finding, whose hold may never end
+        if (last.state() == AlertState.PENDING || alert.severity().compareTo(worst) > 0) {
+            worst = alert.severity();
+        }
         last = alert;
-        worst = alert.severity().compareTo(worst) > 0 ? alert.severity() : worst;
         changes.add(new Change(transition, alert.severity(), alert.level()));
     }
 
@@ -87,7 +90,7 @@ public final class ReplayedAlert {
         return last;
     }
 
-    /** The highest severity that it had. */
+    /** The highest severity that it had since it fired. */
     public Severity worst() {
         return worst;
     }

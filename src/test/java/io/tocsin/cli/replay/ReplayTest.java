@@ -116,6 +116,16 @@ class ReplayTest {
     }
 
     @Test
+    void severityWhoseHoldNeverEndedIsNotReported() throws IOException {
+        Path cpu = Files.createDirectory(folder.resolve("cpu"));
+        Files.copy(Path.of("rules/threshold/cpu.drl"), cpu.resolve("cpu.drl"));
+        String busy = ",resource_usage,n1,cpu,100,\n";
+        Path past = file("cpu.csv", HEADER + BEGIN + busy + BEGIN.plusSeconds(600) + busy);
+        assertThat(replay(cpu, null, true, past).json().getJsonObject("rules").getJsonObject("severities"))
+                .isEqualTo(JsonObject.of("info", 1, "warning", 0, "critical", 0));
+    }
+
+    @Test
     void stuckRuleEndsTheReplay() throws Exception {
         Path other = rules("new", 85, "warning", "30s");
         Files.writeString(
