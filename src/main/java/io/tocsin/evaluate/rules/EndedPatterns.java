@@ -42,7 +42,9 @@ public final class EndedPatterns {
         // any fact of the rule may be passed to such a function
         if (rule.when() < 0
                 || rule.usedFunctions().stream()
-                        .anyMatch(one -> ANY_FIELD.matcher(one.written()).find())) {
+                        .anyMatch(one -> ANY_FIELD
+                                .matcher(one.text().code(one.section()))
+                                .find())) {
             return edits;
         }
         for (PatternText pattern : PatternText.in(rule.text(), new Section(rule.when(), rule.then()))) {
