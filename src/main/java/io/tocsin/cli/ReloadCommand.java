@@ -61,9 +61,15 @@ final class ReloadCommand extends RemoteCommand {
                     + Text.cut(String.join(", ", differing), 200));
             reply.line("  \"tocsin rules pull\" updates your files, and \"tocsin rules push\" puts them in force");
         }
-        rules.path("problems")
-                .forEach(one -> reply.line("  " + Json.text(one, "file") + ":" + Json.text(one, "line") + ":"
-                        + Json.text(one, "column") + ": " + Json.text(one, "what")));
+        rules.path("problems").forEach(one -> reply.line(place(one) + Json.text(one, "what")));
+        if (Json.text(rules, "result").equals("taken")) {
+            rules.path("warnings").forEach(one -> reply.note(place(one) + "warning: " + Json.text(one, "what")));
+        }
+    }
+
+    private static String place(JsonNode problem) {
+        return "  " + Json.text(problem, "file") + ":" + Json.text(problem, "line") + ":" + Json.text(problem, "column")
+                + ": ";
     }
 
     private static void printConfiguration(Reply reply, JsonNode configuration) {
