@@ -35,8 +35,25 @@ public final class ExportersReader {
 
     private static final Path DEFAULT_FOLDER = Path.of("config", SECTION);
     private static final String YAML = ".yaml";
-    static final List<String> SHIPPED =
-            List.of("common", "jvm", "nginx", "node", "node-bsd", "node-macos", "opentelemetry", "postgresql");
+    static final List<String> SHIPPED = List.of(
+            "common",
+            "container",
+            "etcd",
+            "haproxy",
+            "jvm",
+            "linux",
+            "mysql",
+            "nginx",
+            "node",
+            "node-bsd",
+            "node-macos",
+            "opentelemetry",
+            "postgresql",
+            "rabbitmq",
+            "redis",
+            "smart",
+            "windows",
+            "windows-old");
 
     private static final Pattern TERM = Pattern.compile(
             "\\G\\s*+([+-]?)\\s*+([a-zA-Z_:][\\w:.]*)(?:\\{((?:[^\"{}]|\"(?:[^\"\\\\]|\\\\.)*+\")*+)})?(\\??)\\s*");
