@@ -4,6 +4,7 @@ import io.tocsin.model.ScrapeSign.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,6 +35,9 @@ public final class ScrapeHealth {
 
         /** Whether its failure spoils a scrape. That of a collector which has never worked does not. */
         boolean counts;
+
+        /** See {@link ScrapeSign#part}. */
+        List<String> part;
     }
 
     /**
@@ -46,12 +50,15 @@ public final class ScrapeHealth {
     public boolean take(ScrapeSign sign, Map<String, String> target, double value, long scrape, Instant now) {
         State state = signs.get(sign);
         if (state == null) {
-            if (!sign.isAbout(target)) {
+            List<String> part = sign.part(target);
+            if (part.isEmpty() && !sign.isAbout(target)) {
                 return false;
             }
             state = new State();
+            state.part = part;
             // an error may have a series only while it lasts, or carry its text in a label
-            state.counts = sign.kind() == Kind.ERROR ? wasHealthy : sign.kind() != Kind.SUCCESS;
+            state.counts =
+                    sign.kind() == Kind.ERROR ? wasHealthy || hasWorked(sign.name()) : sign.kind() != Kind.SUCCESS;
             signs.put(sign, state);
         }
         if (scrape >= state.scrape) {
@@ -61,14 +68,19 @@ public final class ScrapeHealth {
             state.failing = sign.fails(value);
             state.counts |= state.present && !state.failing;
         }
-        if (sign.fails(value) && spoils(sign, state)) {
+        if (sign.fails(value) && spoils(state)) {
             failed(scrape);
         }
         return true;
     }
 
-    private static boolean spoils(ScrapeSign sign, State state) {
-        return state.counts && sign.kind() != Kind.MOUNT_ERROR;
+    private boolean hasWorked(String name) {
+        return signs.entrySet().stream()
+                .anyMatch(one -> one.getValue().counts && one.getKey().name().equals(name));
+    }
+
+    private static boolean spoils(State state) {
+        return state.counts && state.part.isEmpty();
     }
 
     /** Notes a scrape that has failed or was skipped, or whose page was empty or partly invalid. */
@@ -82,13 +94,13 @@ public final class ScrapeHealth {
         if (latest.size() > SeriesEnd.SCRAPES) {
             latest.pollFirst();
         }
-        wasHealthy |= scrape > failed;
+        boolean healthy = latest.size() == SeriesEnd.SCRAPES && latest.first() > failed;
+        wasHealthy |= healthy;
         Instant tooOld = now.minus(FORGOTTEN_AFTER);
         // what is known of a collector outlasts an outage of any length
-        boolean healthy = latest.first() > failed;
         signs.entrySet()
                 .removeIf(one -> one.getValue().receivedAt.isBefore(tooOld)
-                        && (healthy || !one.getKey().labels().containsKey("collector")));
+                        && (healthy || one.getValue().counts && one.getKey().kind() != Kind.SUCCESS));
     }
 
     /**
@@ -100,9 +112,8 @@ public final class ScrapeHealth {
             return NEVER;
         }
         long from = latest.first();
-        for (Map.Entry<ScrapeSign, State> one : signs.entrySet()) {
-            State state = one.getValue();
-            if (state.failing && spoils(one.getKey(), state)) {
+        for (State state : signs.values()) {
+            if (state.failing && spoils(state)) {
                 return NEVER;
             }
             from = state.present ? Math.min(from, state.scrape) : from;
@@ -110,7 +121,7 @@ public final class ScrapeHealth {
         return from;
     }
 
-    /** The signs that report a failure at present. In a healthy scrape they are of mounts, or of collectors that never worked. */
+    /** The signs that report a failure at present. In a healthy scrape they are of parts of the page, or of collectors that never worked. */
     public Set<ScrapeSign> failing() {
         return signs.entrySet().stream()
                 .filter(one -> one.getValue().failing)
@@ -118,11 +129,17 @@ public final class ScrapeHealth {
                 .collect(Collectors.toSet());
     }
 
-    /** The mount points that cannot be read at present. A series with one of them as the value of a label does not end. */
+    /** The mounts and passed-on instances that cannot be read at present. A series with one as its node or in a label does not end. */
     public Set<String> unreadable() {
-        return failing().stream()
-                .filter(sign -> sign.kind() == Kind.MOUNT_ERROR)
-                .map(sign -> sign.labels().getOrDefault("mountpoint", ""))
+        return signs.values().stream()
+                .filter(state -> state.failing)
+                .flatMap(state -> state.part.stream())
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether a series with this node, which may be null, and these labels is of something {@link #unreadable}. */
+    public static boolean isAmong(Set<String> unreadable, String node, Map<String, String> labels) {
+        return node != null && unreadable.contains(node)
+                || labels.values().stream().anyMatch(unreadable::contains);
     }
 }

@@ -1,5 +1,6 @@
 package io.tocsin.model;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -65,5 +66,20 @@ public record ScrapeSign(Kind kind, String name, Map<String, String> labels) {
             case UP, SAMPLES, START_TIME -> target.entrySet().containsAll(labels.entrySet());
             default -> true;
         };
+    }
+
+    /**
+     * The label values and nodes of the series that its failure hides, if that is only a part of the page: a mount, or an instance
+     * that the target passes on, as a federating Prometheus does. Otherwise it is empty.
+     */
+    List<String> part(Map<String, String> target) {
+        if (kind == Kind.MOUNT_ERROR) {
+            return List.of(labels.getOrDefault("mountpoint", ""));
+        }
+        String instance = labels.getOrDefault("exported_instance", labels.get("instance"));
+        if (kind != Kind.UP && kind != Kind.PAGE || instance == null || target.containsValue(instance)) {
+            return List.of();
+        }
+        return List.of(instance, labels.getOrDefault("node", instance.replaceFirst(":\\d+$", "")));
     }
 }

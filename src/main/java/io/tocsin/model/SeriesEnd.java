@@ -45,7 +45,7 @@ public sealed interface SeriesEnd {
      *
      * @param present hash codes of the keys of series that are on the page but have given no reading
      * @param dropped names of metrics that are not read, in which {@code *} stands for any characters
-     * @param unreadable mount points that the exporter cannot read
+     * @param unreadable see {@link ScrapeHealth#unreadable}
      * @param doubted how the names of metrics begin that a failing collector may hide. Such a series has ended only if others of its
      *     metric go on
      */

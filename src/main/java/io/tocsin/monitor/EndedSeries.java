@@ -8,13 +8,13 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
+import io.tocsin.model.ScrapeHealth;
 import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Total;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -129,7 +129,7 @@ record EndedSeries(RuleSession session, NodeResolver nodes) {
     private static boolean mayBePresent(Reading reading, SeriesEnd.Unseen end) {
         String name = name(reading);
         return end.present().contains(reading.key().hashCode())
-                || !Collections.disjoint(end.unreadable(), reading.labels().values())
+                || ScrapeHealth.isAmong(end.unreadable(), reading.node(), reading.labels())
                 || end.dropped().stream().anyMatch(one -> matches(one, name) || matches(CounterRate.nameOf(one), name));
     }
 

@@ -90,7 +90,8 @@ public abstract class EndOfSeriesCases {
                 + rule("none", "$f : Metric(name == \"connections\")\nnot Metric(name == \"slot_inactive\")", "")
                 + rule("slow", "$f : LatencyMetric(latencyMs > 500)", "")
                 + rule("disk", "$f : ResourceUsage(usagePercent > 90)", "");
-        String table = "metric,node,direction,limit,clear,severity\nlag,*,max,30,10,warning\n";
+        String table =
+                "metric,node,direction,limit,clear,hold,severity,runbook\nlag,*,max,30,10,0s,warning,https://example.org/lag\n";
         rules = RuleSet.of(Map.of("threshold/x.drl", drl, "threshold/limits.csv", table));
         exporters = ConfigLoader.load(Path.of("config/tocsin.yaml"), Map.of(), Map.of(), new Overrides(null, null))
                 .settings()
@@ -215,7 +216,7 @@ public abstract class EndOfSeriesCases {
     void alertOfARowEndsAlsoBetweenItsLimitAndItsClearValue(String last) {
         scrape(2, "lag 40", REST);
         scrape(4, last, REST);
-        String id = monitor.alert("lag").id();
+        String id = monitor.alert("lag_high").id();
         scrape(6, REST);
         assertEnded(id);
     }
@@ -259,8 +260,20 @@ public abstract class EndOfSeriesCases {
                 "node_filesystem_device_error{mountpoint=\"/mnt\"} 1"
             })
     void lastingFailureOfSomethingElseHoldsNothingBack(String other) {
-        scrape(2, FAULT, REST, other);
+        scrape(4, FAULT, REST, other);
+        scrape(3 * LONG);
         scrape(6, REST, other);
+        assertThat(monitor.isOpen("slot")).isFalse();
+    }
+
+    @Test
+    void federatedTargetThatIsDownHoldsBackOnlyItsOwnSeries() {
+        String up = "pg_up{exported_instance=\"far:9187\"} ";
+        scrape(2, "slot_inactive{exported_instance=\"far:9187\"} 1", "lag 40", REST, up + 1);
+        scrape(LONG, REST, up + 0);
+        assertThat(monitor.isOpen("slot")).isTrue();
+        assertThat(monitor.isOpen("lag_high")).isFalse();
+        scrape(6, REST, up + 1);
         assertThat(monitor.isOpen("slot")).isFalse();
     }
 

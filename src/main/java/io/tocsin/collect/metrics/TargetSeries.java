@@ -9,7 +9,6 @@ import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Telemetry;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,8 +136,7 @@ public final class TargetSeries {
         Map<Place, List<String>> keys = new LinkedHashMap<>();
         missing.values().removeIf(one -> {
             Origin origin = one.source.origin();
-            if (one.after >= healthyFrom
-                    || !Collections.disjoint(unreadable, origin.labels().values())) {
+            if (one.after >= healthyFrom || ScrapeHealth.isAmong(unreadable, origin.node(), origin.labels())) {
                 return false;
             }
             if (!one.source.goesOn()) {

@@ -61,7 +61,7 @@ final class UnseenSeries {
             return null;
         }
         List<ScrapeSign> collectors = doubts.stream()
-                .filter(sign -> sign.kind() != ScrapeSign.Kind.MOUNT_ERROR)
+                .filter(sign -> sign.kind() == ScrapeSign.Kind.SUCCESS || sign.kind() == ScrapeSign.Kind.ERROR)
                 .toList();
         // an error that names no collector may hide any series
         if (present == null

@@ -10,7 +10,6 @@ import io.tocsin.monitor.scenario.SeriesNotation.Kind;
 import io.tocsin.monitor.scenario.SeriesNotation.Sample;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -85,6 +84,6 @@ final class SimulatedEnds {
     private boolean hasEnded(Metric metric, int missingFrom) {
         ScrapeHealth health = health(metric);
         return missingFrom <= health.healthyFrom()
-                && Collections.disjoint(health.unreadable(), metric.labels().values());
+                && !ScrapeHealth.isAmong(health.unreadable(), metric.node(), metric.labels());
     }
 }
