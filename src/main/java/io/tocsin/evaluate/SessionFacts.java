@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.AlphaFilter;
+import io.tocsin.evaluate.rules.ExpectedMetric;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.FailedNode;
@@ -89,6 +90,7 @@ final class SessionFacts {
     void attach(KieSession session, AlphaFilter filter) {
         this.session = session;
         this.readings = filter.in(session, exceptions::limitsOf);
+        session.insert(new ExpectedMetric.Cluster(settings.cluster()));
         sources.attach(session);
         trends.attach(session);
         windows.attach(session);
@@ -152,6 +154,7 @@ final class SessionFacts {
         if (settings.topology() != null) {
             other.insert(settings.topology());
         }
+        other.insert(new ExpectedMetric.Cluster(settings.cluster()));
         timeOfDay.copyInto(other);
         windows.copyInto(other);
         recurrences.copyInto(other);

@@ -10,7 +10,9 @@ enum LimitDirection implements Wire {
     /** Those below its limit. */
     MIN("<", "low", LimitType.MIN),
     /** The one that it names, such as the code of a state. */
-    EQUALS("==", "equals", null);
+    EQUALS("==", "equals", null),
+    /** None: it is bad that no value arrives. */
+    ABSENT(null, "absent", null);
 
     /** Compares a bad value with the limit in DRL. */
     final String operator;
@@ -33,6 +35,7 @@ enum LimitDirection implements Wire {
             case MAX -> value > limit;
             case MIN -> value < limit;
             case EQUALS -> value == limit;
+            case ABSENT -> false;
         };
     }
 }

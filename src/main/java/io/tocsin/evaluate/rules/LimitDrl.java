@@ -32,6 +32,7 @@ public final class LimitDrl {
     private static final String HEADER = """
             package rules;
             import io.tocsin.model.*;
+            import io.tocsin.evaluate.rules.ExpectedMetric;
             import io.tocsin.evaluate.rules.LimitGroup;
             import io.tocsin.evaluate.rules.MetricFilter;
             """;
@@ -111,16 +112,15 @@ public final class LimitDrl {
     /** The rules that evaluate the rows of all tables. */
     static String rules(List<LimitGroup> groups) {
         String filter = MetricFilter.of(groups.stream()
-                .filter(group -> !group.windowed())
+                .filter(group -> !group.windowed() && !group.absence())
                 .map(LimitGroup::metric)
                 .collect(Collectors.toSet()));
         String readings = "Reading(MetricFilter.passes(this, \"" + filter + "\"), " + EndedPatterns.NOT_ENDED + ", ";
         // a pattern of the type Window would match only those without a where
         return HEADER
                 + RULES.formatted(OF_READINGS.get(0), OF_READINGS.get(1), false, readings)
-                + (hasWindows(groups)
-                        ? RULES.formatted(OF_WINDOWS.get(0), OF_WINDOWS.get(1), true, "Statistics(")
-                        : "");
+                + (hasWindows(groups) ? RULES.formatted(OF_WINDOWS.get(0), OF_WINDOWS.get(1), true, "Statistics(") : "")
+                + AbsenceDrl.rules(groups);
     }
 
     private static boolean hasWindows(List<LimitGroup> groups) {
@@ -129,14 +129,15 @@ public final class LimitDrl {
 
     /** The names of the rules that evaluate the rows of all tables; none if there are no rows. */
     public static Stream<String> names(List<LimitGroup> groups) {
-        return Stream.concat(
-                groups.isEmpty() ? Stream.empty() : OF_READINGS.stream(),
-                hasWindows(groups) ? OF_WINDOWS.stream() : Stream.empty());
+        List<String> names = new ArrayList<>(groups.isEmpty() ? List.of() : OF_READINGS);
+        names.addAll(hasWindows(groups) ? OF_WINDOWS : List.of());
+        names.addAll(groups.stream().anyMatch(LimitGroup::absence) ? AbsenceDrl.NAMES : List.of());
+        return names.stream();
     }
 
     /** Whether a name is among the {@link #names}. */
     static boolean isRule(String name) {
-        return OF_READINGS.contains(name) || OF_WINDOWS.contains(name);
+        return OF_READINGS.contains(name) || OF_WINDOWS.contains(name) || AbsenceDrl.NAMES.contains(name);
     }
 
     /** The names of the metrics that have a fact type of their own, such as {@code memory_usage}. */
@@ -151,6 +152,9 @@ public final class LimitDrl {
      * @param marked whether to write only the rule that opens alerts, with a limit that follows exceptions
      */
     static String of(LimitRow row, List<LimitRow> above, boolean marked) {
+        if (row.direction() == LimitDirection.ABSENT) {
+            return AbsenceDrl.of(row, nodes(row, above), expectedReadings(row));
+        }
         Field field = field(row);
         String beyond = field.pattern() + " " + row.direction().operator + " ";
         String limit = marked ? "limit(" + number(row.limit()) + ")" : number(row.limit());
@@ -164,6 +168,14 @@ public final class LimitDrl {
                 + (row.direction() == LimitDirection.MAX ? " <= " : " >= ") + limit + series;
         String alert = OPEN_ALERT.formatted(row.alertType(), row.severity().name());
         return raises + "\n" + rule(row, inHysteresis + alert, field, true, false);
+    }
+
+    private static String expectedReadings(LimitRow row) {
+        List<String> names = ExpectedMetric.readingNames(row.metric());
+        Field field = TYPED.getOrDefault(names.get(0), new Field("Metric", "", "value"));
+        return field.type()
+                + names.stream().map(LimitDrl::quoted).collect(Collectors.joining(", ", "(metric in (", ")"))
+                + labels(row, List.of(), field);
     }
 
     private static Field field(LimitRow row) {
@@ -239,7 +251,7 @@ public final class LimitDrl {
 
     private static String nodes(LimitRow row, List<LimitRow> allAbove) {
         List<LimitRow> above = allAbove.stream()
-                .filter(other -> other.labels().text().isEmpty())
+                .filter(other -> other.labels().text().isEmpty() || row.direction() == LimitDirection.ABSENT)
                 .toList();
         StringBuilder nodes = new StringBuilder();
         if (row.node().exact()) {

@@ -1,9 +1,12 @@
 package io.tocsin.evaluate.rules;
 
 import io.tocsin.evaluate.exceptions.AppliedExceptions;
+import io.tocsin.evaluate.exceptions.ExceptionTarget;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Finding;
+import io.tocsin.model.Head;
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Reading;
@@ -73,6 +76,46 @@ public final class LimitGroup {
     /** Whether the rows limit windows, and not the newest readings. */
     public boolean windowed() {
         return first.window() != null;
+    }
+
+    /** Whether the rows have the direction {@code absent}. They all have the same labels then. */
+    public boolean absence() {
+        return first.direction() == LimitDirection.ABSENT;
+    }
+
+    /** Whether such rows expect their metric from a node, which may be null. */
+    public boolean expects(ExpectedMetric.Cluster cluster, String node) {
+        LimitRow row = node == null ? null : rows.first(node, any -> true);
+        return row != null
+                && !disabled.contains(row.rule().name())
+                && !cluster.name().equals(ExceptionTarget.OWN_CLUSTER)
+                && MatcherList.compile(clusterMatchers()).test(any -> cluster.name());
+    }
+
+    /** The fact for a node from which it {@link #expects} its metric. */
+    public ExpectedMetric expected(ExpectedMetric.Cluster cluster, String node) {
+        return new ExpectedMetric(rows.first(node, any -> true), cluster.name(), node);
+    }
+
+    /**
+     * The facts for the nodes that rows name in full. Nothing shows where a node belongs that has never reported, so it is expected
+     * in the cluster that the labels select, or else in the default one.
+     */
+    public List<ExpectedMetric> expectedOfNamedNodes(ExpectedMetric.Cluster cluster) {
+        if (clusterMatchers().isEmpty() && !cluster.name().equals(Head.DEFAULT_CLUSTER)) {
+            return List.of();
+        }
+        return rows.all().stream()
+                .map(LimitRow::node)
+                .filter(node -> node.exact() && expects(cluster, node.text()))
+                .map(node -> expected(cluster, node.text()))
+                .toList();
+    }
+
+    private List<LabelMatcher> clusterMatchers() {
+        return first.labels().matchers().stream()
+                .filter(matcher -> matcher.name().equals("cluster"))
+                .toList();
     }
 
     /** Whether a reading or window is beyond the limit for its series. */
@@ -154,6 +197,9 @@ public final class LimitGroup {
         LimitGroup group = null;
         Object judged = null;
         for (Object fact : match.getObjects()) {
+            if (fact instanceof ExpectedMetric missing) {
+                return Optional.of(missing.row().rule());
+            }
             group = fact instanceof LimitGroup found ? found : group;
             judged = fact instanceof Reading || fact instanceof Window ? fact : judged;
         }

@@ -25,7 +25,7 @@ import java.util.Set;
  * @param window what it limits of a period; null for the newest reading
  * @param direction which values are bad
  * @param unit how its numbers are shown
- * @param limit the limit in the unit of the metric, which is not beyond it; or the bad value itself
+ * @param limit the limit in the unit of the metric, which is not beyond it; or the bad value itself; 0 with {@code absent}
  * @param clear the value at which an open alert ends; the limit itself where the column is empty
  * @param hold how long the metric must stay beyond the limit before the alert fires
  * @param severity the severity of the alert
@@ -86,8 +86,13 @@ record LimitRow(
 
     /** Equal for rows of which only the first that fits a series applies to it. */
     List<Object> group() {
-        return List.of(
-                figureName(), direction, alertType(), severity, direction == LimitDirection.EQUALS ? limit + 0.0 : "");
+        // each bad state and each expected series is a matter of its own
+        Object which = switch (direction) {
+            case MAX, MIN -> "";
+            case EQUALS -> limit + 0.0;
+            case ABSENT -> labels.matchers();
+        };
+        return List.of(figureName(), direction, alertType(), severity, which);
     }
 
     /** The same with its name as a rule, which is unique within its table. */
@@ -95,8 +100,11 @@ record LimitRow(
         String series = (alert == null ? "" : alert + ": ") + figureName() + " of "
                 + (node.text().equals("*") ? "any node" : node.text())
                 + (labels.text().isEmpty() ? "" : " with " + labels.text().replaceAll("[\"\\\\]", ""));
-        String bad =
-                direction == LimitDirection.EQUALS ? "equals " + LimitDrl.number(limit) : "is too " + direction.ending;
+        String bad = switch (direction) {
+            case MAX, MIN -> "is too " + direction.ending;
+            case EQUALS -> "equals " + LimitDrl.number(limit);
+            case ABSENT -> "is absent";
+        };
         RuleRef named = new RuleRef(series + " " + bad + ", " + severity.wire(), rule.file(), rule.line());
         return with(named, limit, clear);
     }

@@ -60,14 +60,18 @@ final class LimitRowParser {
         LimitWindow window = window(metric);
         LimitDirection direction = oneOf(DIRECTION, cell(DIRECTION), LimitDirection.values());
         LimitUnit unit = unit(metric, timestamp, window);
-        double limit = number(LIMIT, unit);
-        double clear = clear(direction, limit, unit);
+        boolean absence = direction == LimitDirection.ABSENT;
+        double limit = absence ? 0 : number(LIMIT, unit);
+        double clear = absence ? 0 : clear(direction, limit, unit);
         Duration hold = hold();
         Severity severity = oneOf(SEVERITY, cell(SEVERITY), Severity.values());
         String runbook = runbook();
         String alert = alert();
         RowMessage message = message(unit);
         checkTimestamp(timestamp, metric, direction);
+        if (absence) {
+            checkAbsence(message);
+        }
         if (direction == null || severity == null) {
             return null;
         }
@@ -85,6 +89,32 @@ final class LimitRowParser {
         return plain
                 ? LimitUnit.NONE
                 : LimitRow.unitOf(metric, timestamp, window).withLimit(withUnit);
+    }
+
+    private void checkAbsence(RowMessage message) {
+        if (cell(NODE).equals("*")) {
+            report(
+                    NODE,
+                    "absent with * as its node would expect the metric from every node, also from probed web sites",
+                    "name the node that should send it, or several by a pattern such as db-*");
+        }
+        for (String column : List.of(LIMIT, CLEAR, WINDOW)) {
+            if (!cell(column).isEmpty()) {
+                report(
+                        column,
+                        column + " " + Text.cut(cell(column), 60) + " with absent",
+                        "leave it empty: hold says how long the metric may be missing");
+            }
+        }
+        if (cell(HOLD).matches("|0++\\D*+")) {
+            report(
+                    HOLD,
+                    "absent needs a hold, as every metric is missing just after a start",
+                    "write more than the time between two readings, such as 10m");
+        }
+        if (message != null && message.hasNumbers()) {
+            report(MESSAGE, "message: a missing metric has neither a value nor a limit", "remove that placeholder");
+        }
     }
 
     private void checkTimestamp(TimestampFigure timestamp, String metric, LimitDirection direction) {

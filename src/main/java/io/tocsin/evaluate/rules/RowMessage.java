@@ -105,6 +105,12 @@ record RowMessage(List<Part> parts) {
      * @param still whether the value is within the limit, but not yet clear
      */
     static RowMessage standard(LimitRow row, boolean still) {
+        if (row.direction() == LimitDirection.ABSENT) {
+            String labels =
+                    row.labels().text().isEmpty() ? "" : " with " + row.labels().text();
+            return new RowMessage(List.of(
+                    Part.of(row.metric() + labels + " does not arrive from "), new Part(Shows.LABEL, "node", null)));
+        }
         boolean state = row.direction() == LimitDirection.EQUALS;
         String figure = row.figureName()
                 + (row.window() == null ? "" : " over " + row.window().over());
@@ -121,7 +127,12 @@ record RowMessage(List<Part> parts) {
                         : List.of(Part.of(figure + verb), value, Part.of(limit), series));
     }
 
-    /** The message about a reading or window. */
+    /** Whether it shows the value or the limit. */
+    boolean hasNumbers() {
+        return parts.stream().anyMatch(part -> part.unit != null);
+    }
+
+    /** The message about a reading, a window or an {@link ExpectedMetric}. */
     String text(LimitRow row, Object fact) {
         StringBuilder text = new StringBuilder();
         for (Part part : parts) {
@@ -147,6 +158,9 @@ record RowMessage(List<Part> parts) {
     }
 
     private static String label(Object fact, String name) {
+        if (fact instanceof ExpectedMetric missing) {
+            return missing.label(name);
+        }
         return Rules.given(
                 fact instanceof Window window ? Rules.label(window, name) : WindowSpec.label((Reading) fact, name), "");
     }

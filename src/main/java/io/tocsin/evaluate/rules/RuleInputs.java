@@ -78,7 +78,10 @@ public final class RuleInputs {
      * @param texts DRL and tables by file name
      */
     public static Map<String, List<RuleInput>> of(Map<String, String> texts) {
-        RuleFiles files = new RuleFiles(texts);
+        return of(new RuleFiles(texts));
+    }
+
+    static Map<String, List<RuleInput>> of(RuleFiles files) {
         Map<String, List<RuleInput>> inputs = new HashMap<>();
         files.outlines().forEach(rule -> inputs.put(rule.info().ref().name(), of(rule)));
         files.limits().stream()
@@ -89,9 +92,11 @@ public final class RuleInputs {
     }
 
     private static RuleInput of(LimitRow row) {
-        boolean checks = row.window() != null && row.metric().equals(Statistics.HEALTH_CHECK);
+        boolean absence = row.direction() == LimitDirection.ABSENT;
+        boolean checks = (absence || row.window() != null) && row.metric().equals(Statistics.HEALTH_CHECK);
+        List<String> plain = absence ? ExpectedMetric.readingNames(row.metric()) : List.of(row.metric());
         List<InputSelector> selectors = selectors(
-                row.window() == null ? List.of(row.metric()) : row.needs().readingNames(),
+                row.window() == null ? plain : row.needs().readingNames(),
                 checks,
                 row.labels().matchers());
         String node = row.node().text();

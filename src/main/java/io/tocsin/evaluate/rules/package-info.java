@@ -24,6 +24,8 @@
  *   <li>{@link CsvReader} reads the separators and quotes of spreadsheets, and {@link CsvNumber} their numbers.
  *   <li>{@link LimitTable} reads a limit table, {@link LimitColumns} has its columns, and {@link LimitRowParser} reads their cells.
  *   <li>{@link NodeRows} decides which row applies to a node, and {@link LimitDrl} writes the rules that evaluate rows.
+ *   <li>{@link LimitUnit} reads sizes and durations, {@link RowMessage} words a row's alert, and {@link AbsenceDrl} has the rules
+ *       for the direction {@code absent}.
  *   <li>{@link NodePattern} matches patterns such as {@code db-*}, also for transient nodes and the nodes of a recovery
  *       action.
  *   <li>{@link RouteColumn} has the columns of a routing table. {@link RouteRowParser} reads their cells, and
