@@ -265,7 +265,7 @@ class ArchitectureTest {
             cli.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk
             monitor.replay | monitor.lane |                              | a replay cannot touch what is evaluated
             monitor.simulate | store | Transaction ClusterSnapshot       | a simulated cluster keeps nothing on disk
-            cli    | api   | AccountChanges AccountsSettings HttpSettings | user, token and check read and change the files of accounts
+            cli    | api   | AccountChanges AccountsSettings HttpSettings Runbooks | user, token and check read and change the files of accounts, and check finds the sections of runbooks as the server does
             monitor.scenario | monitor.alert | Signal                    | a scenario acknowledges; what that does is the lifecycle's
             """)
     void seesOnlyAPartOf(String area, String other, String names, String reason) {

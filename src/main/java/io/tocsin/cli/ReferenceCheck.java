@@ -207,16 +207,8 @@ final class ReferenceCheck {
         if (runbook.contains("://")) {
             return true;
         }
-        String section = Runbooks.sectionOf(runbook).orElse(null);
-        if (section != null) {
-            try {
-                return Runbooks.beside(folder)
-                        .read(Runbooks.fileOf(runbook), null)
-                        .section(section)
-                        .isPresent();
-            } catch (Runbooks.UnavailableException missing) {
-                return false;
-            }
+        if (Runbooks.sectionOf(runbook).isPresent()) {
+            return Runbooks.beside(folder).hasSection(runbook);
         }
         Path project = folder.toAbsolutePath().normalize().getParent();
         return Files.exists(Path.of(runbook)) || project != null && Files.exists(project.resolve(runbook));

@@ -10,7 +10,11 @@ import picocli.CommandLine.Command;
 /** The command {@code targets}. */
 @Command(
         name = "targets",
-        description = {"List scrape targets and queries, and why some fail.", "Exits with 1 if there are none."},
+        description = {
+            "List scrape targets and queries, and why some fail.",
+            "Says which alerts are watched on each target, or that no rule reads it.",
+            "Exits with 1 if there are none."
+        },
         footer = {"", "Example:", "  ./tocsin targets"})
 final class TargetsCommand extends RemoteCommand {
     private static final int STATE = 3;
@@ -39,6 +43,7 @@ final class TargetsCommand extends RemoteCommand {
                     (column, cell) -> column == STATE && cell.startsWith("down")
                             ? reply.ansi().red(cell)
                             : cell);
+            WatchedList.lines(targets).forEach(reply::styled);
         }
         if (!queries.isEmpty()) {
             if (!targets.isEmpty()) {
@@ -54,7 +59,8 @@ final class TargetsCommand extends RemoteCommand {
 
     private Table table(List<JsonNode> targets) {
         AlertTable times = new AlertTable(reply.ansi(), terminal.clock().instant(), 0);
-        Table table = new Table("JOB", "TARGET", "NODE", "STATE", "SCRAPED", "TOOK", "SAMPLES", "MEMBER", "PROBLEM");
+        Table table = new Table(
+                "JOB", "TARGET", "NODE", "STATE", "SCRAPED", "TOOK", "SAMPLES", "WATCHED", "MEMBER", "PROBLEM");
         for (JsonNode one : targets) {
             String cluster = Json.text(one, "cluster");
             String error = Json.text(one, "error");
@@ -71,6 +77,7 @@ final class TargetsCommand extends RemoteCommand {
                                     one.path("duration_ms").asDouble())
                             : "-",
                     Json.text(one, "samples"),
+                    WatchedList.cell(one),
                     Json.cell(one, "member"),
                     error.isEmpty() ? Json.text(one, "problem") : error);
         }

@@ -64,9 +64,9 @@ function ofProbe({ name, cluster, node, labels, target, result, fresh, error, du
   };
 }
 
-function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at }) {
+function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at, watched, switched_off: off }) {
   const [health, state] = { true: [problem ? 'degraded' : 'healthy', 'up'], false: ['unhealthy', 'down'] }[up] ?? ['unknown', 'new'];
-  return { kind: 'scrape', name: job, cluster, node, target, health, state, ms, at, problem: error ?? problem };
+  return { kind: 'scrape', name: job, cluster, node, target, health, state, ms, at, problem: error ?? problem, watched, off };
 }
 
 function ofQuery({ name, labels, expr, state, problem, duration_ms: ms, last_run: at }) {
@@ -100,12 +100,25 @@ function row(check, withNodes) {
   const cell = (label, value) => html`<td class="right nowrap ${value ? '' : 'muted'}" data-label=${label}>${value || '–'}</td>`;
   return html`<tr><td class="title"><b>${name}</b> <span class="small">${target}${due ? `, due ${formatTime(due, serverNow())}` : ''}</span>
       ${problem ? html`<div class="small">${inLocalTime(problem)}</div>` : nothing}
+      ${coverage(check, !withNodes)}
       ${output ? html`<details><summary class="small">Output</summary><pre>${output}</pre></details>` : nothing}</td>
     <td>${iconLabel(check.health, check.state === 'ok' ? 'OK' : capitalize(humanize(check.state)))}</td>
     ${withNodes ? html`<td class=${node ? 'node-cell' : 'muted'}>${node ? html`<a href=${linkTo('node', node, { cluster })}><bdi>${node}</bdi></a>` : '–'}</td>` : nothing}
     <td>${capitalize(check.kind)}</td>
     ${cell('took', ms != null && took(ms))}${cell('certificate', check.expires && certificate(check))}
     ${cell('last run', at && `${formatDuration(serverNow() - Date.parse(at))} ago`)}</tr>`;
+}
+
+/**
+ * What is watched on a scrape target. That no rule reads it is always said.
+ * @param {{watched?: string[] | null, off?: string[] | null}} check the types of its alerts, and those that are switched off
+ * @param {boolean} listed whether there is room to list them
+ */
+function coverage({ watched, off }, listed) {
+  if (!watched) return nothing;
+  if (!watched.length && !off.length) return html`<div class="small">No rule reads its metrics. Only a failed scrape raises an alert.</div>`;
+  const line = (title, types) => (listed && types.length ? html`<div class="small">${title}: ${types.join(', ')}</div>` : nothing);
+  return html`${line('Watched', watched)}${line('Switched off by exceptions', off)}`;
 }
 
 function took(ms) {

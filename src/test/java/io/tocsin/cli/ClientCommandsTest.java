@@ -634,10 +634,11 @@ class ClientCommandsTest {
         api.answer("/api/v1/targets", 200, """
                 {"targets":[
                  {"job":"node","target":"web-1:9100","url":"http://web-1:9100/metrics","cluster":"default","node":"web-1","up":true,
-                  "last_scrape":"2026-01-02T03:04:00Z","duration_ms":31.4,"samples":1248,"error":null,"problem":null,"member":null},
+                  "last_scrape":"2026-01-02T03:04:00Z","duration_ms":31.4,"samples":1248,"error":null,"problem":null,"member":null,
+                  "watched":["disk_usage","memory_usage"],"switched_off":["cpu_usage"]},
                  {"job":"node","target":"web-2:9100","url":"http://web-2:9100/metrics","cluster":"shop","node":"web-2","up":false,
                   "last_scrape":"2026-01-02T03:03:55Z","duration_ms":2,"samples":0,"error":"the connection was refused",
-                  "problem":null,"member":"10.0.0.2:5701"},
+                  "problem":null,"member":"10.0.0.2:5701","watched":[],"switched_off":[]},
                  {"job":"node","target":"web-3:9100","url":"http://web-3:9100/metrics","cluster":"default","node":"web-3","up":null,
                   "last_scrape":null,"duration_ms":null,"samples":0,"error":null,"problem":null,"member":null}],
                  "problems":[{"job":"shop","problem":"shop.internal does not resolve"}]}
@@ -646,9 +647,16 @@ class ClientCommandsTest {
         assertThat(listed.code()).isZero();
         assertThat(listed.out().lines().skip(1).map(line -> line.replaceAll(" {2,}", "|")))
                 .containsExactly(
-                        "node|web-2:9100|shop/web-2|down|10s ago|2ms|0|10.0.0.2:5701|the connection was refused",
-                        "node|web-1:9100|web-1|up|5s ago|31ms|1248|-",
-                        "node|web-3:9100|web-3|new|-|-|0|-");
+                        "node|web-2:9100|shop/web-2|down|10s ago|2ms|0|nothing|10.0.0.2:5701|the connection was refused",
+                        "node|web-1:9100|web-1|up|5s ago|31ms|1248|2 alerts|-",
+                        "node|web-3:9100|web-3|new|-|-|0|-|-",
+                        "",
+                        "No rule reads the metrics of web-2:9100 (job node). Only a failed scrape raises an alert.",
+                        "",
+                        "Watched on web-1:9100 (job node):",
+                        "|disk_usage|memory_usage",
+                        "Switched off by exceptions on web-1:9100 (job node):",
+                        "|cpu_usage");
         assertThat(listed.err()).isEqualTo("job shop: shop.internal does not resolve\n");
     }
 

@@ -67,8 +67,19 @@ public final class Runbooks {
         return sectionOf(file == null ? named : file).flatMap(whole::section).orElse(whole);
     }
 
+    /** Whether a path such as {@code redis.md#redis_down} leads to a readable runbook with that section. */
+    public boolean hasSection(String path) {
+        try {
+            return sectionOf(path)
+                    .flatMap(readFile(fileOf(path), null)::section)
+                    .isPresent();
+        } catch (UnavailableException unavailable) {
+            return false;
+        }
+    }
+
     /** The path of a runbook without the section that it may name. */
-    public static String fileOf(String path) {
+    private static String fileOf(String path) {
         return BEFORE_SECTION.split(path, 2)[0];
     }
 

@@ -8,6 +8,7 @@ import io.tocsin.evaluate.rules.WindowSpec;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Limit;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
@@ -82,7 +83,7 @@ final class WindowCharts {
         int slot = (int) (sample % SeriesCharts.SLOTS);
         charts.values().forEach(chart -> chart.values[slot] = Double.NaN);
         List<WindowNeeds> named = rules.windowNeeds();
-        for (Alert alert : named.isEmpty() ? List.<Alert>of() : monitor.openAlerts()) {
+        for (Alert alert : monitor.openAlerts()) {
             monitor.session().findings(alert.key()).forEach(standing -> add(alert, standing, rules, sample));
         }
         for (WindowNeeds needs : named) {
@@ -122,7 +123,7 @@ final class WindowCharts {
             }
         }
         Key computed = new Key(null, alert.id() + ' ' + standing.rule().name(), null);
-        Key shown = finding.value() == null || facts.isEmpty()
+        Key shown = finding.value() == null || facts.isEmpty() && !isOfTimestamp(standing)
                 ? null
                 : facts.keySet().stream()
                         .filter(key ->
@@ -133,6 +134,14 @@ final class WindowCharts {
             charts.get(computed).values[(int) (sample % SeriesCharts.SLOTS)] = finding.value();
         }
         facts.forEach((key, fact) -> show(alert, key, fact, key.equals(shown) ? standing : null, sample));
+    }
+
+    /** Whether the value of a finding is the age of a timestamp or the time until it, which the chart of the reading does not show. */
+    private static boolean isOfTimestamp(Standing standing) {
+        double value = standing.finding().value();
+        return standing.facts().stream()
+                .anyMatch(fact -> fact instanceof Metric metric
+                        && (metric.ageSeconds() == value || metric.secondsLeft() == value));
     }
 
     /**

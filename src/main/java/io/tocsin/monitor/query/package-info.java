@@ -10,6 +10,7 @@
  *   <li>{@link WhyNotAnswer} is the answer to {@code why-not}.
  *   <li>{@link InputSearch} finds out whether the input of a rule has been seen, and suggests similar names.
  *       {@link RuleInputReport} merges that for all members.
+ *   <li>{@link WatchedAlerts} says which alerts the rules can raise on a scrape target.
  * </ul>
  *
  * <p>{@link NodeUsage} finds the figures of a node in the list of nodes, and {@link CheckResults} lists probes and health checks.

@@ -1,0 +1,153 @@
+package io.tocsin.evaluate.rules;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.Text;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes the page of the manual that lists the default alerts, from the rules and from the pages that the drills have saved. */
+final class DefaultAlertsPage {
+    private static final String INTRODUCTION = """
+            # Default alerts
+
+            These are the alerts that the default rules raise, by their folder in `rules/`. A rule does nothing until its metrics arrive,
+            and `./tocsin targets` shows [which are watched](scraping.md#what-is-watched) on each of your targets. Each name leads to
+            its runbook. To change a limit, a hold or a severity, write an [exception](rules/exceptions.md). Alerts that Tocsin passes on
+            from other systems, and those that it raises about itself without a rule, are not listed.
+
+            *Hold* is how long the condition must last. *Proved on* says how we know that the alert works:
+
+            * **real program**: a drill broke the program itself. The build plays what its exporter said through the rules.
+            * **written page**: the build plays a page of metrics that we wrote, so a real exporter may differ from it.
+            * **no drill**: no page of an exporter is played for it. It has only the scenarios and tests of its rule.
+
+            This page is [generated from the rules](../development/tests.md#the-list-of-default-alerts).
+            """;
+
+    private static final Pattern ALERT = Pattern.compile("(?m)^# alert: (\\S+) (\\S+)");
+
+    private final RuleFiles rules;
+    private final Map<String, LimitRow> rows = new HashMap<>();
+    private final Map<String, RuleOutline> outlines = new HashMap<>();
+
+    /** The severities that were proved, by the type of the alert. */
+    private final Map<String, Set<String>> recorded;
+
+    private final Map<String, Set<String>> written;
+
+    /** @param drills the text of each file of pages */
+    DefaultAlertsPage(RuleFiles rules, List<String> drills) {
+        this.rules = rules;
+        rules.limits()
+                .forEach(
+                        group -> group.rows().forEach(row -> rows.put(row.rule().name(), row)));
+        rules.outlines().forEach(rule -> outlines.put(rule.info().ref().name(), rule));
+        recorded = proved(drills, "# recorded:");
+        written = proved(drills, "# written:");
+    }
+
+    private static Map<String, Set<String>> proved(List<String> drills, String mark) {
+        return drills.stream()
+                .filter(text -> text.lines().anyMatch(line -> line.startsWith(mark)))
+                .flatMap(text -> ALERT.matcher(text).results())
+                .collect(Collectors.groupingBy(
+                        line -> line.group(1),
+                        Collectors.mapping(line -> line.group(2), Collectors.toCollection(TreeSet::new))));
+    }
+
+    String markdown() {
+        StringBuilder page = new StringBuilder(INTRODUCTION);
+        rules.raised().stream()
+                .filter(this::opens)
+                .sorted(Comparator.comparing(RaisedAlert::alertType)
+                        .thenComparing(RaisedAlert::severity, Comparator.nullsLast(Comparator.naturalOrder()))
+                        .thenComparing(alert -> alert.rule().line()))
+                .collect(Collectors.groupingBy(
+                        alert -> RuleFile.family(alert.rule().file()),
+                        TreeMap::new,
+                        Collectors.mapping(this::line, Collectors.joining())))
+                .forEach((folder, lines) -> page.append("\n## rules/" + folder + "\n\n")
+                        .append("| Alert | Severity | Condition | Hold | Proved on |\n|---|---|---|---|---|\n")
+                        .append(lines));
+        return page.toString();
+    }
+
+    /** A rule that needs an alert of its own type only keeps that open. */
+    private boolean opens(RaisedAlert alert) {
+        RuleOutline rule = outlines.get(alert.rule().name());
+        return rule == null
+                || rule.patterns().stream()
+                        .filter(pattern -> pattern.type() == Alert.class)
+                        .filter(pattern ->
+                                pattern.role() == FactPattern.Role.EACH || pattern.role() == FactPattern.Role.EXISTS)
+                        .flatMap(pattern -> pattern.comparisons("alertType"))
+                        .noneMatch(type -> type.operator().equals("==")
+                                && alert.alertType().equals(type.literal()));
+    }
+
+    private String line(RaisedAlert alert) {
+        LimitRow row = rows.get(alert.rule().name());
+        String runbook = row == null ? runbook(alert) : row.runbook();
+        String name = "`" + alert.alertType() + "`";
+        String severity = alert.severity() == null ? "varies" : alert.severity().wire();
+        String condition = row != null
+                ? condition(row)
+                : alert.rule().name() + (alert.limit() == null ? "" : " (limit " + Text.number(alert.limit()) + ")");
+        return "| %s | %s | %s | %s | %s |\n"
+                .formatted(
+                        runbook == null ? name : "[" + name + "](" + runbook.replaceFirst("^docs/", "../") + ")",
+                        severity,
+                        condition.replace("|", "\\|"),
+                        hold(alert.hold()),
+                        proof(alert.alertType(), severity));
+    }
+
+    private String runbook(RaisedAlert alert) {
+        return outlines.get(alert.rule().name()).right().findings().stream()
+                .filter(finding -> finding.alertTypes().contains(alert.alertType()))
+                .findFirst()
+                .map(finding -> finding.first(".runbook"))
+                .map(call -> call.argument(0).literal())
+                .orElse(null);
+    }
+
+    private static String condition(LimitRow row) {
+        String figure = row.figureName();
+        String limit = row.unit().text(row.limit());
+        return figure.substring(0, figure.length() - row.metric().length()) + "`" + row.metric() + "`"
+                + (row.labels().text().isEmpty() ? "" : " with `" + row.labels().text() + "`")
+                + (row.node().text().equals("*") ? "" : " on `" + row.node().text() + "`")
+                + (row.window() == null ? "" : " over " + row.window().over())
+                + switch (row.direction()) {
+                    case MAX -> " is above " + limit;
+                    case MIN -> " is below " + limit;
+                    case EQUALS -> " is " + limit;
+                    case ABSENT -> " does not arrive";
+                };
+    }
+
+    private static String hold(Duration hold) {
+        return hold == null ? "varies" : hold.isZero() ? "none" : Text.duration(hold);
+    }
+
+    /** A type that was proved only with another severity says so. */
+    private String proof(String type, String severity) {
+        Set<String> real = recorded.getOrDefault(type, Set.of());
+        Set<String> onPage = written.getOrDefault(type, Set.of());
+        if (real.contains(severity) || onPage.contains(severity)) {
+            return real.contains(severity) ? "real program" : "written page";
+        }
+        if (!real.isEmpty()) {
+            return "real program, as " + String.join(" and ", real);
+        }
+        return onPage.isEmpty() ? "no drill" : "written page, as " + String.join(" and ", onPage);
+    }
+}
