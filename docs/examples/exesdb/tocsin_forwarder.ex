@@ -1,8 +1,8 @@
 defmodule TocsinForwarder do
   @moduledoc """
-  Forwards the health, metrics, alerts and diagnostics that ExESDB broadcasts to Tocsin.
+  Reports an ExESDB node to Tocsin. It polls the node's stores and the BEAM, and forwards what ExESDB broadcasts.
 
-  Add it to the children of a supervisor, after ExESDB:
+  Add it to the children of a supervisor on each node, after ExESDB:
 
       {TocsinForwarder, url: "http://tocsin:8626", token: System.get_env("TOCSIN_TOKEN"), cluster: "main"}
 
@@ -11,19 +11,479 @@ defmodule TocsinForwarder do
   | `:url` | address of a member of Tocsin | `http://127.0.0.1:8626` |
   | `:token` | a token with the role `ingest`, if Tocsin has accounts | none |
   | `:cluster` | name of this cluster in Tocsin | `default` |
-  | `:topics` | PubSub instances with their topics | `TocsinForwarder.topics()` |
+  | `:stores` | ids of stores that must run on this node, besides those that are found running | `[]` |
+  | `:topics` | PubSub instances with their topics; the topics of each store are added | `TocsinForwarder.topics()` |
+  | `:poll_ms` | pause between two polls, at most 20,000 | 5,000 |
+  | `:timeout_ms` | how long a store has for each answer, at most 5,000 | 2,000 |
+  | `:grace_ms` | how long reads may fail, or the quorum be missing, before that is reported | 20,000 |
+  | `:memory_bytes` | memory that the BEAM may use | that of the container or machine |
   | `:most` | messages that wait while Tocsin is away; beyond it the oldest are dropped and counted in the log | 10,000 |
 
-  Messages leave in batches, at most a second old, from a process of their own: the store never waits for the network, and
-  nothing that goes wrong here reaches it.
+  Polls and requests run in processes of their own, so the store never waits for the network, and a store that hangs delays no
+  message. An invalid number or list of stores stops the start with an `ArgumentError`.
   """
   use GenServer
   require Logger
+  alias TocsinForwarder.{Broadcasts, Http, Json, Outbox, Poller}
 
   @flush_ms 1_000
-  @batch 500
-  @timeout_ms 10_000
-  @longest_pause_ms 30_000
+  @longest_pause_ms 8_000
+  @most_logged_kinds 1_000
+
+  @doc "The topics that are forwarded besides those of each store, by PubSub instance."
+  def topics do
+    [
+      ex_esdb_health: ~w(cluster:health cluster_health component_health node_health health_checks),
+      ex_esdb_metrics: ~w(performance throughput latency resource_usage persistence emitter cluster_health system_resources
+        cluster:performance esdb:metrics esdb:alerts esdb:cluster gater:metrics gater:alerts gater:workers gater:cluster),
+      ex_esdb_alerts: ~w(node_failure persistence_failure store_failure store_startup_failed store_shutdown_failed
+        process_failure health_degraded health_critical resource_warning resource_critical cluster:alerts),
+      ex_esdb_lifecycle: ~w(process_lifecycle),
+      ex_esdb_diagnostics: ~w(diagnostics debug_trace performance_analysis system_state)
+    ]
+  end
+
+  defp store_topics(store) do
+    [
+      ex_esdb_health: ["#{store}:health", "health_summary:#{store}"],
+      ex_esdb_metrics: ["#{store}:performance"],
+      ex_esdb_alerts: ["#{store}:alerts"]
+    ]
+  end
+
+  def start_link(options \\ []) do
+    options = Keyword.put(options, :name, options[:name] || __MODULE__)
+    GenServer.start_link(__MODULE__, options, name: options[:name])
+  end
+
+  @doc "A struct as lines of JSON; nil for one that Tocsin has no use for, such as an acknowledgement."
+  def encode(%_{} = struct, cluster) do
+    case translate({nil, struct}, %{topic: nil, store: nil}, cluster) do
+      {:ok, []} ->
+        nil
+
+      {:ok, lines} ->
+        Enum.map_join(lines, "\n", fn {_priority, line} -> line end)
+
+      {:error, {_kind, text}} ->
+        Logger.warning(text)
+        nil
+    end
+  end
+
+  @impl true
+  def init(options) do
+    {:ok, _} = Application.ensure_all_started(:inets)
+    {:ok, _} = Application.ensure_all_started(:ssl)
+
+    url = String.trim_trailing(options[:url] || "http://127.0.0.1:8626", "/") <> "/api/v1/telemetry"
+    token = options[:token]
+
+    state = %{
+      # a function, as crash reports show the state
+      post: fn lines -> Http.post(url, token, lines) end,
+      cluster: options[:cluster],
+      topics: options[:topics] || topics(),
+      listeners: %{},
+      poller: Poller.new(options),
+      polling: nil,
+      outbox: Outbox.new(options[:most] || 10_000),
+      sending: nil,
+      pause: 0,
+      logged: MapSet.new()
+    }
+
+    send(self(), :poll)
+    Process.send_after(self(), :flush, @flush_ms)
+    {:ok, subscribe(state)}
+  end
+
+  @impl true
+  def handle_info(:flush, state) do
+    Process.send_after(self(), :flush, @flush_ms)
+    {:noreply, state |> subscribe() |> send_batch()}
+  end
+
+  def handle_info(:resume, state), do: {:noreply, send_batch(%{state | sending: nil})}
+
+  def handle_info(:poll, %{poller: poller} = state) do
+    {_, ref} = spawn_monitor(fn -> exit({:polled, Poller.poll(poller, System.monotonic_time(:millisecond))}) end)
+    {:noreply, %{state | polling: ref}}
+  end
+
+  def handle_info({:DOWN, ref, :process, _, result}, %{polling: ref} = state) do
+    Process.send_after(self(), :poll, state.poller.poll_ms)
+    {:noreply, polled(result, %{state | polling: nil})}
+  end
+
+  def handle_info({:DOWN, ref, :process, _, result}, %{sending: {ref, batch}} = state), do: {:noreply, posted(result, batch, state)}
+
+  # a listener ends with its PubSub instance, and the next flush replaces it
+  def handle_info({:DOWN, ref, :process, _, _}, state),
+    do: {:noreply, %{state | listeners: Map.reject(state.listeners, fn {_, listener} -> listener == ref end)}}
+
+  def handle_info({:broadcast, origin, message}, state), do: {:noreply, forward(message, origin, state)}
+  def handle_info(message, state), do: {:noreply, forward(message, %{topic: nil, store: nil}, state)}
+
+  # Runs every second, because stores and PubSub instances may start later than this process.
+  defp subscribe(state) do
+    wanted = Enum.map(Poller.stores(state.poller), &{&1, store_topics(&1)}) ++ [{nil, state.topics}]
+
+    for {store, instances} <- wanted, {instance, topics} <- instances, Process.whereis(instance), topic <- topics, reduce: state do
+      state ->
+        start = fn -> listen(instance, %{topic: topic, store: store}) end
+        %{state | listeners: Map.put_new_lazy(state.listeners, {instance, topic}, start)}
+    end
+  end
+
+  # Each topic has a process of its own, because only the topic tells which store or fault a message is about.
+  defp listen(instance, origin) do
+    forwarder = self()
+
+    {listener, ref} =
+      spawn_monitor(fn ->
+        try do
+          Phoenix.PubSub.subscribe(instance, origin.topic)
+        after
+          send(forwarder, {:subscribed, self()})
+        end
+
+        relay(forwarder, Process.monitor(forwarder), origin)
+      end)
+
+    receive do
+      {:subscribed, ^listener} -> ref
+    after
+      @flush_ms -> ref
+    end
+  end
+
+  defp relay(forwarder, ref, origin) do
+    receive do
+      {:DOWN, ^ref, :process, _, _} ->
+        :ok
+
+      message ->
+        send(forwarder, {:broadcast, origin, message})
+        relay(forwarder, ref, origin)
+    end
+  end
+
+  # messages may have a signature, which concerns the nodes of the cluster
+  defp forward({:secure_message, _, message}, origin, state), do: forward(message, origin, state)
+  defp forward({:unsecured_message, message}, origin, state), do: forward(message, origin, state)
+
+  # Every node receives each broadcast, so it is left to the forwarder of its own node if there is one.
+  defp forward({_event, %{} = payload} = message, origin, state) do
+    if Map.get(payload, :node) in state.poller.peers do
+      state
+    else
+      case translate(message, origin, state.cluster) do
+        {:ok, lines} -> %{state | outbox: Outbox.add(state.outbox, lines)}
+        {:error, problem} -> log_once(problem, state)
+      end
+    end
+  end
+
+  defp forward(_other, _origin, state), do: state
+
+  defp translate({event, payload}, origin, cluster) do
+    {:ok, for(message <- Broadcasts.messages(event, payload, origin), do: {Outbox.priority(message), line(message, cluster)})}
+  rescue
+    fault ->
+      kind = inspect(Map.get(payload, :__struct__, event))
+      {:error, {{kind, fault.__struct__}, "#{kind} cannot be forwarded to Tocsin: #{Exception.message(fault)}"}}
+  end
+
+  defp line(message, cluster) do
+    message
+    |> Map.put(:cluster, cluster || message[:cluster])
+    |> Map.reject(fn {_, value} -> is_nil(value) end)
+    |> Json.encode()
+    |> IO.iodata_to_binary()
+  end
+
+  defp polled({:polled, {messages, problems, poller}}, state) do
+    outbox = Outbox.replace_poll(state.outbox, Enum.map(messages, &line(&1, state.cluster)))
+    problems |> Enum.reduce(%{state | poller: poller, outbox: outbox}, &log_once/2) |> send_batch()
+  end
+
+  defp polled(reason, state), do: log_once({:poll, "ExESDB cannot be polled for Tocsin: #{inspect(reason)}"}, state)
+
+  defp send_batch(%{sending: nil, post: post} = state) do
+    case Outbox.take(state.outbox) do
+      {[], _} ->
+        state
+
+      {batch, outbox} ->
+        {_, ref} = spawn_monitor(fn -> exit(post.(Keyword.values(batch))) end)
+        %{state | outbox: outbox, sending: {ref, batch}}
+    end
+  end
+
+  defp send_batch(state), do: state
+
+  defp posted({:sent, problems}, _batch, state),
+    do: problems |> Enum.reduce(%{state | sending: nil, pause: 0}, &log_once/2) |> send_batch()
+
+  defp posted(reason, batch, state) do
+    if state.pause == 0, do: Logger.warning("Tocsin cannot be reached, trying again: #{inspect(reason)}")
+    pause = min(max(state.pause * 2, 1_000), @longest_pause_ms)
+    Process.send_after(self(), :resume, pause)
+    %{state | sending: :paused, pause: pause, outbox: Outbox.put_back(state.outbox, batch)}
+  end
+
+  defp log_once({kind, text}, %{logged: logged} = state) do
+    if kind not in logged, do: Logger.warning(text <> " (logged once for this kind)")
+    logged = if MapSet.size(logged) < @most_logged_kinds, do: logged, else: MapSet.new()
+    %{state | logged: MapSet.put(logged, kind)}
+  end
+end
+
+defmodule TocsinForwarder.Poller do
+  @moduledoc """
+  Asks the stores of this node, and the BEAM, how they are. It only reads, and every call has a time limit.
+
+  Its messages have no timestamp. They never wait in a backlog, and all nodes report the cluster's health, whatever their clocks say.
+  """
+
+  # A member that has left is reported as not down for this long, which ends an alert about it.
+  @former_member_ms 60_000
+  # Below the 60 s of other readings, so that a silent cluster is noticed before each of its nodes.
+  @ttl "50s"
+  @new_store %{members: [], seen: %{}, unread_since: nil, no_quorum_since: nil}
+
+  @doc "The state before the first poll, from the options of `TocsinForwarder`."
+  def new(options) do
+    stores = options[:stores] || []
+
+    unless is_list(stores) and Enum.all?(stores, &is_atom/1),
+      do: raise(ArgumentError, "TocsinForwarder stores: expected a list of atoms, found #{inspect(stores)}")
+
+    %{
+      name: options[:name],
+      poll_ms: option(options, :poll_ms, 5_000, 1..20_000),
+      timeout_ms: option(options, :timeout_ms, 2_000, 1..5_000),
+      grace_ms: option(options, :grace_ms, 20_000, 0..3_600_000),
+      memory_bytes: option(options, :memory_bytes, nil, 1..(2 ** 60)),
+      stores: Map.new(stores, &{&1, @new_store}),
+      peers: []
+    }
+  end
+
+  defp option(options, name, default, range) do
+    value = options[name] || default
+
+    if is_nil(value) or value in range,
+      do: value,
+      else: raise(ArgumentError, "TocsinForwarder #{name}: expected an integer in #{inspect(range)}, found #{inspect(value)}")
+  end
+
+  @doc "The stores that run on this node or have done so. One that has vanished stays, because it may have crashed."
+  def stores(poller) do
+    running = for name <- Process.registered(), "exesdb_system_" <> id <- [Atom.to_string(name)], do: String.to_atom(id)
+    Enum.uniq(Map.keys(poller.stores) ++ running)
+  end
+
+  @doc "Polls at `now`, in monotonic milliseconds. Returns the messages, the problems for the log, and the next state."
+  def poll(poller, now) do
+    peers = Task.async(fn -> nodes_running(poller.name, Node.list(), poller.timeout_ms) end)
+    stores = in_parallel(stores(poller), &observe(&1, Map.get(poller.stores, &1, @new_store), poller.timeout_ms, now))
+    overdue? = fn since -> since != nil and now - since >= poller.grace_ms end
+    of_stores = Enum.flat_map(stores, &(store_messages(&1, overdue?) ++ member_messages(&1, poller)))
+    # crashes are broadcast one by one, and only a reading of 0 shows that they have stopped
+    messages = [metric(:exesdb_emitter_crashes, 0, %{}) | of_stores] ++ cluster_messages(stores, overdue?) ++ beam_messages(poller)
+
+    problems =
+      for store <- stores, name <- store.missing, do: {name, "this version lacks #{name}, so Tocsin gets fewer readings"}
+
+    {messages, problems, %{poller | stores: Map.new(stores, &{&1.id, &1}), peers: Task.await(peers, :infinity)}}
+  end
+
+  defp observe(id, before, timeout, now) do
+    {read_us, read} = :timer.tc(fn -> call(:khepri, :exists, [id, [:streams], %{favor: :low_latency, timeout: timeout}], timeout) end)
+    listed = call(:ra, :members, [{:local, {id, node()}}, timeout], timeout)
+    members = members(listed, before.members)
+    pings = in_parallel(members, &{&1, call(:ra, :ping, [{id, &1}, timeout], timeout)})
+    up = for {member, answer} <- pings, up?(member, answer), do: member
+    confirmation = confirm_quorum(id, up, members, timeout)
+    {quorum, leader} = quorum(confirmation, pings)
+    error = read_error(id, read)
+    recent = Map.filter(before.seen, fn {_, at} -> now - at < @former_member_ms end)
+
+    %{
+      id: id,
+      error: error,
+      read_ms: if(is_boolean(read), do: read_us / 1000),
+      unread_since: if(error, do: before.unread_since || now),
+      members: members,
+      down: members -- up,
+      seen: Enum.into(members, recent, &{&1, now}),
+      outsiders: if(quorum, do: outsiders(id, members, timeout)),
+      leader: leader,
+      quorum: quorum,
+      no_quorum_since: if(quorum == false, do: before.no_quorum_since || now),
+      missing: for({:missing, name} <- [read, listed, confirmation | Keyword.values(pings)], do: name)
+    }
+  end
+
+  defp read_error(_id, answer) when is_boolean(answer), do: nil
+  defp read_error(id, {:missing, _}), do: if(Process.whereis(id), do: nil, else: read_error(id, {:error, :noproc}))
+  defp read_error(id, {:error, :noproc}), do: "the store #{id} is not running"
+  defp read_error(id, {:error, :timeout}), do: "the store #{id} does not answer a read"
+  defp read_error(id, answer), do: "the store #{id} answers a read with #{inspect(answer)}"
+
+  defp members({:ok, servers, _}, _known) when is_list(servers), do: for({_, member} <- servers, do: member)
+  defp members(_failure, known), do: known
+
+  defp up?(member, {:missing, _}), do: member in [node() | Node.list()]
+  defp up?(_member, answer), do: match?({:pong, _}, answer)
+
+  # A leader that has lost its followers still calls itself leader, and still answers reads. It answers a consistent query only
+  # after a majority has confirmed it. Without a majority the query is not sent, because it would pile up in the leader.
+  defp confirm_quorum(_id, _up, [], _timeout), do: :unknown
+  defp confirm_quorum(_id, up, members, _timeout) when length(up) * 2 <= length(members), do: :minority
+
+  defp confirm_quorum(id, up, _members, timeout) do
+    answers = in_parallel(up, &call(:ra, :consistent_query, [{id, &1}, {:erlang, :is_atom, []}, timeout], timeout))
+    Enum.find(answers, hd(answers), &match?({:ok, _, _}, &1))
+  end
+
+  defp quorum({:ok, _, {_, leader}}, _pings), do: {true, leader}
+  defp quorum({:missing, _}, pings), do: {true, List.first(for {member, {:pong, :leader}} <- pings, do: member)}
+  defp quorum(:unknown, _pings), do: {nil, nil}
+  defp quorum(_failure, _pings), do: {false, nil}
+
+  # Counts the connected nodes that run the same store in cluster mode, but not as members of this cluster.
+  defp outsiders(id, members, timeout) do
+    supervisor = :"exesdb_clustersystem_#{id}"
+    if Process.whereis(supervisor), do: length(nodes_running(supervisor, Node.list() -- members, timeout))
+  end
+
+  defp nodes_running(name, nodes, timeout) do
+    for pid <- in_parallel(nodes, &call(:erpc, :call, [&1, :erlang, :whereis, [name], timeout], timeout)), is_pid(pid), do: node(pid)
+  end
+
+  defp store_messages(store, overdue?) do
+    figures = [
+      exesdb_read_ms: store.read_ms,
+      exesdb_members: length(store.members),
+      exesdb_members_up: length(store.members -- store.down),
+      exesdb_outsiders: store.outsiders,
+      exesdb_leader: flag(store.leader == node()),
+      exesdb_quorum: flag(store.quorum)
+    ]
+
+    metrics = for {name, value} <- figures, value != nil, do: metric(name, value, %{store: store.id})
+    store_health(store, overdue?) ++ metrics
+  end
+
+  # Nothing is said during the grace period, so a restart of the forwarder does not resolve an alert.
+  defp store_health(store, overdue?) do
+    details = %{store_id: store.id, leader: store.leader, members: store.members}
+    health = %{type: "component_health", node: node(), component: "khepri_store", status: :healthy, details: details}
+
+    cond do
+      store.error == nil -> [health]
+      overdue?.(store.unread_since) -> [%{health | status: :unhealthy, details: Map.merge(details, %{check: "read", error: store.error})}]
+      true -> []
+    end
+  end
+
+  # Only a confirmed leader says who is down, since a node that is cut off would accuse all others. Its word expires soon,
+  # because the next leader's counts only from then on.
+  defp member_messages(%{leader: leader} = store, poller) when leader == node() do
+    ttl = "#{div(2 * poller.poll_ms + 5 * poller.timeout_ms, 1000) + 1}s"
+
+    for member <- Map.keys(store.seen) do
+      %{metric(:exesdb_member_down, flag(member in store.down), %{store: store.id, member: member}) | ttl: ttl}
+    end
+  end
+
+  defp member_messages(_store, _poller), do: []
+
+  defp cluster_messages(stores, overdue?) do
+    known = Enum.reject(stores, &is_nil(&1.quorum))
+
+    cond do
+      Enum.any?(known, &overdue?.(&1.no_quorum_since)) -> [%{cluster_health(known) | status: :unhealthy, quorum_status: :lost}]
+      known != [] and Enum.all?(known, & &1.quorum) -> [cluster_health(known)]
+      true -> []
+    end
+  end
+
+  defp cluster_health(stores) do
+    members = stores |> Enum.flat_map(& &1.members) |> Enum.uniq()
+    down = stores |> Enum.flat_map(& &1.down) |> Enum.uniq()
+
+    %{
+      type: "cluster_health",
+      status: if(down == [], do: :healthy, else: :degraded),
+      quorum_status: :available,
+      total_nodes: length(members),
+      healthy_nodes: length(members -- down),
+      unhealthy_nodes: down,
+      ttl: @ttl
+    }
+  end
+
+  defp beam_messages(poller) do
+    resources = [
+      {:memory, call(:erlang, :memory, [:total], poller.timeout_ms), poller.memory_bytes || memory_limit(poller.timeout_ms)},
+      {:processes, :erlang.system_info(:process_count), :erlang.system_info(:process_limit)},
+      {:ports, :erlang.system_info(:port_count), :erlang.system_info(:port_limit)},
+      {:atoms, :erlang.system_info(:atom_count), :erlang.system_info(:atom_limit)}
+    ]
+
+    for {resource, used, limit} when is_integer(used) <- resources,
+        {name, value} <- [exesdb_beam_used: used, exesdb_beam_usage_percent: limit && Float.round(used * 100 / limit, 2)],
+        value != nil,
+        do: metric(name, value, %{resource: resource})
+  end
+
+  # The smaller of the container's limit and the machine's memory; nil if neither is known.
+  defp memory_limit(timeout) do
+    container =
+      for file <- ~w(/sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes),
+          {:ok, text} <- [call(File, :read, [file], timeout)],
+          {bytes, _} <- [Integer.parse(text)],
+          do: bytes
+
+    system = Process.whereis(:memsup) && call(:memsup, :get_system_memory_data, [], timeout)
+    machine = for {:total_memory, bytes} <- List.wrap(system), do: bytes
+    (container ++ machine) |> Enum.filter(&(&1 > 0)) |> Enum.min(fn -> nil end)
+  end
+
+  defp metric(name, value, labels), do: %{type: "metric", node: node(), name: name, value: value, labels: labels, ttl: @ttl}
+
+  defp flag(nil), do: nil
+  defp flag(true), do: 1
+  defp flag(false), do: 0
+
+  defp in_parallel(items, work), do: items |> Enum.map(&Task.async(fn -> work.(&1) end)) |> Task.await_many(:infinity)
+
+  # Returns the answer, {:error, reason} if the function fails or hangs, or {:missing, name} if this version lacks it.
+  defp call(module, function, arguments, timeout) do
+    task =
+      Task.async(fn ->
+        try do
+          apply(module, function, arguments)
+        catch
+          :error, :undef -> {:missing, Exception.format_mfa(module, function, length(arguments))}
+          _, reason -> {:error, reason}
+        end
+      end)
+
+    case Task.yield(task, timeout) || Task.shutdown(task, :brutal_kill) do
+      {:ok, answer} -> answer
+      _ -> {:error, :timeout}
+    end
+  end
+end
+
+defmodule TocsinForwarder.Broadcasts do
+  @moduledoc "Translates what ExESDB broadcasts into Tocsin's messages, both in the form of its code and in that of its guide."
+  alias TocsinForwarder.Json
 
   @types %{
     "ComponentHealth" => "component_health",
@@ -39,128 +499,203 @@ defmodule TocsinForwarder do
     "SystemState" => "system_state"
   }
 
-  @doc "The topics that are forwarded, by PubSub instance."
-  def topics do
-    [
-      ex_esdb_health: ~w(cluster_health component_health node_health health_checks),
-      ex_esdb_metrics: ~w(performance throughput latency resource_usage persistence),
-      ex_esdb_alerts: ~w(node_failure persistence_failure),
-      ex_esdb_diagnostics: ~w(debug_trace performance_analysis system_state)
-    ]
+  @severities [:info, :warning, :error, :critical]
+
+  # On the topic of a store, the health of these is an event rather than a state. The first three say "unhealthy" whenever they
+  # stop, and cluster_node names the node that has noticed a failure instead of the one that has failed.
+  @event_components [:khepri_store, :emitter_pool, :emitter_worker, :cluster_node]
+
+  @doc "The messages for one broadcast. `origin` has its topic and that topic's store, or nil. Raises if a needed field is missing."
+  def messages(event, payload, origin) do
+    kind = if is_struct(payload), do: payload.__struct__ |> Module.split() |> List.last(), else: event
+    fields = payload |> Map.delete(:__struct__) |> Map.reject(fn {_, value} -> is_nil(value) end)
+    List.wrap(message(kind, fields, origin))
   end
 
-  def start_link(options \\ []), do: GenServer.start_link(__MODULE__, options, name: options[:name] || __MODULE__)
-
-  @impl true
-  def init(options) do
-    {:ok, _} = Application.ensure_all_started(:inets)
-    {:ok, _} = Application.ensure_all_started(:ssl)
-
-    url = String.trim_trailing(options[:url] || "http://127.0.0.1:8626", "/") <> "/api/v1/telemetry"
-    token = options[:token]
-
-    state = %{
-      # a function, as crash reports show the state
-      post: fn batch -> post(url, token, batch) end,
-      cluster: options[:cluster],
-      most: options[:most] || 10_000,
-      waiting: :queue.new(),
-      count: 0,
-      dropped: 0,
-      sending: nil,
-      pause: 0
-    }
-
-    for {instance, topics} <- options[:topics] || topics(), topic <- topics, do: subscribe(instance, topic)
-    Process.send_after(self(), :flush, @flush_ms)
-    {:ok, state}
-  end
-
-  # an instance may start later than this process
-  defp subscribe(instance, topic) do
-    Phoenix.PubSub.subscribe(instance, topic)
-  rescue
-    _ -> Process.send_after(self(), {:subscribe, instance, topic}, 1_000)
-  end
-
-  @impl true
-  def handle_info({:subscribe, instance, topic}, state) do
-    subscribe(instance, topic)
-    {:noreply, state}
-  end
-
-  def handle_info(:flush, state) do
-    Process.send_after(self(), :flush, @flush_ms)
-    {:noreply, send_batch(state)}
-  end
-
-  # the process that sends has ended: with :sent, or with a reason to try the same batch again
-  def handle_info({:DOWN, ref, :process, _, reason}, %{sending: {ref, batch}} = state) do
-    case reason do
-      :sent ->
-        {:noreply, send_batch(%{state | sending: nil, pause: 0})}
-
-      _ ->
-        if state.pause == 0, do: Logger.warning("Tocsin cannot be reached, trying again: #{inspect(reason)}")
-        pause = min(max(state.pause * 2, 1_000), @longest_pause_ms)
-        Process.send_after(self(), :resume, pause)
-        waiting = :queue.join(:queue.from_list(batch), state.waiting)
-        {:noreply, bound(%{state | sending: :paused, pause: pause, waiting: waiting, count: state.count + length(batch)})}
+  defp message("ComponentHealth", %{component: component} = fields, %{store: store} = origin) when store != nil do
+    if component in @event_components do
+      diagnostic(:health_event, fields, origin)
+    else
+      details = Map.put_new(as_map(fields[:details]), :store_id, store)
+      fields |> Map.merge(%{type: "component_health", details: details}) |> never_late()
     end
   end
 
-  def handle_info(:resume, state), do: {:noreply, send_batch(%{state | sending: nil})}
+  # ExESDB 0.11 puts its nodes, the failed ones and the event into the first three fields, and always claims a quorum.
+  defp message("ClusterHealth", %{status: nodes} = fields, origin) when is_list(nodes) do
+    data = %{component: :cluster, nodes: nodes, failed_nodes: fields[:healthy_nodes], timestamp: fields[:timestamp]}
+    diagnostic(fields[:total_nodes] || :health_event, data, origin)
+  end
 
-  # messages may have a signature, which concerns the nodes of the cluster
-  def handle_info({:secure_message, _, message}, state), do: handle_info(message, state)
-  def handle_info({:unsecured_message, message}, state), do: handle_info(message, state)
+  defp message("NodeHealth", %{status: :unknown}, _origin), do: nil
 
-  def handle_info({_event, %_{} = struct}, state) do
-    case encode(struct, state.cluster) do
-      nil -> {:noreply, state}
-      json -> {:noreply, bound(%{state | waiting: :queue.in(json, state.waiting), count: state.count + 1})}
+  defp message("NodeHealth", fields, _origin) do
+    {common, details} = Map.split(fields, [:node, :status, :timestamp])
+    Map.merge(common, %{type: "component_health", component: "node", details: details})
+  end
+
+  defp message("PerformanceMetric", fields, origin) do
+    {figures, tags} = fields[:tags] |> as_map() |> Enum.split_with(fn {_, value} -> is_number(value) end)
+    tags = [store: origin.store] ++ tags ++ [component: fields[:component]]
+    name = Json.text(fields.metric_name)
+    own = metric(name, fields[:value], tags ++ [unit: fields[:unit]], fields)
+    [own | for({tag, value} <- figures, do: metric("#{name}_#{Json.text(tag)}", value, tags, fields))]
+  end
+
+  # PubSubIntegration.broadcast_alert passes its type, severity and context in the places of other fields.
+  defp message("SystemAlert", %{severity: type, category: severity} = fields, origin)
+       when severity in @severities and type not in @severities do
+    {context, fields} = Map.pop(fields, :description)
+    message("SystemAlert", Map.merge(fields, %{severity: severity, category: type, metadata: context}), origin)
+  end
+
+  defp message("SystemAlert", fields, origin) when not is_map_key(fields, :alert_type) do
+    fields = never_late(fields)
+    context = Map.merge(as_map(fields[:metadata]), Map.drop(fields, [:metadata, :node, :severity, :title]))
+    fault = if origin.topic && not String.contains?(origin.topic, ":"), do: origin.topic, else: Json.text(fields[:category] || :alert)
+    title = Json.text(fields[:title] || fault)
+    text = if fields[:description] in [nil, ""], do: title, else: "#{title}: #{Json.text(fields.description)}"
+    severity = if fields[:severity] == :error, do: :critical, else: fields[:severity]
+    alert = %{type: "system_alert", alert_type: "exesdb_" <> fault, severity: severity, message: text, context: context}
+
+    if failed = fault == "node_failure" && (context[:failed_node] || context[:node]) do
+      %{alert | alert_type: fault, context: Map.put(context, :failed_node, failed)}
+    else
+      Map.merge(alert, %{node: fields[:node], labels: labels(store: context[:store_id] || origin.store, title: without_figures(title))})
     end
   end
 
-  def handle_info(_other, state), do: {:noreply, state}
+  defp message("DebugTrace", fields, origin) when not is_map_key(fields, :trace_type),
+    do: diagnostic(fields[:operation] || :trace, fields, origin)
 
-  defp bound(%{count: count, most: most} = state) when count > most do
-    if state.dropped == 0, do: Logger.warning("more than #{most} messages wait for Tocsin; the oldest are dropped")
-    bound(%{state | waiting: :queue.drop(state.waiting), count: count - 1, dropped: state.dropped + 1})
+  defp message("PerformanceAnalysis", %{findings: findings} = fields, origin),
+    do: message("PerformanceAnalysis", fields |> Map.delete(:findings) |> Map.put_new(:results, as_map(findings)), origin)
+
+  # Only this message tells an emitter that has crashed from one that was stopped.
+  defp message("ProcessLifecycle", %{event: :emitter_worker_terminated, reason: reason} = fields, origin) do
+    unless reason in [:normal, :shutdown] or match?({:shutdown, _}, reason) do
+      [metric(:exesdb_emitter_crashes, 1, [], never_late(fields)), diagnostic(:emitter_crashed, fields, origin)]
+    end
   end
 
-  defp bound(state), do: state
+  defp message(kind, _fields, _origin) when kind in ~w(ProcessLifecycle AlertAck AlertEscalation NotificationStatus), do: nil
+  defp message(kind, fields, _origin) when is_map_key(@types, kind), do: Map.put(fields, :type, @types[kind])
 
-  defp send_batch(%{sending: nil, count: count} = state) when count > 0 do
-    {batch, rest} = :queue.split(min(count, @batch), state.waiting)
-    batch = :queue.to_list(batch)
-    {_, ref} = spawn_monitor(fn -> exit(state.post.(batch)) end)
-    if state.dropped > 0, do: Logger.warning("#{state.dropped} messages for Tocsin were dropped")
-    %{state | waiting: rest, count: count - length(batch), sending: {ref, batch}, dropped: 0}
+  defp message(:metrics_update, fields, _origin) do
+    for {group, figures} <- as_map(fields.metrics), {name, value} when is_number(value) <- as_map(figures) do
+      metric(Enum.map_join([fields.package, group, name], "_", &Json.text/1), value, [], fields)
+    end
   end
 
-  defp send_batch(state), do: state
+  defp message(kind, fields, origin), do: diagnostic(kind, fields, origin)
 
-  defp post(url, token, batch) do
+  defp diagnostic(kind, fields, origin) do
+    {head, data} = Map.split(fields, [:component, :node, :timestamp])
+    data = if origin.store, do: Map.put_new(data, :store_id, origin.store), else: data
+    Map.merge(%{type: "debug_trace", component: :ex_esdb, node: node(), trace_type: Json.text(kind), data: data}, head)
+  end
+
+  defp metric(name, value, tags, fields),
+    do: %{type: "metric", name: name, value: value, labels: labels(tags), node: fields[:node], timestamp: fields[:timestamp]}
+
+  defp labels(tags), do: for({name, value} <- tags, value != nil, into: %{}, do: {Json.text(name), Json.text(value)})
+
+  # Tocsin raises no alert from a backlog. What ExESDB says only once must count however late it arrives.
+  defp never_late(fields) do
+    {time, fields} = Map.pop(fields, :timestamp)
+    Map.put(fields, :reported_at, time)
+  end
+
+  # "2 failures in 17ms" repeats "1 failures in 9ms", but es2@10.0.0.2 is not es3@10.0.0.3.
+  defp without_figures(title),
+    do: title |> String.slice(0, 200) |> String.replace(~r/#\w+<[\d.]+>|(?<![\w.@-])\d+(\.\d+)?(?=(ms|s)?(?!\w|\.\d))/u, "N")
+
+  defp as_map(nil), do: %{}
+  defp as_map(%{} = map), do: Map.delete(map, :__struct__)
+  defp as_map(other), do: if(Keyword.keyword?(other), do: Map.new(other), else: %{value: other})
+end
+
+defmodule TocsinForwarder.Outbox do
+  @moduledoc """
+  Holds the lines that wait for Tocsin, each with its priority. Alerts and health leave first and are dropped last, so an hour of
+  metrics cannot push them out. Only the newest poll is kept, because it replaces the earlier ones.
+  """
+  require Logger
+
+  @batch 500
+
+  def new(most), do: %{poll: [], urgent: :queue.new(), routine: :queue.new(), count: 0, most: most, dropped: 0}
+
+  def priority(%{type: type}) when type in ~w(system_alert metric_alert component_health cluster_health health_check), do: :urgent
+  def priority(_message), do: :routine
+
+  def replace_poll(outbox, lines), do: %{outbox | poll: Enum.map(lines, &{:poll, &1})}
+
+  def add(outbox, lines), do: insert(outbox, lines, &:queue.in/2)
+
+  @doc "Returns a batch that could not be sent to the front, without its poll."
+  def put_back(outbox, batch), do: insert(outbox, batch |> Keyword.delete(:poll) |> Enum.reverse(), &:queue.in_r/2)
+
+  @doc "Removes the next batch, which is empty if nothing waits."
+  def take(outbox) do
+    if outbox.dropped > 0, do: Logger.warning("#{outbox.dropped} messages for Tocsin were dropped")
+    {first, urgent} = split(outbox.urgent, @batch)
+    {second, routine} = split(outbox.routine, @batch - length(first))
+    count = outbox.count - length(first) - length(second)
+    {first ++ second ++ outbox.poll, %{outbox | poll: [], urgent: urgent, routine: routine, count: count, dropped: 0}}
+  end
+
+  defp split(queue, most) do
+    {front, rest} = :queue.split(min(most, :queue.len(queue)), queue)
+    {:queue.to_list(front), rest}
+  end
+
+  defp insert(outbox, lines, put) do
+    for {priority, _} = line <- lines, reduce: outbox do
+      outbox -> bound(%{outbox | priority => put.(line, outbox[priority]), count: outbox.count + 1})
+    end
+  end
+
+  defp bound(%{count: count, most: most} = outbox) when count > most do
+    if outbox.dropped == 0, do: Logger.warning("more than #{most} messages wait for Tocsin; the oldest are dropped")
+    priority = if :queue.is_empty(outbox.routine), do: :urgent, else: :routine
+    %{outbox | priority => :queue.drop(outbox[priority]), count: count - 1, dropped: outbox.dropped + 1}
+  end
+
+  defp bound(outbox), do: outbox
+end
+
+defmodule TocsinForwarder.Http do
+  @moduledoc "Posts a batch to Tocsin."
+  require Logger
+
+  @timeout_ms 10_000
+
+  @doc "Returns `{:sent, problems}` with the kind and text of each rejection, or else a reason to try the batch again."
+  def post(url, token, batch) do
     headers = if token, do: [{~c"authorization", String.to_charlist("Bearer " <> token)}], else: []
     body = Enum.join(batch, "\n")
     request = {String.to_charlist(url), headers, ~c"application/x-ndjson", body}
     http = [timeout: @timeout_ms, connect_timeout: @timeout_ms, autoredirect: false] ++ tls(url)
 
     case :httpc.request(:post, request, http, body_format: :binary) do
-      {:ok, {{_, 202, _}, _, answer}} ->
-        unless answer =~ ~s("rejected":[]), do: Logger.warning("Tocsin has rejected messages: #{answer}")
-        :sent
-
       {:ok, {{_, status, _}, _, _}} when status in [401, 403, 408, 429] or status >= 500 ->
         {:status, status}
 
       {:ok, {{_, status, _}, _, answer}} ->
-        Logger.error("Tocsin has refused #{length(batch)} messages with status #{status}: #{answer}")
-        :sent
+        problems = rejections(answer)
+        if status != 202 and problems == [], do: Logger.error("Tocsin has refused #{length(batch)} messages with status #{status}: #{answer}")
+        {:sent, problems}
 
       {:error, reason} ->
         reason
+    end
+  end
+
+  # A reason begins with the type and the field, as in "latency.percentile: expected …", and those are its kind.
+  defp rejections(answer) do
+    for [_, reason] <- Regex.scan(~r/"index":\d+,"error":"((?:[^"\\]|\\.)*)"/, answer) do
+      {hd(String.split(reason, ":")), "Tocsin has rejected a message: " <> String.replace(reason, "\\\"", "\"")}
     end
   end
 
@@ -180,62 +715,36 @@ defmodule TocsinForwarder do
   end
 
   defp tls(_), do: []
+end
 
-  @doc "A message as JSON; nil for one that Tocsin has no use for, such as an acknowledgement."
-  def encode(%module{} = struct, cluster) do
-    fields = struct |> Map.from_struct() |> Map.reject(fn {_, value} -> is_nil(value) end)
+defmodule TocsinForwarder.Json do
+  @moduledoc "Writes JSON without a library."
 
-    case message(module |> Module.split() |> List.last(), fields) do
-      nil -> nil
-      message -> message |> put(:cluster, cluster) |> json() |> IO.iodata_to_binary()
-    end
-  rescue
-    fault ->
-      Logger.warning("a message for Tocsin cannot be encoded: #{Exception.message(fault)}")
-      nil
+  @doc "Any term as iodata. Atoms, processes, tuples and the like become text."
+  def encode(nil), do: "null"
+  def encode(value) when is_boolean(value) or is_integer(value), do: to_string(value)
+  def encode(value) when is_float(value), do: :erlang.float_to_binary(value, [:short])
+  def encode(value) when is_atom(value), do: encode(Atom.to_string(value))
+  def encode(%DateTime{} = value), do: encode(DateTime.to_iso8601(value))
+  def encode(%_{} = value), do: encode(Map.from_struct(value))
+
+  def encode(value) when is_map(value) do
+    [?{, value |> Enum.map(fn {name, one} -> [encode(text(name)), ?:, encode(one)] end) |> Enum.intersperse(?,), ?}]
   end
 
-  defp message("PerformanceMetric", fields) do
-    labels = fields |> Map.get(:tags, %{}) |> put(:component, fields[:component]) |> put(:unit, fields[:unit])
-    labels = Map.new(labels, fn {name, value} -> {name, to_string(value)} end)
-    %{type: "metric", name: fields.metric_name, value: fields.value, labels: labels}
-    |> put(:node, fields[:node])
-    |> put(:timestamp, fields[:timestamp])
+  # length/1 fails the guard for an improper list
+  def encode(value) when length(value) >= 0 do
+    if value != [] and Keyword.keyword?(value),
+      do: encode(Map.new(value)),
+      else: [?[, value |> Enum.map(&encode/1) |> Enum.intersperse(?,), ?]]
   end
 
-  defp message("NodeHealth", fields) do
-    {common, details} = Map.split(fields, [:node, :status, :timestamp])
-    if common.status == :unknown, do: nil, else: Map.merge(common, %{type: "component_health", component: "node", details: details})
-  end
+  def encode(value), do: [?", escape(text(value)), ?"]
 
-  defp message(name, fields), do: if(type = @types[name], do: Map.put(fields, :type, type))
-
-  defp put(map, _, nil), do: map
-  defp put(map, name, value), do: Map.put(map, name, value)
-
-  # JSON without a library: atoms, processes and the like become text
-  defp json(nil), do: "null"
-  defp json(value) when is_boolean(value) or is_integer(value), do: to_string(value)
-  defp json(value) when is_float(value), do: :erlang.float_to_binary(value, [:short])
-  defp json(value) when is_atom(value), do: json(Atom.to_string(value))
-  defp json(%DateTime{} = value), do: json(DateTime.to_iso8601(value))
-  defp json(%_{} = value), do: json(Map.from_struct(value))
-
-  defp json(value) when is_map(value) do
-    [?{, value |> Enum.map(fn {name, one} -> [json(text(name)), ?:, json(one)] end) |> Enum.intersperse(?,), ?}]
-  end
-
-  defp json([{name, _} | _] = value) when is_atom(name), do: json(Map.new(value))
-  defp json(value) when is_list(value), do: [?[, value |> Enum.map(&json/1) |> Enum.intersperse(?,), ?]]
-
-  defp json(value) when is_binary(value) do
-    if String.valid?(value), do: [?", escape(value), ?"], else: json(inspect(value))
-  end
-
-  defp json(value), do: json(inspect(value))
-
-  defp text(name) when is_atom(name) or is_binary(name) or is_number(name), do: to_string(name)
-  defp text(name), do: inspect(name)
+  @doc "Any term as valid UTF-8."
+  def text(value) when is_atom(value) or is_number(value), do: to_string(value)
+  def text(value) when is_binary(value), do: if(String.valid?(value), do: value, else: inspect(value, binaries: :as_strings))
+  def text(value), do: inspect(value)
 
   defp escape(text) do
     for <<char::utf8 <- text>>, into: "" do

@@ -1,11 +1,6 @@
 # Plays ExESDB: the structs of its monitoring guide on PubSub instances, with TocsinForwarder subscribed to them.
 # usage: elixir exesdb.exs URL
-defmodule Phoenix.PubSub do
-  def subscribe(instance, topic), do: {:ok, _} = Registry.register(instance, topic, nil)
-
-  def broadcast(instance, topic, message),
-    do: Registry.dispatch(instance, topic, fn all -> for {process, _} <- all, do: send(process, message) end)
-end
+Code.require_file("pubsub.exs", __DIR__)
 
 defmodule HealthMessages do
   defmodule ComponentHealth, do: defstruct([:component, :node, :status, :details, :last_check, :timestamp])
@@ -90,14 +85,9 @@ defmodule ExESDB do
       snapshot_type: :memory_usage, node: node, timestamp: now,
       state_data: %{process_count: 1247, largest_processes: [%{pid: "#PID<0.123.0>", memory: 125_829_120}]}}})
 
-    idle = fn idle ->
-      state = :sys.get_state(forwarder)
-      if state.count > 0 or state.sending != nil, do: (Process.sleep(50); idle.(idle))
-    end
-    idle.(idle)
+    Wait.until_sent(forwarder)
     IO.puts("forwarded")
   end
 end
 
-Code.require_file("docs/examples/exesdb/tocsin_forwarder.ex")
 ExESDB.play(hd(System.argv()))

@@ -35,6 +35,8 @@ class JobsIT {
                         "threshold/external",
                         "threshold/component",
                         "absence/checkin",
+                        "exesdb/members",
+                        "exesdb/store",
                         "routing/log")
                 .withTimes("1s", "0s");
         tocsin = new LocalAppliance(folder, editedRules.folder()).withSkips();
@@ -105,6 +107,47 @@ class JobsIT {
 
     @Test
     void structsOfExesdbBecomeTelemetryAndAlerts() {
+        String output = elixir("exesdb.exs");
+        assertThat(output).contains("forwarded").doesNotContain("rejected", "refused");
+
+        await().untilAsserted(() -> assertThat(tocsin.http().alerts("&state=firing&cluster=events"))
+                .extracting(alert -> alert.getString("alert_type"), alert -> alert.getString("message"))
+                .containsExactlyInAnyOrder(
+                        tuple("component_unhealthy", "store_worker is unhealthy"),
+                        tuple("node_failure", "Node node2 has become unresponsive")));
+        assertThat(tocsin.http().get("/api/v1/clusters/events/readings").body())
+                .contains("event_emission", "persistence_write", "persistence_check", "\"streams\"", "5838471372");
+        await().untilAsserted(() -> assertThat(
+                        tocsin.http().get("/api/v1/diagnostics").body())
+                .contains("function_calls", "bottleneck_detection", "largest_processes"));
+    }
+
+    @Test
+    void answersAndBroadcastsOfARealExesdbRaiseOneAlertForEachFault() {
+        assertThat(elixir("observed.exs")).contains(" 0 failures");
+
+        await().untilAsserted(() -> assertThat(tocsin.http().alerts("&cluster=observed"))
+                .extracting(
+                        alert -> alert.getString("severity") + " " + alert.getString("alert_type"),
+                        alert -> alert.getString("message"))
+                .containsExactlyInAnyOrder(
+                        tuple(
+                                "critical node_failure",
+                                "es3 is down: it does not answer the leader of the store orders"),
+                        tuple("critical node_failure", "Node es4 disconnected"),
+                        tuple("critical component_unhealthy", "projector is unhealthy"),
+                        tuple("critical exesdb_store_failure", "Write failed after 3ms: gone"),
+                        tuple("critical exesdb_persistence_errors", "persistence has failed 3 times in 5 minutes"),
+                        tuple("warning exesdb_emitter_crashes", "emitters have crashed 3 times in 10 minutes")));
+        assertThat(tocsin.http().get("/api/v1/clusters/observed/readings").body())
+                .contains("persistence_operation_duration_ms", "exesdb_read_ms", "exesdb_beam_usage_percent", "append");
+        await().untilAsserted(() -> assertThat(
+                        tocsin.http().get("/api/v1/diagnostics").body())
+                .contains("slow_append", "probe_cycle_degraded", "emitter_pool"));
+    }
+
+    /** Runs a script of {@code src/test/elixir} against the appliance; returns its output. */
+    private static String elixir(String script) {
         Path lib = DebianPackage.program(
                         "/usr/lib/elixir/bin/elixir",
                         "elixir",
@@ -118,23 +161,11 @@ class JobsIT {
                 .normalize();
         // the start script expects Erlang where it would be installed; its schedulers spin while they wait, unless
         // +sbwt
-        String output = succeed(List.of("sh", "-c", """
+        return succeed(List.of("sh", "-c", """
                         export ROOTDIR="$0/erlang" BINDIR="$(echo "$0"/erlang/erts-*/bin)" EMU=beam PROGNAME=erl
                         exec "$BINDIR/erlexec" -noshell +fnu +sbwt none +sbwtdcpu none +sbwtdio none \\
                           -pa "$0"/elixir/lib/*/ebin -s elixir start_cli -extra "$@"
-                        """, lib.toString(), "src/test/elixir/exesdb.exs", tocsin.url()));
-        assertThat(output).contains("forwarded").doesNotContain("rejected", "refused");
-
-        await().untilAsserted(() -> assertThat(tocsin.http().alerts("&state=firing&cluster=events"))
-                .extracting(alert -> alert.getString("alert_type"), alert -> alert.getString("message"))
-                .containsExactlyInAnyOrder(
-                        tuple("component_unhealthy", "store_worker is unhealthy"),
-                        tuple("node_failure", "Node node2 has become unresponsive")));
-        assertThat(tocsin.http().get("/api/v1/clusters/events/readings").body())
-                .contains("event_emission", "persistence_write", "persistence_check", "\"streams\"", "5838471372");
-        await().untilAsserted(() -> assertThat(
-                        tocsin.http().get("/api/v1/diagnostics").body())
-                .contains("function_calls", "bottleneck_detection", "largest_processes"));
+                        """, lib.toString(), "src/test/elixir/" + script, tocsin.url()));
     }
 
     private static String curl(String path, String... options) {
