@@ -4,11 +4,13 @@ import io.tocsin.evaluate.engine.ReadingFact;
 import io.tocsin.evaluate.exceptions.AppliedExceptions;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
+import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.model.Finding;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Reading;
+import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Trend;
@@ -143,24 +145,41 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
     }
 
     /**
-     * Whether a finding only keeps its alert open down to the clearing level of a limit that the last reload has loosened beyond its
-     * value. Whoever allows 92 for a disk that stays at 90 wants that alert to end, and it would never have opened under this limit.
+     * Whether a finding only keeps its alert open down to the clearing level of a limit that has just been loosened beyond its value.
+     * Whoever allows 92 for a disk that stays at 90 wants that alert to end, and it would never have opened under this limit.
      *
-     * @param one as {@link #apply} has returned it
+     * @param one as {@link #apply} has returned it after a change of the rules
+     * @param stored the reasons of its alert, which are all that is known of the former limit after a restart
      */
-    public boolean isWithinLoosenedLimit(Standing one) {
+    public boolean isWithinLoosenedLimit(Standing one, List<Because> stored) {
         Finding found = one.finding();
-        Double written = table().writtenLimit(one.rule().name());
-        if (former == null || written == null || found.value() == null || found.limit() == null) {
+        ExceptionTable.Raised rule = limited(one.rule());
+        if (rule == null || !rule.keepsOpen() || found.value() == null || found.limit() == null) {
             return false;
         }
-        Finding drawn =
-                found.severity(table().raisedBy(one.rule().name()).get(0).severity(), found.message());
+        Finding drawn = found.severity(rule.severity(), found.message());
         int sign = found.limitType() == LimitType.MIN ? -1 : 1;
-        double limit = sign * lookup.find(drawn, one.facts(), false).limitOr(written);
-        return limit > sign * former.find(drawn, one.facts(), false).limitOr(written)
-                && (limit > sign * found.value() || limit == sign * found.value() && limit > sign * found.limit())
-                && table().raisedBy(one.rule().name()).get(0).keepsOpen();
+        double limit = sign * lookup.find(drawn, one.facts(), false).limitOr(rule.limit());
+        if (sign * found.value() > limit) {
+            return false;
+        }
+        if (former == null) {
+            return stored.stream()
+                    .map(reason -> limited(reason.rule()))
+                    .anyMatch(other -> other != null && !other.keepsOpen() && other.severity() == rule.severity());
+        }
+        // whoever edits the limit of a row states its clearing level beside it
+        Double written = RuleFolder.isTable(one.rule().file())
+                ? null
+                : former.table().writtenLimit(one.rule().name());
+        return limit > sign * former.find(drawn, one.facts(), false).limitOr(written == null ? rule.limit() : written);
+    }
+
+    /** Null for a rule without a limit that exceptions can set. */
+    private ExceptionTable.Raised limited(RuleRef rule) {
+        return table().writtenLimit(rule.name()) == null
+                ? null
+                : table().raisedBy(rule.name()).get(0);
     }
 
     /** Whether a row switches off a stored reason of an alert, whose rule may find nothing at present for lack of readings. */

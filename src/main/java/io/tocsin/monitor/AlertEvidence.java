@@ -170,6 +170,18 @@ public final class AlertEvidence {
                 : session.exceptions().apply(List.of(own), true, reached);
     }
 
+    /** The findings of an alert, less those that a reload, or an edit while Tocsin was stopped, has brought within their limit. */
+    private List<Standing> withoutLoosened(List<Standing> found, Life life, Cause cause) {
+        boolean edited = changedRules == null
+                ? cause == Cause.RESTORE && !rules.hash().equals(life.alert().ruleHash()) && reproducible(life)
+                : cause == Cause.RULES;
+        return edited
+                ? found.stream()
+                        .filter(one -> !session.exceptions().isWithinLoosenedLimit(one, life.because()))
+                        .toList()
+                : found;
+    }
+
     /** Whether exceptions switch off all reasons of an alert, so that it ends without waiting for a reading. */
     private boolean isOff(Life life) {
         return !life.because().isEmpty() && life.because().stream().allMatch(reason -> isOff(life, reason));
@@ -185,14 +197,11 @@ public final class AlertEvidence {
         if (repeatedBy != null && !repeatedBy.isAfter(now)) {
             setInternal(life.alert().key(), null);
         }
-        List<Standing> standing = standing(life);
-        if (cause == Cause.RULES) {
-            standing = standing.stream()
-                    .filter(one -> !session.exceptions().isWithinLoosenedLimit(one))
-                    .toList();
-        }
+        List<Standing> found = standing(life);
+        List<Standing> standing = withoutLoosened(found, life, cause);
         Instant noReadingsUntil = now.isBefore(pausedUntil) ? pausedUntil : restoredAt;
-        Cause effective = standing.isEmpty() && isOff(life) ? Cause.RULES : effectiveCause(life, cause);
+        Cause effective =
+                standing.isEmpty() && (!found.isEmpty() || isOff(life)) ? Cause.RULES : effectiveCause(life, cause);
         LostEvidence evidence = new LostEvidence(
                 rules,
                 changedRules,

@@ -25,9 +25,7 @@ class ChangedThresholdIT {
             assertThat(alert.getDouble("limit")).isEqualTo(85);
             tocsin.stop();
 
-            editedRules
-                    .edit("threshold/memory.drl", "limit(85)", "limit(92)")
-                    .edit("threshold/memory.drl", "> limit() - 5", "> limit() - 2");
+            editedRules.edit("threshold/memory.drl", "limit(85)", "limit(92)");
             tocsin.start();
             assertThat(hash(tocsin)).isNotEqualTo(before);
             JsonObject resolved = await().until(() -> alert(tocsin, "n1", "resolved"), found -> found != null);

@@ -70,7 +70,7 @@ class LookBackIT {
             live.add(report(tocsin, 50));
 
             assertThat(live.get(2).getString("says")).contains("new <b>memory</b>");
-            assertThat(live.get(3).getString("says")).contains("> 93");
+            assertThat(live.get(3).getString("says")).contains("> limit(93)");
             for (JsonObject then : live) {
                 JsonObject past = tocsin.http()
                         .get(WHY_NOT + "&at=" + then.getString("at"))

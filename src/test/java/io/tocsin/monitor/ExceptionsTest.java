@@ -73,7 +73,16 @@ class ExceptionsTest extends TeamsFixture {
         memory(60, 93);
         memory(60, 90);
         save("memory_usage,,db2,,,,off", row);
+        fixture.restart(second, with(row));
+        memory(60, 90);
         assertThat(fixture.isOpen("memory_usage")).isTrue();
+    }
+
+    @Test
+    void limitThatWasRaisedWhileTocsinWasStoppedEndsTheAlertToo() throws Exception {
+        memory(60, 90);
+        fixture.restart(second, with("memory_usage,warning,db1,,92,,"));
+        assertThat(fixture.alerts()).isEmpty();
     }
 
     @Test

@@ -11,27 +11,21 @@ import java.util.List;
  * What a rule or a row of a limit table raises, as far as exceptions are concerned.
  *
  * @param rule the rule or row
- * @param alertType the type of its alerts
- * @param severity its own severity; null if it computes that
+ * @param selector selects its alerts: those of all nodes for a rule in DRL, and of any severity if it computes that
  * @param limit the limit that exceptions can replace; null if it has none
  * @param unit the unit of that limit; null for a rule in DRL, where it is unknown
  * @param side which side of the limit is bad; null if its finding does not show the limit itself
  * @param hold its hold; null if it computes that
  * @param keepsOpen whether it may keep an alert open within its limit
- * @param node the nodes that a row applies to; all for a rule
- * @param labels the series that a row applies to; all for a rule
  */
 record RaisedAlert(
         RuleRef rule,
-        String alertType,
-        Severity severity,
+        ExceptionSelector selector,
         Double limit,
         LimitUnit unit,
         LimitType side,
         Duration hold,
-        boolean keepsOpen,
-        NodePattern node,
-        LimitLabels labels) {
+        boolean keepsOpen) {
 
     /** One for each finding of a rule whose type is written as text. */
     static List<RaisedAlert> of(RuleOutline rule, LimitMarks marks) {
@@ -39,15 +33,16 @@ record RaisedAlert(
                 .flatMap(finding -> finding.alertTypes().stream()
                         .map(type -> new RaisedAlert(
                                 rule.info().ref(),
-                                type,
-                                severity(finding),
+                                new ExceptionSelector(
+                                        new NodePattern(type),
+                                        severity(finding),
+                                        ExceptionSelector.ANY,
+                                        LimitLabels.ANY),
                                 marks.limitOf(rule),
                                 null,
                                 side(finding),
                                 hold(finding),
-                                ShownLimit.keepsAnAlertOpen(rule),
-                                ExceptionSelector.ANY,
-                                LimitLabels.ANY)))
+                                ShownLimit.keepsAnAlertOpen(rule))))
                 .toList();
     }
 
@@ -55,22 +50,30 @@ record RaisedAlert(
         LimitType side = row.direction().shown;
         return new RaisedAlert(
                 row.rule(),
-                row.alertType(),
-                row.severity(),
+                new ExceptionSelector(new NodePattern(row.alertType()), row.severity(), row.node(), row.labels()),
                 side == null ? null : row.limit(),
                 row.unit().equals(LimitUnit.NONE)
                         ? LimitRow.unitOf(row.metric(), row.timestamp(), row.window())
                         : row.unit(),
                 side,
                 row.hold(),
-                row.clear() != row.limit(),
-                row.node(),
-                row.labels());
+                row.clear() != row.limit());
     }
 
-    /** Selects its alerts. */
-    ExceptionSelector selector() {
-        return new ExceptionSelector(new NodePattern(alertType), severity, node, labels);
+    String alertType() {
+        return selector.alert().text();
+    }
+
+    Severity severity() {
+        return selector.severity();
+    }
+
+    NodePattern node() {
+        return selector.node();
+    }
+
+    LimitLabels labels() {
+        return selector.labels();
     }
 
     private static Duration hold(RightSide finding) {
