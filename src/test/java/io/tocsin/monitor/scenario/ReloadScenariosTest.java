@@ -206,6 +206,18 @@ class ReloadScenariosTest {
         assertThat(failedFiles()).contains("threshold/memory.scenario.yaml");
     }
 
+    @Test
+    void shippedScenarioIgnoresTheAlertOfAnAbsentRow() throws Exception {
+        String longer = SCENARIO.replace("at: 1s", "at: 20m");
+        Files.createDirectory(rules.resolve("threshold"));
+        write("threshold/memory.scenario.yaml", longer);
+        write("memory.scenario.yaml", longer);
+        write(
+                "own.csv",
+                "metric,node,direction,limit,clear,hold,severity,runbook\nbackup_ok,n1,absent,,,10m,warning,none: x\n");
+        assertThat(failedFiles()).containsOnly("memory.scenario.yaml");
+    }
+
     private List<String> failedFiles() throws Exception {
         return run(Duration.ofMinutes(1)).cases().stream()
                 .filter(one -> !one.passed())
