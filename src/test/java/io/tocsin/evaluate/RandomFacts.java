@@ -79,7 +79,23 @@ public final class RandomFacts {
         if (random.nextInt(4) == 0) {
             facts.add(report());
         }
+        if (random.nextInt(4) == 0) {
+            facts.addAll(usageNearItsLimit(count));
+        }
         return facts;
+    }
+
+    /** A reading and its alert, as the rules for hysteresis join them. */
+    private List<Object> usageNearItsLimit(int number) {
+        ResourceType resource = of(ResourceType.CPU, ResourceType.DISK, ResourceType.NETWORK);
+        ResourceUsage usage = new ResourceUsage(head(number), resource, number(70, 75, 80, 84, 88), null, null);
+        Alert alert = AlertBuilder.of(new AlertKey("main", usage.metric(), usage.subject()), NOW)
+                .id("usage")
+                .node(usage.node())
+                .says(of(Severity.values()), usage.metric())
+                .state(of(AlertState.PENDING, AlertState.FIRING))
+                .alert();
+        return List.of(usage, alert);
     }
 
     /** What the cluster says of its health, perhaps an hour ago. */

@@ -26,7 +26,6 @@ final class MetricNames {
      * @param dropped whether its samples become no readings of their own
      * @param onePerNode whether job and instance distinguish no series
      * @param background whether no caller waits for its operations
-     * @param rate the name of its readings if it is a counter
      * @param sign how it tells whether a scrape is healthy; null if it does not
      * @param buckets those that are kept if it is a histogram; null for none
      * @param uses the computed readings that it is part of
@@ -37,7 +36,6 @@ final class MetricNames {
             boolean onePerNode,
             boolean background,
             String name,
-            String rate,
             ScrapeSign.Kind sign,
             KeptBuckets buckets,
             List<Use> uses) {}
@@ -94,7 +92,6 @@ final class MetricNames {
                     onePerNode.test(name),
                     background.test(name),
                     name,
-                    CounterRate.nameOf(name),
                     sign(name),
                     KeptBuckets.of(name, settings),
                     uses(name));

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.ZfsPools;
+import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
 import io.tocsin.model.ScrapeSign;
 import io.tocsin.model.Text;
@@ -164,7 +165,7 @@ public final class MetricsMapper {
         Origin origin = own || whole ? origin(clean, rule.onePerNode()) : null;
         return new MetricSeries(
                 origin,
-                own ? counter ? rule.rate() : rule.name() : null,
+                own ? counter ? texts.shared(CounterRate.nameOf(name)) : rule.name() : null,
                 counter,
                 members.isEmpty() ? null : members.toArray(GroupMember[]::new),
                 whole
