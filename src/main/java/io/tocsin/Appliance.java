@@ -413,7 +413,7 @@ public final class Appliance implements AutoCloseable {
                 SeriesPlaces.of(places::acquire, places::release),
                 problems::report);
         var kinds = new CollectPart.SourceKinds(Kinds.PROBES, Kinds.DISCOVERIES);
-        return new CollectPart(vertx, kinds, services, routes, this::openApi, clock, registry);
+        return new CollectPart(vertx, kinds, services, monitor.watched(), routes, this::openApi, clock, registry);
     }
 
     private void openApi() throws StartFailure {

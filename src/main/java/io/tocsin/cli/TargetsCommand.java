@@ -43,7 +43,7 @@ final class TargetsCommand extends RemoteCommand {
                     (column, cell) -> column == STATE && cell.startsWith("down")
                             ? reply.ansi().red(cell)
                             : cell);
-            WatchedList.lines(targets).forEach(reply::styled);
+            WatchedList.lines(targets).forEach(reply::fitted);
         }
         if (!queries.isEmpty()) {
             if (!targets.isEmpty()) {

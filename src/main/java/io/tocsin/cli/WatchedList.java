@@ -10,8 +10,6 @@ import java.util.Map;
 
 /** Words what is watched on scrape targets, for the command {@code targets}. */
 final class WatchedList {
-    private static final int WIDTH = 100;
-
     private WatchedList() {}
 
     /** Targets of a job with the same alerts, which are listed once. */
@@ -50,14 +48,8 @@ final class WatchedList {
             return;
         }
         lines.add(heading);
-        StringBuilder line = new StringBuilder();
-        for (JsonNode type : types) {
-            if (!line.isEmpty() && line.length() + type.asText().length() > WIDTH) {
-                lines.add(line.toString());
-                line.setLength(0);
-            }
-            line.append("  ").append(type.asText());
-        }
-        lines.add(line.toString());
+        List<String> names = new ArrayList<>();
+        types.forEach(type -> names.add(type.asText()));
+        lines.add("  " + String.join(", ", names));
     }
 }

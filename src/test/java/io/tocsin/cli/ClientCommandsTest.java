@@ -654,7 +654,7 @@ class ClientCommandsTest {
                         "No rule reads the metrics of web-2:9100 (job node). Only a failed scrape raises an alert.",
                         "",
                         "Watched on web-1:9100 (job node):",
-                        "|disk_usage|memory_usage",
+                        "|disk_usage, memory_usage",
                         "Switched off by exceptions on web-1:9100 (job node):",
                         "|cpu_usage");
         assertThat(listed.err()).isEqualTo("job shop: shop.internal does not resolve\n");

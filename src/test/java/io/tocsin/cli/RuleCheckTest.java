@@ -102,7 +102,7 @@ class RuleCheckTest {
         Files.writeString(folder.resolve("threshold/limits.csv"), "metric\n");
         assertThat(check())
                 .containsExactlyInAnyOrder(
-                        "threshold/limits.csv:1:7: column 2 is missing",
+                        "threshold/limits.csv:1:7: the column node is missing",
                         "threshold/network.drl:14:62: ResourceUsage has no field \"usagePercnt\"",
                         "threshold/limits.csv:1:1: has no scenario file",
                         "threshold/network.drl:1:1: has no scenario file");

@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,30 @@ class ConfigReloadTest extends ConfigReloadFixture {
 
         save(paging, "taken");
         await().until(() -> pagerDuty.incidents().get(id).state() == FakePagerDuty.State.TRIGGERED);
+    }
+
+    @Test
+    void targetSaysWhatIsWatchedAsRulesAndMetricsChange() throws Exception {
+        AtomicReference<String> page = new AtomicReference<>("shop_carts 1\n");
+        int port = vertx.createHttpServer()
+                .requestHandler(request -> request.response()
+                        .putHeader("Content-Type", "text/plain; version=0.0.4")
+                        .end(page.get()))
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        tocsin.config("collect: {scrape: {shop: {targets: ['127.0.0.1:" + port + "']}}}")
+                .start();
+        tocsin.skipping(5).until(() -> tocsin.run("targets").out().contains("No rule reads the metrics of"));
+        Files.writeString(folder.resolve("rules/shop.csv"), """
+                metric,node,direction,limit,clear,hold,severity,runbook
+                shop_carts,*,max,5,,,warning,none: x
+                shop_orders,*,max,5,,,warning,none: x
+                """);
+        assertThat(tocsin.run("reload").code()).isZero();
+        tocsin.skipping(5).until(() -> tocsin.run("targets").out().contains("(job shop):\n  shop_carts_high\n"));
+        page.set("shop_orders 1\n");
+        tocsin.skipping(5).until(() -> tocsin.run("targets").out().contains("(job shop):\n  shop_orders_high\n"));
     }
 
     @Test

@@ -30,6 +30,7 @@ import io.tocsin.connect.ProxySettings;
 import io.tocsin.membership.Feature;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.RuleCoverage;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
 import io.tocsin.platform.call.Port;
@@ -54,6 +55,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     private final Vertx vertx;
     private final SourceKinds kinds;
     private final Services services;
+    private final RuleCoverage watched;
     private final Deployments verticles;
     private final Ownership ownership;
     private final TimerClock clock;
@@ -105,6 +107,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     /**
      * Nothing runs before {@link #start}.
      *
+     * @param watched says which rules read a scrape target
      * @param routes takes the routes that receive telemetry
      * @param intakeReady runs once they are added, and before the other sources start
      */
@@ -112,6 +115,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             Vertx vertx,
             SourceKinds kinds,
             Services services,
+            RuleCoverage watched,
             Routes routes,
             Step intakeReady,
             TimerClock clock,
@@ -119,6 +123,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         this.vertx = vertx;
         this.kinds = kinds;
         this.services = services;
+        this.watched = watched;
         this.ownership = services.ownership();
         this.clock = clock;
         this.registry = registry;
@@ -209,6 +214,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                 .reporting(services.problems())
                 .inCluster(ownership.self(), ownership::members, target -> ownership.deliversTo("scrape " + target))
                 .listing(queries::list)
+                .showing(watched)
                 .listedAt(services.targets());
         ownership.onChange(scraper::recheck);
         verticles.deploy(scraper);

@@ -9,6 +9,7 @@ import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.HttpTarget;
+import io.tocsin.model.RuleCoverage;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StatusReport;
@@ -52,6 +53,7 @@ public final class ScrapeVerticle extends VerticleBase {
 
     private Port<StatusReport> listPort;
     private Supplier<JsonArray> queries = JsonArray::new;
+    private RuleCoverage watched;
     private String self;
     private Supplier<List<String>> members = List::of;
     private Predicate<String> isPlacedHere = any -> true;
@@ -113,6 +115,12 @@ public final class ScrapeVerticle extends VerticleBase {
         return this;
     }
 
+    /** Lists with each target which alerts are watched on it. */
+    public ScrapeVerticle showing(RuleCoverage watched) {
+        this.watched = watched;
+        return this;
+    }
+
     /** Keeps the targets from one start to the next: those that have left meanwhile are gone, and none is lost with its source. */
     public ScrapeVerticle remembering(TargetMemory memory) {
         this.memory = memory;
@@ -151,7 +159,7 @@ public final class ScrapeVerticle extends VerticleBase {
         // the limit only avoids warnings about blocked threads
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("tocsin-scrape", THREADS, 10, TimeUnit.MINUTES);
         TelemetryIntake intake = new TelemetryIntake(vertx, "scrape", collector, TelemetryIntake.MOST_MESSAGES).start();
-        scope = new TargetScraper.Scope(workers, collector, mapping, mapper, intake);
+        scope = new TargetScraper.Scope(workers, collector, mapping, mapper, intake, watched);
         sources = discoveryScope();
         mapper.onChange(() -> context.runOnContext(any -> scrapers.values().forEach(TargetScraper::forgetSeries)));
         stopSearching = collector

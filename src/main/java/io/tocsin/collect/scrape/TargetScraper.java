@@ -16,6 +16,7 @@ import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
+import io.tocsin.model.RuleCoverage;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.platform.clock.TimerClock;
@@ -53,6 +54,7 @@ final class TargetScraper {
     private final ScrapeRequest request;
     private final Pattern dropped;
     private final Duration ttl;
+    private final TargetCoverage coverage;
     private Runnable stopFirst = () -> {};
     private Runnable stopTimer = () -> {};
     private boolean running;
@@ -88,19 +90,22 @@ final class TargetScraper {
      *
      * @param workers parse large answers
      * @param intake takes what was scraped
+     * @param watched says which rules read it; null if none are known
      */
     record Scope(
             WorkerExecutor workers,
             CollectorContext collector,
             MappingSettings mapping,
             MetricsMapper mapper,
-            TelemetryIntake intake) {}
+            TelemetryIntake intake,
+            RuleCoverage watched) {}
 
     /** What a scrape has found. */
     private record Scraped(List<Telemetry> telemetry, ParsedScrape parsed) {}
 
     TargetScraper(Scope scope, ScrapeSettings job, ScrapeTarget target, HttpTarget http) {
         this.scope = scope;
+        this.coverage = new TargetCoverage(scope.watched(), scope.workers());
         this.job = job;
         this.target = target;
         this.request = new ScrapeRequest(
@@ -259,6 +264,9 @@ final class TargetScraper {
                         .registry()
                         .counter("tocsin_scrape_rejected_total", "reason", reason)
                         .increment(lines));
+        if (error == null) {
+            coverage.scraped(done.result().telemetry());
+        }
         Connection connection = failed == null ? null : failed.connection;
         return take(done.succeeded() ? done.result().telemetry() : List.of(), parsed, check(result, connection, now));
     }
@@ -409,6 +417,7 @@ final class TargetScraper {
                 .put("duration_ms", lastScrape == null ? null : tookMs)
                 .put("samples", samples)
                 .put("error", error)
-                .put("problem", problem);
+                .put("problem", problem)
+                .mergeIn(coverage.status());
     }
 }

@@ -23,7 +23,7 @@ record LimitUnit(Kind kind, double factor) {
     static final LimitUnit NONE = new LimitUnit(Kind.NUMBER, 1);
     static final LimitUnit SECONDS = new LimitUnit(Kind.DURATION, 1);
 
-    private static final Pattern AMOUNT = Pattern.compile("(.*[\\d.])\\h*+([A-Za-z]++)");
+    private static final Pattern AMOUNT = Pattern.compile("^(.{0,200}[\\d.])\\h*+([A-Za-z]++)");
     private static final Pattern COMPOUND_DURATION = Pattern.compile("(?:\\d{1,6}(?:ms|[smhd]) ?){2,5}");
 
     /** With one of these words after it, a unit in the name of a metric is not that of its values. */

@@ -5,6 +5,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.membership.ApplianceClock;
 import io.tocsin.membership.Membership;
+import io.tocsin.model.RuleCoverage;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.OutputSettings;
@@ -19,6 +20,7 @@ import io.tocsin.monitor.owner.ClusterRouter;
 import io.tocsin.monitor.owner.SilenceVerticle;
 import io.tocsin.monitor.port.MonitorPorts;
 import io.tocsin.monitor.port.RuleChange;
+import io.tocsin.monitor.query.WatchedAlerts;
 import io.tocsin.monitor.replay.LocalRecording;
 import io.tocsin.monitor.replay.ReplayVerticle;
 import io.tocsin.monitor.replay.Replays;
@@ -159,6 +161,11 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
     @Override
     public void apply(MonitoringSettings settings) {
         silences.replaceWindows(settings.maintenance(), clock.instant());
+    }
+
+    /** Says what the rules in force watch, once this part has started. */
+    public RuleCoverage watched() {
+        return new WatchedAlerts(() -> rules);
     }
 
     /** Has all lanes run other rules. */

@@ -25,7 +25,8 @@ final class DefaultAlertsPage {
 
             *Hold* is how long the condition must last. *Proved on* says how we know that the alert works:
 
-            * **real program**: a drill broke the program itself. The build plays what its exporter said through the rules.
+            * **real program**: a drill broke the program itself. The build plays what its exporter said through the rules. For a fault
+              of a machine, such as a broken disk, the real exporter read a copy of `/proc` and `/sys` in which we wrote the fault.
             * **written page**: the build plays a page of metrics that we wrote, so a real exporter may differ from it.
             * **no drill**: no page of an exporter is played for it. It has only the scenarios and tests of its rule.
 

@@ -1,0 +1,69 @@
+package io.tocsin.collect.scrape;
+
+import io.tocsin.model.Reading;
+import io.tocsin.model.RuleCoverage;
+import io.tocsin.model.Telemetry;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps which alerts are watched on one target. That is worked out on a worker thread, and only when the rules or the series of the
+ * target have changed, so a scrape neither waits for it nor keeps its readings. Confined to the context of the scraper.
+ */
+final class TargetCoverage {
+    private static final Logger LOG = LoggerFactory.getLogger(TargetCoverage.class);
+
+    private final RuleCoverage watched;
+    private final WorkerExecutor workers;
+    private RuleCoverage.Result result;
+    private long seriesHash;
+    private boolean running;
+
+    /** @param watched null if no rules are known */
+    TargetCoverage(RuleCoverage watched, WorkerExecutor workers) {
+        this.watched = watched;
+        this.workers = workers;
+    }
+
+    /** Takes what a successful scrape has given. The list must not change afterwards. */
+    void scraped(List<Telemetry> telemetry) {
+        long hash = 0;
+        for (Telemetry one : telemetry) {
+            hash += one instanceof Reading reading ? reading.key().hashCode() : 0;
+        }
+        if (watched == null || running || isKnown() && hash == seriesHash) {
+            return;
+        }
+        running = true;
+        seriesHash = hash;
+        workers.executeBlocking(() -> watched.on(readings(telemetry)), false)
+                .onFailure(cause -> LOG.debug("cannot tell which rules read a target", cause))
+                .onComplete(done -> {
+                    running = false;
+                    result = done.result();
+                });
+    }
+
+    private static List<Reading> readings(List<Telemetry> telemetry) {
+        return telemetry.stream()
+                .filter(Reading.class::isInstance)
+                .map(Reading.class::cast)
+                .toList();
+    }
+
+    private boolean isKnown() {
+        return result != null && watched.isCurrent(result);
+    }
+
+    /** Its fields in the status of the target; they are null until a scrape has succeeded under the rules in force. */
+    JsonObject status() {
+        boolean known = isKnown();
+        return new JsonObject()
+                .put("watched", known ? new JsonArray(result.types()) : null)
+                .put("switched_off", known ? new JsonArray(result.switchedOff()) : null);
+    }
+}
