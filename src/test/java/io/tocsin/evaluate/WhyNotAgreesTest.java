@@ -12,6 +12,7 @@ import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Recovery;
 import io.tocsin.model.Route;
 import io.tocsin.model.RuleInfo;
+import io.tocsin.monitor.scenario.ScenarioFacts;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -99,10 +100,28 @@ class WhyNotAgreesTest {
         for (int seed = 0; seed < ROUNDS; seed++) {
             checkAgreement(rules, seed, matched);
         }
+        for (RuleInfo rule : compiled(rules)) {
+            if (rules == shipped && !matched.contains(rule.ref().name())) {
+                checkInItsScenario(rule.ref().name(), matched);
+            }
+        }
         assertThat(compiled(rules))
                 .as("every rule matches in some round")
                 .extracting(rule -> rule.ref().name())
                 .containsExactlyInAnyOrderElementsOf(matched);
+    }
+
+    private static void checkInItsScenario(String rule, Set<String> matched) {
+        for (List<Object> given : ScenarioFacts.of(shipped, rule)) {
+            Engine engine = new Engine(shipped.session(Set.of()));
+            boolean holds =
+                    shipped.whyNot(rule).explain(engine.fire(given), null).holds();
+            assertThat(holds).as(rule).isEqualTo(engine.nodes.containsKey(rule));
+            if (holds) {
+                matched.add(rule);
+            }
+            engine.session.dispose();
+        }
     }
 
     /** The rules without the rows of tables, which the engine does not run as rules of their own. */

@@ -10,6 +10,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
+import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.CheckResult;
@@ -23,13 +24,16 @@ import io.tocsin.model.LimitType;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.Percentile;
+import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Trend;
+import io.tocsin.monitor.scenario.ScenarioFacts;
 import io.tocsin.oncall.Recipients;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -40,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -99,6 +104,19 @@ class WhyNotAnswerTest {
     @ParameterizedTest
     @MethodSource("rulesInFiles")
     void matchingRuleHolds(String rule) {
+        for (List<Object> facts : ScenarioFacts.of(RULES, rule)) {
+            List<String> nodes = facts.stream()
+                    .map(WhyNotAnswerTest::nodeOf)
+                    .map(node -> Objects.requireNonNullElse(node, "n1"))
+                    .distinct()
+                    .toList();
+            for (String node : nodes) {
+                if (RULES.whyNot(rule).explain(facts, node).holds()) {
+                    assertSensible(rule, ask(rule, node, facts, nodes), true);
+                    return;
+                }
+            }
+        }
         for (int seed = 0; seed < 3000; seed++) {
             List<Object> facts = new RandomFacts(seed).list();
             if (RULES.whyNot(rule).explain(facts, "n1").holds()) {
@@ -107,6 +125,13 @@ class WhyNotAnswerTest {
             }
         }
         throw new AssertionError("no facts were found for " + rule);
+    }
+
+    private static String nodeOf(Object fact) {
+        if (fact instanceof Statistics statistics) {
+            return statistics.node();
+        }
+        return fact instanceof Reading reading ? reading.node() : fact instanceof Alert alert ? alert.node() : null;
     }
 
     @Test
