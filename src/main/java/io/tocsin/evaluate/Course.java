@@ -56,6 +56,9 @@ final class Course extends Savable implements ExpiryWheel.Target {
 
     private boolean wasEvent;
 
+    /** That of its last reading, which a repetition of the reading cannot tell; null if it showed no gradual increase. */
+    private Sample.Pace pace;
+
     /** Up to when it knows all readings of its series: when it was saved if it is restored, until its next reading. */
     private long knownUntil = NEVER;
 
@@ -128,13 +131,19 @@ final class Course extends Savable implements ExpiryWheel.Target {
         long interval = unbroken && !repeated ? elapsed : series.expiresAt - receivedAt;
         boolean gradual =
                 step != null || !isCheck(reading) && isSampled(events, elapsed, series.expiresAt - receivedAt);
+        if (!repeated) {
+            double perMilli = step != null ? next / 1000 : events / elapsed;
+            boolean grows = gradual && events > 0 && perMilli > 0 && Double.isFinite(perMilli * at);
+            pace = grows ? new Sample.Pace(perMilli, at, wasEvent) : null;
+        }
         Sample sample = new Sample(
                 reading,
                 next,
                 new Sample.Times(at, receivedAt, series.expiresAt, elapsed, interval),
                 new Sample.Events(events, own, changed, isEvent && wasEvent, gradual),
                 repeated || again,
-                knownUntil);
+                knownUntil,
+                pace);
         freshUntil = series.expiresAt;
         if (!repeated) {
             lastAt = Math.max(lastAt, at);
@@ -209,6 +218,7 @@ final class Course extends Savable implements ExpiryWheel.Target {
         out.writeDouble(value);
         out.writeDouble(counter);
         out.writeByte(wasEvent ? 1 : 0);
+        Sample.Pace.write(pace, out);
     }
 
     /** Takes over what {@link #write} wrote, with all instants later by a shift. */
@@ -219,5 +229,6 @@ final class Course extends Savable implements ExpiryWheel.Target {
         value = in.readDouble();
         counter = in.readDouble();
         wasEvent = in.readByte() == 1;
+        pace = Sample.Pace.read(in, shift);
     }
 }

@@ -21,6 +21,9 @@ final class PeriodTally extends Tally {
     /** That of the series of a window; null unless it is fresh and growing. */
     private Sample.Pace pace;
 
+    /** The pace that was saved, which stands until one of its series has news or all are overdue; else null. */
+    private Sample.Pace restoredPace;
+
     /** Its place among the timers; null if it has none. */
     ExpiryWheel.Entry timer;
 
@@ -68,6 +71,7 @@ final class PeriodTally extends Tally {
         boolean unbroken = lastAt != 0 && times.receivedAt() <= freshUntil;
         long coveredSince = unbroken ? Math.min(lastAt, times.at()) : times.at();
         reported(sample);
+        setPace(share, sample.pace());
         // it was saved later than the course, and may have counted what the course takes for news
         boolean ahead = restoredUntil > sample.knownUntil();
         if (sample.repeated() || ahead && times.at() <= restoredUntil) {
@@ -93,13 +97,20 @@ final class PeriodTally extends Tally {
             steady = steady == null ? new SteadyIncrease(owner.period, buckets.oldest()) : steady;
             steady.add(times.at(), ahead ? Math.min(took, Math.round(sample.ownMillis())) : took, events);
         }
-        setPace(share, sample.pace(owner.period));
+        restoredPace = null;
         if (share != null && bucket >= buckets.oldest()) {
             share.add(bucket, owner.ranksByEvents ? events : sample.value(), buckets.oldest());
             if (share.amount != 0) {
                 contributors.offer(share, sample.reading());
             }
         }
+    }
+
+    private Sample.Pace paceOfAll() {
+        if (restoredPace != null) {
+            return restoredPace;
+        }
+        return growing == null ? pace : growing.pace();
     }
 
     private void setPace(Share share, Sample.Pace next) {
@@ -118,6 +129,7 @@ final class PeriodTally extends Tally {
      * @param now the time of the session
      */
     void slide(long end, long now) {
+        restoredPace = now > freshUntil ? null : restoredPace;
         if (buckets != null && end >= buckets.leavesAt(buckets.oldest())) {
             eventLeftAt = buckets.advance(end) ? now : eventLeftAt;
             if (steady != null) {
@@ -149,6 +161,7 @@ final class PeriodTally extends Tally {
     void withdraw(Share share, boolean gone) {
         // the past of a series still counts
         setPace(share, null);
+        restoredPace = null;
     }
 
     @Override
@@ -206,7 +219,7 @@ final class PeriodTally extends Tally {
         if (steady == null) {
             return 0;
         }
-        Sample.Pace all = growing == null ? pace : growing.pace();
+        Sample.Pace all = paceOfAll();
         return all != null && all.ongoing() ? steady.until(all.at()) : steady.atRest(counted);
     }
 
@@ -241,6 +254,7 @@ final class PeriodTally extends Tally {
         if (samePeriod && shift == 0 && other.steady != null && other.buckets.oldest() <= past.oldest()) {
             steady = other.steady.copy();
             steady.advance(past.oldest());
+            restoredPace = now > freshUntil ? null : other.paceOfAll();
         } else if (!owner.countsFailures) {
             steady = past.spread(owner.period, lastAt, nextReadingBy - lastReport, owner.spec.total());
         }
@@ -268,6 +282,7 @@ final class PeriodTally extends Tally {
         // it comes last, as earlier releases neither write nor read it
         if (steady != null) {
             steady.write(out);
+            Sample.Pace.write(paceOfAll(), out);
         }
     }
 
@@ -287,5 +302,6 @@ final class PeriodTally extends Tally {
             contributors = Contributors.read(in, buckets.oldest());
         }
         steady = in.hasMore() ? SteadyIncrease.read(in, owner.period, buckets.oldest()) : null;
+        restoredPace = Sample.Pace.read(in, 0);
     }
 }

@@ -3,14 +3,17 @@ package io.tocsin.evaluate;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
+import io.tocsin.platform.binary.BinaryReader;
+import io.tocsin.platform.binary.BinaryWriter;
 
 /**
  * One reading as tallies take it: compared with the one before by the {@link Course} of its series.
  *
  * @param repeated whether it was taken before, so that it only shows that the series is fresh
  * @param knownUntil the course had all readings up to this instant; a tally that has later ones was saved later
+ * @param pace null unless it shows a gradual increase
  */
-record Sample(Reading reading, double value, Times times, Events events, boolean repeated, long knownUntil) {
+record Sample(Reading reading, double value, Times times, Events events, boolean repeated, long knownUntil, Pace pace) {
     /**
      * The times of a reading, in milliseconds.
      *
@@ -36,15 +39,20 @@ record Sample(Reading reading, double value, Times times, Events events, boolean
      * @param at when the reading was observed, in milliseconds since 1970
      * @param ongoing whether the reading before showed an increase too
      */
-    record Pace(double perMilli, long at, boolean ongoing) {}
+    record Pace(double perMilli, long at, boolean ongoing) {
+        /** Writes nothing for null, so it has to come last. */
+        static void write(Pace pace, BinaryWriter out) {
+            if (pace != null) {
+                out.writeDouble(pace.perMilli);
+                out.writeSigned(pace.at);
+                out.writeByte(pace.ongoing ? 1 : 0);
+            }
+        }
 
-    /** Null unless it shows a gradual increase. */
-    Pace pace(long period) {
-        long took = millisWithin(period);
-        double perMilli = took == 0 ? 0 : eventsWithin(period) / took;
-        return perMilli > 0 && Double.isFinite(perMilli * times.at)
-                ? new Pace(perMilli, times.at, events.ongoing)
-                : null;
+        /** Null if none was written. Its instant is later by a shift. */
+        static Pace read(BinaryReader in, long shift) {
+            return in.hasMore() ? new Pace(in.readDouble(), in.readSigned() + shift, in.readByte() == 1) : null;
+        }
     }
 
     /** The milliseconds in which {@link #eventsWithin} happened; 0 if they belong to the instant of the reading. */

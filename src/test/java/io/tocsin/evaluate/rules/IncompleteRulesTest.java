@@ -56,7 +56,9 @@ class IncompleteRulesTest {
         Files.copy(shipped, folder.resolve("network.drl"));
         Files.writeString(folder.resolve("mine.drl"), copy);
         assertThat(check(folder))
-                .singleElement()
+                .hasSize(2)
+                .allMatch(problem -> problem.contains("are concluded in mine.drl too"))
+                .first()
                 .asString()
                 .startsWith("network.drl:16:31: findings of type network_usage are concluded in mine.drl too; ")
                 .contains("join mine.drl:12");

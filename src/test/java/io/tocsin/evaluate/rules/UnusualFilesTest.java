@@ -141,7 +141,7 @@ class UnusualFilesTest {
                             .getKieBase()
                             .getKiePackage("rules")
                             .getRules())
-                    .hasSize(3);
+                    .hasSize(6);
         }
     }
 }
