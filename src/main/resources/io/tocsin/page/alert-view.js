@@ -18,7 +18,6 @@ import { limitsFor, matchingSeries, seriesAround, seriesOfWindow, windowsOf } fr
 import { isExternal, sourceUrl } from './alert-text.js';
 import { isRecovery, timeline, whoKnows } from './alert-timeline.js';
 import { seriesTitle } from './cluster-charts.js';
-import { exceptionOffer } from './exceptions.js';
 import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime } from './format.js';
 import { iconLabel } from './icons.js';
 import { jsonTree } from './json-tree.js';
@@ -37,6 +36,9 @@ const REFRESH_MS = 10_000;
 const REFRESH_RELATED_MS = 30_000;
 /** The cluster of the alerts about Tocsin itself. */
 const OWN_CLUSTER = 'tocsin';
+
+/** @type {?{exceptionFields: Function}} The module that offers rows of exceptions, once somebody has asked for them. */
+let exceptions = null;
 
 /** The view. */
 export function view() {
@@ -98,6 +100,16 @@ function header(alert) {
     ${actions(alert)}${actionError(alert)}
     ${silencing(alert)}
   </header>`;
+}
+
+/** @param {{node: ?string, subject: string}} alert */
+function exceptionOffer(alert) {
+  const load = async () => {
+    exceptions = await import('./exceptions.js');
+    requestRender();
+  };
+  return html`<details class="exception-offer" @toggle=${load}><summary>Change this alert for <bdi>${alert.node ?? alert.subject}</bdi></summary>
+    ${exceptions?.exceptionFields(alert) ?? 'Loading…'}</details>`;
 }
 
 /** Such a value says nothing that the message does not. */

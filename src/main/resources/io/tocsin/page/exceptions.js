@@ -95,14 +95,16 @@ function csvCell(text) {
  * The part of an alert's page that offers its rows.
  * @param {Alert} alert
  */
-export function exceptionOffer(alert) {
+export function exceptionFields(alert) {
   const [rule] = alert.rules ?? [];
   // a sender chooses the type, which must not become a wildcard or a formula
-  if (!rule || alert.alert_type === 'recovery_off' || !/^\w[^*?,|="]*$/.test(alert.alert_type)) return nothing;
+  if (!rule || alert.alert_type === 'recovery_off' || !/^\w[^*?,|="]*$/.test(alert.alert_type)) {
+    return html`<p class="muted">There is no row to offer for this alert.</p>`;
+  }
   const raises = cachedGet('/api/v1/rules', REFRESH_MS).data?.rules.find(({ name }) => name === rule.name)?.raises;
   const field = ([title, text]) => html`<label class="field"><span>${title}</span>
     <input readonly .value=${text} @focus=${({ target }) => target.select()}></label>`;
-  return html`<details class="exception-offer"><summary>Change this alert for <bdi>${alert.node ?? alert.subject}</bdi></summary><div class="stack">
+  return html`<div class="stack">
     <p class="small">Copy a row into <code>rules/site/exceptions.csv</code>, right below the header, and adjust its value.</p>
-    ${[['Header', COLUMNS.join(',')], ...offeredRows(alert, raises?.find(({ alert_type: type }) => type === alert.alert_type))].map(field)}</div></details>`;
+    ${[['Header', COLUMNS.join(',')], ...offeredRows(alert, raises?.find(({ alert_type: type }) => type === alert.alert_type))].map(field)}</div>`;
 }
