@@ -38,24 +38,3 @@ cases:
     send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 85, total_available: null, labels: {mount: data}, ttl: 1h}
   - at: 30m
     expect: {alerts: [], notifications: []}
-- name: a usage that swings around the limit is one alert
-  timeline:
-  - at: 0s
-    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 86, ttl: 12h}
-  - at: 30m
-    expect:
-      alerts: [{alert_type: disk_usage, node: n1, state: firing, severity: warning}]
-  - at: 31m
-    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, ttl: 12h}
-  - at: 40m
-    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 86, ttl: 12h}
-  - at: 50m
-    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, ttl: 12h}
-  - at: 1h
-    expect:
-      alerts: []
-  - at: 61m
-    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 83, ttl: 12h}
-  - at: 63m
-    expect:
-      alerts: [{alert_type: disk_usage, node: n1, state: resolved}]

@@ -113,7 +113,7 @@ class RuleCheckTest {
         Files.copy(SHIPPED.resolve("threshold/limits.csv"), folder.resolve("threshold/limits.csv"));
         Files.writeString(folder.resolve("threshold/x.drl"), "rule \"x\" when\n");
         RuleReview listed = RuleReview.read(folder);
-        assertThat(listed.rules()).hasSize(10);
+        assertThat(listed.rules()).hasSize(11);
         assertThat(listed.drl(listed.rules().get(0))).contains("rule \"queue_depth of batch-* is too high, warning\"");
         assertThat(listed.rules().get(9).doc()).startsWith("A network link above 80 %");
         assertThat(listed.problems()).isNotEmpty();
