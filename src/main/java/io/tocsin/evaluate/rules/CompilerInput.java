@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.drools.drl.ast.descr.ImportDescr;
 
 /**
@@ -92,7 +93,7 @@ final class CompilerInput {
                         .forEach(type -> imports.add("import " + type + ";\n"));
                 if (file.tree().getFunctionImports().stream()
                         .anyMatch(one -> one.getTarget().equals(HeaderCheck.ALL_HELPERS))) {
-                    imports.add("import static " + HeaderCheck.ALL_HELPERS + ";\n");
+                    imports.add(withoutReplacedHelpers("import static " + HeaderCheck.ALL_HELPERS + ";\n"));
                 }
             }
         }
@@ -109,10 +110,22 @@ final class CompilerInput {
                     .filter(one -> one.text().file().equals(file.name()))
                     .toList();
             if (!own.isEmpty() || !defined.isEmpty()) {
-                texts.put(file.name(), text(file, own, defined));
+                texts.put(file.name(), withoutReplacedHelpers(text(file, own, defined)));
             }
         }
         return texts;
+    }
+
+    /** The compiler finds a call ambiguous if a function has the name of a helper, so the other helpers are then imported one by one. */
+    private String withoutReplacedHelpers(String drl) {
+        if (RuleSymbols.helpers().stream().allMatch(name -> functions.get(name) == null)) {
+            return drl;
+        }
+        String others = RuleSymbols.helpers().stream()
+                .filter(name -> functions.get(name) == null)
+                .map(name -> HeaderCheck.ALL_HELPERS.replace("*", name))
+                .collect(Collectors.joining("; import static "));
+        return drl.replace(HeaderCheck.ALL_HELPERS, others);
     }
 
     private String text(RuleFile file, List<RuleOutline> rules, List<RuleFunction> defined) {

@@ -31,6 +31,9 @@ final class FunctionCheck {
                             + " test apply execute equals hashCode toString getName getRules getQueries getGlobals")
                     .split(" "));
 
+    /** Helpers whose names were free in an earlier release. A function of such a name takes the helper's place, so its folder still loads. */
+    private static final Set<String> REPLACEABLE = Set.of("asSize", "asDecimalSize", "asDuration", "asPercent");
+
     private final RuleFunction function;
     private final RuleFunctions functions;
     private final DrlText text;
@@ -47,7 +50,7 @@ final class FunctionCheck {
 
     /** Whether a name has a meaning already, so that no function may have it. */
     static boolean isReserved(String name) {
-        return RESERVED.contains(name) || RuleSymbols.helpers().contains(name);
+        return RESERVED.contains(name) || RuleSymbols.helpers().contains(name) && !REPLACEABLE.contains(name);
     }
 
     /** The first error of a function; null if there is none. */

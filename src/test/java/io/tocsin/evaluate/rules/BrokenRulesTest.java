@@ -114,7 +114,7 @@ class BrokenRulesTest {
                 "or-between-constraints | 8:27 | unexpected \"or\"; write || between constraints",
                 "fact-without-brackets | 9:1 | unexpected \"then\"; is the pattern before it complete, with its brackets?",
                 "counted-against-a-text | 8:100 | $n is a text, not a number",
-                "text-without-quotes | 8:31 | Metric has no field \"queue\"; there are cluster, counter, ended, figure",
+                "text-without-quotes | 8:31 | Metric has no field \"queue\"; there are ageSeconds, ageText, cluster, counter, ended, figure",
                 "unknown-accumulate | 8:41 | accumulate has no \"summ\"; did you mean sum?",
                 "unknown-method-left | 8:22 | String has no \"lenght\"",
                 "asks-the-clock | 10:62 | rules may not use the clock or random numbers",

@@ -89,6 +89,19 @@ class ReadableRowsTest extends SharedRulesFixture {
     }
 
     @Test
+    void functionOfAnEarlierReleaseMayHaveTheNameOfAHelper() throws Exception {
+        try (RuleSet own = MonitorFixture.rules("""
+                        function double asPercent(double share) { return share * 100; }
+                        rule "full" when $m : Metric(name == "used", asPercent(value) > 40)
+                        then insertLogical(Finding.of("full", $m).warning(fig(asPercent($m.value())))); end
+                        """);
+                MonitorFixture other = new MonitorFixture(own)) {
+            send(other, 0, "used", 0.5, Map.of());
+            assertThat(messages(other)).containsExactly("full: 50");
+        }
+    }
+
+    @Test
     void labelWithMarkupOrAPlaceholderStaysText() {
         send(fixture, 0, "unit_state", 1, Map.of("name", "<b>{value}</b> $1\n"));
         assertThat(fixture.alert("unit_failed").message())
