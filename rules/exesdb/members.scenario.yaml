@@ -11,12 +11,12 @@ cases:
   timeline:
   - at: 36s
     expect:
-      alerts: [{alert_type: node_failure, node: es3, state: firing, severity: critical}]
+      alerts: [{alert_type: exesdb_node_down, node: es3, state: firing, severity: critical}]
       notifications: [{receiver: log}, {receiver: slack}, {receiver: pagerduty}]
   - at: 3m
     expect: {notifications: []}
   - at: 4m
-    expect: {alerts: [{alert_type: node_failure, state: resolved}]}
+    expect: {alerts: [{alert_type: exesdb_node_down, state: resolved}]}
 - name: a quick restart does not fire
   interval: 5s
   series:
@@ -47,3 +47,12 @@ cases:
     send: [{type: cluster_health, status: healthy, ttl: 50s}, {type: metric, node: es1, name: exesdb_members, value: 3, ttl: 50s}]
   - at: 5m50s
     expect: {alerts: [{alert_type: exesdb_silent, state: resolved}, {alert_type: node_silent, state: resolved}]}
+- name: expired readings alone do not page, as after a pause of Tocsin
+  timeline:
+  - at: 0s
+    send:
+    - {type: cluster_health, status: healthy, ttl: 50s}
+    - {type: metric, node: es1, name: exesdb_members, value: 3, ttl: 50s}
+    - {type: component_health, node: es1, component: khepri_store, status: healthy, ttl: 2m}
+  - at: 90s
+    expect: {alerts: []}

@@ -33,3 +33,24 @@ cases:
       - {receiver: log, alert_type: exesdb_silent}
       - {receiver: slack, alert_type: exesdb_silent}
       - {receiver: pagerduty, alert_type: exesdb_silent}
+- name: a member that hangs and then falls silent is one page
+  interval: 5s
+  series:
+    exesdb_member_down{node=es1, store=orders, member=es3}: 1x40
+  timeline:
+  - at: 20s
+    send: {type: component_health, component: khepri_store, node: es3, status: unhealthy}
+  - at: 3m
+    expect:
+      notifications:
+      - {receiver: log, alert_type: exesdb_node_down}
+      - {receiver: slack, alert_type: exesdb_node_down}
+      - {receiver: pagerduty, alert_type: exesdb_node_down}
+- name: a cluster that keeps its quorum is no outage
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: es1, name: exesdb_members, value: 3, ttl: 50s}
+    - {type: cluster_health, status: degraded, quorum_status: available, ttl: 50s}
+  - at: 45s
+    expect: {alerts: [], notifications: []}

@@ -357,7 +357,11 @@ defmodule TocsinForwarder.Poller do
   # Counts the connected nodes that run the same store in cluster mode, but not as members of this cluster.
   defp outsiders(id, members, timeout) do
     supervisor = :"exesdb_clustersystem_#{id}"
-    if Process.whereis(supervisor), do: length(nodes_running(supervisor, Node.list() -- members, timeout))
+
+    if Process.whereis(supervisor) do
+      clustered = nodes_running(supervisor, Node.list() -- members, timeout)
+      length(nodes_running(id, clustered, timeout))
+    end
   end
 
   defp nodes_running(name, nodes, timeout) do

@@ -132,7 +132,7 @@ class JobsIT {
                         alert -> alert.getString("message"))
                 .containsExactlyInAnyOrder(
                         tuple(
-                                "critical node_failure",
+                                "critical exesdb_node_down",
                                 "es3 is down: it does not answer the leader of the store orders"),
                         tuple("critical node_failure", "Node es4 disconnected"),
                         tuple("critical component_unhealthy", "projector is unhealthy"),
