@@ -132,9 +132,11 @@ class RuleRolloutTest {
 
     /** Lets every new session fail, as without memory. No rule text can cause this. */
     private static void breakSessions(RuleSet rules, Runnable fault) throws Exception {
-        Field bases = RuleSet.class.getDeclaredField("bases");
+        Field compiled = RuleSet.class.getDeclaredField("compiled");
+        compiled.setAccessible(true);
+        Field bases = compiled.getType().getDeclaredField("networks");
         bases.setAccessible(true);
-        bases.set(rules, new ConcurrentHashMap<Set<String>, KieBase>() {
+        bases.set(compiled.get(rules), new ConcurrentHashMap<Set<String>, KieBase>() {
             private static final long serialVersionUID = 1;
 
             @Override
