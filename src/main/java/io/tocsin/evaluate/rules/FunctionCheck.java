@@ -32,7 +32,8 @@ final class FunctionCheck {
                     .split(" "));
 
     /** Helpers whose names were free in an earlier release. A function of such a name takes the helper's place, so its folder still loads. */
-    private static final Set<String> REPLACEABLE = Set.of("asSize", "asDecimalSize", "asDuration", "asPercent");
+    private static final Set<String> REPLACEABLE =
+            Set.of("asSize", "asDecimalSize", "asDuration", "asPercent", "sameTarget");
 
     private final RuleFunction function;
     private final RuleFunctions functions;
