@@ -13,7 +13,7 @@ ADD target/package/tocsin.tar.gz /opt/
 RUN mv /opt/tocsin-* /opt/tocsin \
  && cd /opt/tocsin \
  && sh lib/make-runtime.sh "/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)" runtime \
- && sed -i -E 's/^defaults: 2$/defaults: 1/' config/tocsin.yaml \
+ && sed -i -E 's/^defaults: [0-9]+$/defaults: 1/' config/tocsin.yaml \
  && for each in run commands; do sh lib/archive-classes.sh runtime/bin/java /opt/tocsin/lib/tocsin.jar rules $each lib; done
 
 FROM debian:12-slim

@@ -210,3 +210,53 @@ cases:
     expect:
       alerts: []
       notifications: [{receiver: log, change: escalated}, {receiver: slack, change: escalated}, {receiver: pagerduty, change: escalated}]
+- name: a scrape that keeps failing behind a proxy pages
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5}
+  - at: 15s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: fail, details: {node_connection: unknown}, error: returned status 502, ttl: 1h}
+  - at: 5m
+    expect:
+      notifications:
+      - {receiver: log, alert_type: node_silent, severity: warning}
+      - {receiver: slack, alert_type: node_silent, severity: warning}
+  - at: 7m
+    expect:
+      notifications:
+      - {receiver: log, alert_type: node_silent, severity: critical}
+      - {receiver: slack, alert_type: node_silent, severity: critical}
+      - {receiver: pagerduty, alert_type: node_silent, severity: critical}
+- name: a node that is back after a reboot does not fire a page
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5}
+  - at: 15s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: fail, details: {node_connection: unknown}, ttl: 1h}
+  - at: 3m
+    expect:
+      notifications:
+      - {receiver: log, severity: warning}
+      - {receiver: slack, severity: warning}
+  - at: 4m
+    send:
+    - {type: health_check, node: n1, check_name: node, result: pass, details: {}, ttl: 1h}
+  - at: 10m
+    expect:
+      notifications:
+      - {receiver: log, severity: warning}
+      - {receiver: slack, severity: warning}
+- name: a probe that gets 503 does not stand for the scrape of its node
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5}
+    - {type: health_check, node: n1, check_name: node, result: fail, details: {node_connection: unknown}, ttl: 1h}
+    - {type: health_check, node: n1, check_name: page, result: fail, details: {component: page, node_connection: unknown}, ttl: 1h}
+  - at: 7m
+    expect:
+      notifications: [{receiver: log}, {receiver: slack}, {receiver: pagerduty, alert_type: node_silent}]

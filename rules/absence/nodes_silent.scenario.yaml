@@ -80,3 +80,52 @@ cases:
     - {type: resource_usage, node: n3, resource_type: cpu, usage_percent: 5, labels: {rack: r7}, ttl: 1h}
   - at: 30m
     expect: {alerts: [], notifications: []}
+- name: most nodes are one page if their scrapes fail
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5}
+    - {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5}
+    - {type: resource_usage, node: n3, resource_type: cpu, usage_percent: 5}
+  - at: 15s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: fail, details: {node_connection: unknown}, ttl: 1h}
+    - {type: health_check, node: n2, check_name: node, result: fail, details: {node_connection: unknown}, ttl: 1h}
+    - {type: health_check, node: n3, check_name: node, result: fail, details: {node_connection: unknown}, ttl: 1h}
+  - at: 4m
+    expect:
+      notifications:
+      - {receiver: log, alert_type: nodes_silent, severity: warning}
+      - {receiver: slack, alert_type: nodes_silent, severity: warning}
+  - at: 8m
+    expect:
+      notifications:
+      - {receiver: log, alert_type: nodes_silent, severity: critical}
+      - {receiver: slack, alert_type: nodes_silent, severity: critical}
+      - {receiver: pagerduty, alert_type: nodes_silent, severity: critical}
+- name: the nodes of a rack are one page if their scrapes fail
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5, labels: {rack: r1}}
+    - {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5, labels: {rack: r1}}
+    - {type: resource_usage, node: n3, resource_type: cpu, usage_percent: 5, labels: {rack: r1}}
+    - {type: resource_usage, node: n4, resource_type: cpu, usage_percent: 5, ttl: 1h}
+    - {type: resource_usage, node: n5, resource_type: cpu, usage_percent: 5, ttl: 1h}
+    - {type: resource_usage, node: n6, resource_type: cpu, usage_percent: 5, ttl: 1h}
+  - at: 15s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: fail, details: {node_connection: unknown}, labels: {rack: r1}, ttl: 1h}
+    - {type: health_check, node: n2, check_name: node, result: fail, details: {node_connection: unknown}, labels: {rack: r1}, ttl: 1h}
+    - {type: health_check, node: n3, check_name: node, result: fail, details: {node_connection: unknown}, labels: {rack: r1}, ttl: 1h}
+  - at: 4m
+    expect:
+      notifications:
+      - {receiver: log, subject: rack r1, severity: warning}
+      - {receiver: slack, subject: rack r1, severity: warning}
+  - at: 8m
+    expect:
+      notifications:
+      - {receiver: log, subject: rack r1, severity: critical}
+      - {receiver: slack, subject: rack r1, severity: critical}
+      - {receiver: pagerduty, subject: rack r1, severity: critical}

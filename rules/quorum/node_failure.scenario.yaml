@@ -145,3 +145,18 @@ cases:
     - {type: health_check, node: n1, check_name: node, result: timeout, details: {observer: t1, node_connection: none}, ttl: 40s}
   - at: 39s
     expect: {alerts: [], notifications: []}
+- name: a server that is gone together with its name
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5}
+    - {type: health_check, node: n2, check_name: node, result: pass, details: {observer: t1, url: "http://n2:9100/"}, ttl: 1h}
+  - at: 15s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: fail, details: {observer: t1, url: "http://n1:9100/", node_connection: none, name_unresolved: true}, ttl: 1h}
+  - at: 2m
+    expect:
+      notifications:
+      - {receiver: log, alert_type: node_failure, node: n1}
+      - {receiver: slack, alert_type: node_failure, node: n1}
+      - {receiver: pagerduty, alert_type: node_failure, node: n1}

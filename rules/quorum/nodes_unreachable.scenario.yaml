@@ -64,3 +64,30 @@ cases:
     - {type: health_check, node: n3, check_name: node, result: timeout, details: {observer: t1, node_connection: none}}
   - at: 50s
     expect: {alerts: [], notifications: []}
+- name: all names fail, while addresses are reached
+  timeline:
+  - at: 0s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: fail, details: {observer: t1, url: "http://n1:9100/", node_connection: none, name_unresolved: true}, labels: {rack: r1}, ttl: 1h}
+    - {type: health_check, node: n2, check_name: node, result: fail, details: {observer: t1, url: "http://n2:9100/", node_connection: none, name_unresolved: true}, labels: {rack: r1}, ttl: 1h}
+    - {type: health_check, node: n3, check_name: node, result: pass, details: {observer: t1, url: "http://10.0.0.3:9100/"}, ttl: 1h}
+    - {type: health_check, node: n4, check_name: node, result: pass, details: {observer: t1, url: "http://10.0.0.4:9100/"}, ttl: 1h}
+  - at: 21s
+    expect:
+      alerts: [{alert_type: nodes_unreachable, severity: critical, message: "name resolution fails on t1: n1 and n2 do not resolve"}]
+- name: an exporter that probes two sites is down
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: shop, resource_type: cpu, usage_percent: 5}
+    - {type: resource_usage, node: blog, resource_type: cpu, usage_percent: 5}
+  - at: 15s
+    send:
+    - {type: health_check, node: shop, check_name: node, result: fail, details: {node_connection: unknown}, labels: {probed_by: "blackbox:9115"}, ttl: 1h}
+    - {type: health_check, node: blog, check_name: node, result: fail, details: {node_connection: unknown}, labels: {probed_by: "blackbox:9115"}, ttl: 1h}
+  - at: 5m15s
+    expect:
+      notifications:
+      - {receiver: log, subject: "exporter blackbox:9115"}
+      - {receiver: slack, subject: "exporter blackbox:9115"}
+      - {receiver: pagerduty, subject: "exporter blackbox:9115"}

@@ -459,6 +459,7 @@ class ArchitectureTest {
                 Map.entry("Settings", "one component a section of the configuration; Appliance.start takes it"),
                 Map.entry("OidcSettings", released),
                 Map.entry("PostgresSettings", released),
+                Map.entry("QuerySettings", released),
                 Map.entry("ScrapeSettings", released),
                 Map.entry("SlackSettings", released),
                 Map.entry("WebhookSettings", released),

@@ -21,6 +21,8 @@ public final class PollLoop {
     private Runnable stopTimer;
     private long startedAt;
     private boolean running;
+    private boolean catchesUp;
+    private boolean overdue;
 
     /**
      * For one source.
@@ -35,6 +37,14 @@ public final class PollLoop {
         this.limit = timeout;
     }
 
+    /**
+     * Takes a skipped sample as soon as the running one ends. A source that may use its whole interval would otherwise miss every
+     * other turn while it times out, and its failure would take twice as long to be confirmed.
+     */
+    public void catchUp() {
+        catchesUp = true;
+    }
+
     /** Starts: the first sample after {@code first}, then one each interval. */
     public void start(Duration first, Supplier<Future<List<Telemetry>>> round) {
         stopTimer = collector.clock().every(first, every, () -> tick(round));
@@ -47,6 +57,7 @@ public final class PollLoop {
     }
 
     private void tick(Supplier<Future<List<Telemetry>>> round) {
+        overdue = running;
         if (running) {
             skip();
             return;
@@ -62,6 +73,9 @@ public final class PollLoop {
                 reporter.report(asked.result());
             } else {
                 reporter.failed("threw", words(asked.cause()));
+            }
+            if (catchesUp && overdue) {
+                tick(round);
             }
         });
     }

@@ -262,8 +262,7 @@ public final class ConfigLoader {
 
     private Settings settings() {
         Path data = overrides.data() == null ? Path.of("data") : overrides.data();
-        // is applied already, and only checked here
-        root.value(InitialValues.KEY);
+        int defaults = root.value(InitialValues.KEY);
         HttpSettings http = HttpReader.read(root, data);
         RulesSettings rules = rules(root.section("rules"));
         StoreSettings store =
@@ -298,7 +297,7 @@ public final class ConfigLoader {
                 collect.section("host").byDefault("node", hostName()).build(HostSettings.class),
                 collect.section("http").build(HttpIntakeSettings.class),
                 collect.section("bus").build(BusIntakeSettings.class),
-                collect.entries("probes", probe -> ProbesReader.read(probe, Kinds.PROBES)),
+                collect.entries("probes", probe -> ProbesReader.read(probe, Kinds.PROBES, defaults)),
                 receivers,
                 HazelcastReader.withMembers(root.entries("clusters", ConfigLoader::cluster), hazelcast),
                 watchdog(root.section("watchdog")),

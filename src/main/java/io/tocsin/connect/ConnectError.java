@@ -31,12 +31,21 @@ public final class ConnectError {
                 || cause.getClass().getSimpleName().contains("Timeout");
     }
 
+    /** Whether the name has no address, or the resolver has not answered in time. */
+    public static boolean isUnresolved(Throwable cause) {
+        return cause instanceof UnknownHostException || cause instanceof LookupTimeoutException;
+    }
+
     /**
      * What a failed request shows of the machine that it was sent to without a proxy.
      *
      * @param connected whether there was a connection
      */
     public static Connection connection(Throwable cause, boolean connected) {
+        if (isUnresolved(cause)) {
+            // a stopped container takes its name with it
+            return Connection.NONE;
+        }
         String message = String.valueOf(cause.getMessage());
         if (connected || cause instanceof SSLException || message.contains("reset")) {
             return Connection.ACCEPTED;
@@ -50,6 +59,11 @@ public final class ConnectError {
     /** That the time limit was exceeded. */
     public static String late(Duration timeout) {
         return "no response within " + Text.duration(timeout);
+    }
+
+    /** The same, but it blames the resolver if that has used up the time. */
+    public static String late(Throwable cause, Duration timeout) {
+        return isUnresolved(cause) ? "the name does not resolve within " + Text.duration(timeout) : late(timeout);
     }
 
     /** The reason for which there is no connection or answer. */

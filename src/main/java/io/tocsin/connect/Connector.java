@@ -141,12 +141,14 @@ public final class Connector {
     public <T> Future<T> connect(
             String host, int port, Duration limit, Function<SocketAddress, Future<T>> dial, Consumer<T> close) {
         Promise<T> connected = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        long timer = vertx.setTimer(
-                Math.max(1, limit.toMillis()),
-                any -> connected.tryFail(new SocketTimeoutException("no connection to " + host + " in time")));
+        Future<List<InetAddress>> lookup = addresses(host);
+        long timer = vertx.setTimer(Math.max(1, limit.toMillis()), any -> {
+            String late = "no connection to " + host + " in time";
+            connected.tryFail(
+                    lookup.isComplete() ? new SocketTimeoutException(late) : new LookupTimeoutException(late));
+        });
         Future<T> result = connected.future().onComplete(any -> vertx.cancelTimer(timer));
-        addresses(host)
-                .onFailure(connected::tryFail)
+        lookup.onFailure(connected::tryFail)
                 .onSuccess(found -> new AddressRace<>(vertx, found, port, limit, dial, close, connected).next());
         return result;
     }

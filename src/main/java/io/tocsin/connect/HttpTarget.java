@@ -120,7 +120,8 @@ public final class HttpTarget {
             return Connection.ACCEPTED;
         }
         // the time limit may have been over during the TLS handshake
-        boolean unclear = proxy != null || tls && !connected && ConnectError.isLate(cause);
+        boolean unclear =
+                proxy != null || tls && !connected && ConnectError.isLate(cause) && !ConnectError.isUnresolved(cause);
         return unclear ? Connection.UNKNOWN : ConnectError.connection(cause, connected);
     }
 

@@ -23,7 +23,10 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
         NONE,
         /** The machine answers, but nothing was heard. */
         ANSWERS,
-        /** A plugin or a certificate does not say whether the node was reached: it is heard unless a check hears nothing from it. */
+        /**
+         * A plugin, a certificate or an exporter that probes does not say whether the node was reached: it is heard unless a check
+         * hears nothing from it.
+         */
         PRESUMED,
         /** The node was heard. */
         HEARD;
@@ -32,6 +35,9 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
             if (reading instanceof HealthCheck check) {
                 if (check.connection() != null) {
                     return check.answeredByNode() ? ANSWERS : NONE;
+                }
+                if (check.labels().containsKey(HealthCheck.PROBED_BY)) {
+                    return PRESUMED;
                 }
                 return check.result() != CheckResult.PASS
                                 && check.checkName().startsWith(HealthCheck.PLUGIN)
@@ -46,7 +52,11 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
                 // a plugin has performance data also if it fails, such as the loss of all packets
                 boolean ofPlugin =
                         metric.labels().containsKey("check") && metric.labels().containsKey("label");
-                return ofPlugin || CertificateMetrics.isOfProbe(metric) ? PRESUMED : HEARD;
+                return ofPlugin
+                                || metric.labels().containsKey(HealthCheck.PROBED_BY)
+                                || CertificateMetrics.isOfProbe(metric)
+                        ? PRESUMED
+                        : HEARD;
             }
             // the health that a probe derives from such a check
             return reading instanceof ComponentHealth component

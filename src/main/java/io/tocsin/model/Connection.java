@@ -6,8 +6,8 @@ public enum Connection implements Wire {
     ACCEPTED,
     /** The machine refuses connections: nothing listens on the port. */
     REFUSED,
-    /** No connection came about: the machine is down, or cannot be reached. */
+    /** No connection came about: the machine is down or cannot be reached, or its name does not resolve. */
     NONE,
-    /** It is unknown whether the machine answers: a proxy is in between, or the name does not resolve. */
+    /** It is unknown whether the machine answers: a proxy is in between, or the exporter runs elsewhere. */
     UNKNOWN
 }

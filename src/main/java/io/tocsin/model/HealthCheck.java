@@ -43,6 +43,12 @@ public record HealthCheck(
     /** The name in {@code details} under which a check names the host that it runs on, see {@link #observer}. */
     public static final String OBSERVER = "observer";
 
+    /** The name in {@code details} under which a check says that a name did not resolve, see {@link #unresolved}. */
+    public static final String UNRESOLVED = "name_unresolved";
+
+    /** The label with the exporter that has probed a node from outside, as blackbox_exporter does. Its metrics have it too. */
+    public static final String PROBED_BY = "probed_by";
+
     public HealthCheck {
         details = details == null ? Map.of() : Values.copy(details);
         head = head.keyed(TYPE, checkName);
@@ -84,6 +90,21 @@ public record HealthCheck(
             }
         }
         return null;
+    }
+
+    /** Whether it has failed because the name of its {@link #address} did not resolve; never if a proxy looks that name up. */
+    public boolean unresolved() {
+        return result != CheckResult.PASS
+                && Boolean.TRUE.equals(details.get(UNRESOLVED))
+                && !details.containsKey("proxy");
+    }
+
+    /** What it reaches its node through, as {@code exporter blackbox:9115} or {@code proxy squid:3128}; null if directly. */
+    public String via() {
+        if (labels().containsKey(PROBED_BY)) {
+            return "exporter " + labels().get(PROBED_BY);
+        }
+        return details.get("proxy") instanceof String proxy ? "proxy " + proxy : null;
     }
 
     /** The host that it runs on, which observes the node from outside; null if it does not say it. */

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,6 +23,7 @@ public final class Rules {
     private static final Pattern DOWN =
             Pattern.compile("(?i)(instance|target|node|host|server|exporter)[_ -]?(down|missing|unreachable)$");
     private static final Pattern NODE_JOB = Pattern.compile("(?<![a-z])node(s|exporter)?(?![a-z])");
+    private static final Pattern HOST_NAME = Pattern.compile("([\\d.]*+[^:]+)(?::\\d+)?");
     private static final Pattern PORT = Pattern.compile(":(\\d+)$");
 
     private static final int MOST_EXPRESSIONS = 1000;
@@ -208,6 +210,38 @@ public final class Rules {
             }
         }
         return places.size() == 1 && !places.contains(null);
+    }
+
+    /** The host names that collected health checks cannot resolve, sorted, without duplicates. */
+    public static List<String> unresolvedNames(Collection<?> checks) {
+        return hostNames(checks, HealthCheck::unresolved);
+    }
+
+    /**
+     * Whether name resolution fails for collected health checks: at least two of their host names do not resolve, and more than
+     * three quarters of them. A few may still resolve from a cache or from {@code /etc/hosts}.
+     */
+    public static boolean losesNames(Collection<?> checks) {
+        int lost = unresolvedNames(checks).size();
+        return lost >= 2
+                && lost * 4
+                        > 3
+                                * hostNames(checks, check -> !check.details().containsKey("proxy"))
+                                        .size();
+    }
+
+    /** Without IP addresses and localhost, which need no resolver. */
+    private static List<String> hostNames(Collection<?> checks, Predicate<HealthCheck> counts) {
+        Set<String> names = new TreeSet<>();
+        for (Object one : checks) {
+            if (one instanceof HealthCheck check && counts.test(check)) {
+                Matcher host = HOST_NAME.matcher(check.address());
+                if (host.matches() && !Loopback.isOrSubdomain(host.group(1))) {
+                    names.add(host.group(1));
+                }
+            }
+        }
+        return List.copyOf(names);
     }
 
     /** What the probe of a component has found, after a colon: {@code ": connection refused"}; empty if no probe says it. */

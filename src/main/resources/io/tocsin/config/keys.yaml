@@ -11,7 +11,7 @@
 #   default    the value if none is set; the reference has it without a #, unless there is an example
 #   otherwise  the default in words, if there is none or a reader computes it
 #   example    the value in the reference
-#   initial    the value with "defaults: 2", which new installations have; for keys directly below a section of the top level.
+#   initial    the value with "defaults: 2" or higher, which new installations have; for keys directly below a section of the top level.
 #              A further one would change running installations, so it needs a new number
 #   min, max   the range of a number or duration
 #   one_of     the allowed values
@@ -99,9 +99,9 @@ shared:
 
 configuration:
   defaults:
-    {type: number, default: 1, example: 2, min: 1, max: 2, skippable: true, reload: true, about: "which set of defaults
-     applies; 2, as in a new installation, changes those of telemetry.record, oncall.calls_for, oncall.quiet_hours and
-     oncall.shift_notices"}
+    {type: number, default: 1, example: 3, min: 1, max: 3, skippable: true, reload: true, about: "which set of defaults
+     applies; 2 changes those of telemetry.record, oncall.calls_for, oncall.quiet_hours and
+     oncall.shift_notices; 3, as in a new installation, also those of follow_redirects and timeout of HTTP probes"}
 
   http:
     about: The API and the web UI.
@@ -374,7 +374,9 @@ configuration:
              about: component that is checked}
           cluster: {default: default, about: monitored cluster}
           every: {type: duration, default: 10s, min: 1s, about: interval}
-          timeout: {type: duration, min: 1ms, example: 2s, otherwise: "2s, with nagios 10s, or every if shorter", about: up to every}
+          timeout:
+            {type: duration, min: 1ms, example: 2s, about: up to every,
+             otherwise: "2s; 10s with nagios, or with http and defaults: 3; every if shorter"}
           labels:
             {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see docs/guides/labels.md",
              invalid: "is not a label name; allowed: letters, digits and _"}
@@ -429,6 +431,7 @@ configuration:
           labels:
             {type: map, example: {team: shop}, pattern: '[a-zA-Z_]\w*', about: of all results and of its own alerts,
              invalid: "is not a label name; allowed: letters, digits and _"}
+          allow_empty: {type: flag, default: false, about: "true: no results are no problem"}
           result_limit: {type: number, default: 1000, min: 1, max: 10000, about: results of a response}
           body_size_limit: {type: number, default: 4194304, min: 1024, max: 67108864, about: bytes}
 

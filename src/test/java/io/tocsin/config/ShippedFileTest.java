@@ -3,6 +3,7 @@ package io.tocsin.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.platform.settings.ConfigReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Any section can be appended to the shipped {@code config/tocsin.yaml}, which keeps the defaults of a new installation. */
@@ -26,7 +28,7 @@ class ShippedFileTest {
                 .hasSizeLessThanOrEqualTo(30)
                 .allMatch(line -> line.length() <= 80)
                 .filteredOn(line -> !line.isBlank() && !line.startsWith("#"))
-                .containsExactly("defaults: 2");
+                .containsExactly("defaults: 3");
     }
 
     @Test
@@ -67,7 +69,25 @@ class ShippedFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3", "0", "new", "[2]", "{a: 2}"})
+    @CsvSource({
+        "2, , false, 2",
+        "2, follow_redirects: true, true, 2",
+        "3, , true, 10",
+        "3, follow_redirects: false, false, 10",
+        "3, status: 301, false, 10",
+        "3, every: 5s, true, 5"
+    })
+    void defaultsDecideHowAPageIsProbed(int defaults, String key, boolean follows, int seconds) throws Exception {
+        String yaml = "defaults: %d\ncollect: {probes: {p: {node: n, component: c, http: 'http://shop/', %s}}}"
+                .formatted(defaults, key == null ? "" : key);
+        ProbeSettings probe = load(yaml, Map.of()).settings().probes().get(0);
+
+        assertThat(((ProbeSettings.Http) probe.target()).followRedirects()).isEqualTo(follows);
+        assertThat(probe.timeout()).hasSeconds(seconds);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4", "0", "new", "[2]", "{a: 2}"})
     void otherDefaultsAreRefused(String value) {
         ConfigProblems found = catchThrowableOfType(ConfigProblems.class, () -> load("defaults: " + value, Map.of()));
         assertThat(found.problems()).singleElement().asString().contains("tocsin.yaml:1:", ": defaults: ");

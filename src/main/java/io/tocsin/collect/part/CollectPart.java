@@ -270,6 +270,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
 
     private void applyProbes(List<ProbeSettings> configured) throws StartFailure {
         Map<String, ProbeVerticle> former = new HashMap<>(probes);
+        components.configure(configured);
         for (ProbeSettings probe : configured) {
             ProbeKind<ProbeSettings.Target> kind = ProbeKind.of(probe, kinds.probes());
             Object madeOf = kind.usesProxies() ? List.of(probe, proxies) : probe;
@@ -287,5 +288,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                 verticle.reportGone(configured, kinds.probes());
             }
         });
+        // a removed probe may have had one more result before it stopped
+        components.configure(configured);
     }
 }

@@ -9,8 +9,11 @@ import io.tocsin.model.LabelSets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -19,6 +22,9 @@ import java.util.TreeMap;
  *
  * <p>A passed check means healthy, a failed one degraded, the third failure in a row unhealthy: a restart of the
  * component should not page anybody. A component that cannot be reached takes one failure more.
+ *
+ * <p>After a start, nothing tells a first failure from the hundredth, and "degraded" would resolve the alert on a component that
+ * is still unhealthy. A component therefore has no health until it is unhealthy, or each of its probes has passed once.
  */
 public final class ComponentHealthState {
     private static final int UNHEALTHY_AFTER = 3;
@@ -36,7 +42,30 @@ public final class ComponentHealthState {
 
     private final Map<Component, Map<String, Check>> components = new HashMap<>();
 
-    /** Adds a probe's result and returns the health of its component. */
+    /** The probes of each component that have neither passed nor made it unhealthy since they were configured. */
+    private final Map<Component, Set<String>> undecided = new HashMap<>();
+
+    /** Takes the probes that run from now on, before they start. One that stays with its component keeps its count of failures. */
+    public synchronized void configure(List<ProbeSettings> probes) {
+        Map<Component, Set<String>> names = new HashMap<>();
+        probes.stream()
+                .filter(probe -> !(probe.target() instanceof ProbeSettings.Nagios))
+                .forEach(probe -> names.computeIfAbsent(key(probe), any -> new HashSet<>())
+                        .add(probe.name()));
+        components.keySet().retainAll(names.keySet());
+        undecided.keySet().retainAll(names.keySet());
+        names.forEach((component, present) -> {
+            Set<String> known = components
+                    .computeIfAbsent(component, any -> new TreeMap<>())
+                    .keySet();
+            Set<String> waiting = undecided.computeIfAbsent(component, any -> new HashSet<>());
+            known.retainAll(present);
+            waiting.retainAll(present);
+            present.stream().filter(name -> !known.contains(name)).forEach(waiting::add);
+        });
+    }
+
+    /** Adds a probe's result and returns the health of its component; null while that is unknown. */
     synchronized ComponentHealth update(
             ProbeSettings probe, ProbeResult answer, double tookMs, Duration ttl, Instant now) {
         var checks = components.computeIfAbsent(key(probe), key -> new TreeMap<>());
@@ -50,11 +79,17 @@ public final class ComponentHealthState {
                         ? HealthStatus.DEGRADED
                         : HealthStatus.UNHEALTHY;
         checks.put(probe.name(), new Check(status, failures, answer.error(), connection, tookMs, ttl, probe.labels()));
-        return health(probe, checks, now);
+        Set<String> waiting = undecided.computeIfAbsent(key(probe), any -> new HashSet<>());
+        if (status != HealthStatus.DEGRADED) {
+            waiting.remove(probe.name());
+        }
+        ComponentHealth health = health(probe, checks, now);
+        return waiting.isEmpty() || health.status() == HealthStatus.UNHEALTHY ? health : null;
     }
 
-    /** Removes a probe that has stopped; its last result no longer counts. */
+    /** Removes a probe that cannot run; its last result no longer counts. */
     synchronized void forget(ProbeSettings probe) {
+        undecided.getOrDefault(key(probe), new HashSet<>()).remove(probe.name());
         var checks = components.get(key(probe));
         if (checks != null && checks.remove(probe.name()) != null && checks.isEmpty()) {
             components.remove(key(probe));

@@ -1,11 +1,13 @@
 package io.tocsin.collect.probe;
 
 import io.tocsin.connect.ClientTls;
+import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.ConnectError;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.connect.SecretFilter;
 import io.tocsin.connect.TlsError;
+import io.tocsin.model.Connection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -21,7 +23,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 
 /**
- * An HTTP GET on a new connection, so that the time includes what a new client experiences. Redirects are not followed.
+ * An HTTP GET on a new connection, so that the time includes what a new client experiences. The time limit is for the
+ * whole check, including the {@link Redirects} that it follows.
  * Reads at most 64 KiB of the body, and only if the probe has an expression for it.
  */
 final class HttpProbe implements Probe {
@@ -34,12 +37,38 @@ final class HttpProbe implements Probe {
     private final Connector connector;
     private final ProbeTls tls;
 
-    /** That of the running or last check. */
+    /** For other servers, which get neither the client's certificate nor {@code server_name}. */
+    private final ProbeTls tlsElsewhere;
+
+    /** The client of the configured address, which serves all checks; null with TLS. */
+    private final HttpTarget plain;
+
+    /** That of the running or last request. */
     private HttpTarget target;
 
     private final Map<String, String> headers = new LinkedHashMap<>();
     private final SecretFilter filter;
     private final String shown;
+
+    /**
+     * One request of a check.
+     *
+     * @param redirects how many have led to it
+     * @param onServer whether none of them has left the configured server, so that the request has the probe's credentials
+     * @param deadline the end of the check's time limit, by {@link System#nanoTime}
+     */
+    private record Hop(URI url, int redirects, boolean onServer, long deadline) {
+        Hop to(URI next) {
+            return new Hop(next, redirects + 1, onServer && Redirects.staysOnServer(url, next), deadline);
+        }
+
+        Duration timeLeft() {
+            return Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
+        }
+    }
+
+    /** A response, with its header {@code Location} or null. */
+    private record Page(int status, String location, Buffer body) {}
 
     HttpProbe(Vertx vertx, Connector connector, ProbeSettings.Http settings, Duration timeout) {
         this.vertx = vertx;
@@ -48,8 +77,10 @@ final class HttpProbe implements Probe {
         this.wanted = settings.body() == null ? null : new BodySearch(settings.body());
         this.shown = shown(settings.url());
         this.connector = connector;
-        this.tls = settings.usesTls() ? new ProbeTls(vertx, settings.tls()) : null;
-        this.target = tls == null ? new HttpTarget(connector, settings.url(), timeout) : null;
+        this.tls = new ProbeTls(vertx, settings.tls());
+        this.tlsElsewhere =
+                new ProbeTls(vertx, new ClientTlsSettings(settings.tls().ca(), null, null, null));
+        this.plain = settings.usesTls() ? null : new HttpTarget(connector, settings.url(), timeout);
         this.filter = new SecretFilter(settings.secrets());
         settings.headers().forEach((name, value) -> headers.put(name, value.reveal()));
     }
@@ -61,44 +92,94 @@ final class HttpProbe implements Probe {
 
     @Override
     public Future<ProbeResult> check() {
-        return tls == null ? get(Promise.promise()) : tls.current().compose(this::getWithTls);
+        return plain == null
+                ? tls.current().compose(trust -> getWithNewClient(firstHop(), trust, timeout))
+                : get(firstHop(), plain, timeout, Promise.promise());
     }
 
-    /** Uses a new client, as the last one would resume its TLS session and never see a renewed or expired certificate. */
-    private Future<ProbeResult> getWithTls(ClientTls trust) {
-        target = new HttpTarget(connector, settings.url(), timeout, trust);
+    private Hop firstHop() {
+        return new Hop(settings.url(), 0, true, System.nanoTime() + timeout.toNanos());
+    }
+
+    /**
+     * Uses a new client, as the last one would resume its TLS session and never see a renewed or expired certificate. The result has
+     * the certificate of the configured address only.
+     */
+    private Future<ProbeResult> getWithNewClient(Hop hop, ClientTls trust, Duration limit) {
+        HttpTarget once = new HttpTarget(connector, hop.url(), limit, trust);
         Promise<HttpClientRequest> sent = Promise.promise();
         Future<SSLSession> session =
                 sent.future().map(request -> request.connection().sslSession());
         // the request fails too, as when the server refuses the client's certificate, so a log line would only repeat
         // that
         sent.future().onSuccess(request -> request.connection().exceptionHandler(reported -> {}));
-        return get(sent)
-                .map(result -> session.succeeded() ? result.with(trust.path(session.result())) : result)
-                .onComplete(done -> close());
+        return get(hop, once, limit, sent)
+                .map(result -> hop.redirects() == 0 && session.succeeded()
+                        ? result.with(trust.path(session.result()))
+                        : result)
+                .onComplete(done -> once.close());
     }
 
     /** @param sent completed once there is a connection */
-    private Future<ProbeResult> get(Promise<HttpClientRequest> sent) {
+    private Future<ProbeResult> get(Hop hop, HttpTarget client, Duration limit, Promise<HttpClientRequest> sent) {
+        target = client;
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("url", shown);
+        if (hop.redirects() > 0) {
+            details.put("redirected_to", destination(hop));
+        }
         if (target.proxy() != null) {
             details.put("proxy", target.proxy());
         }
-        return target.request(HttpMethod.GET, headers)
+        return target.request(HttpMethod.GET, hop.onServer() ? headers : Map.of())
                 .onComplete(sent)
                 // the body is read in the same step as the head: a later step could find the response already over
-                .compose(request -> request.send().compose(response -> read(response, details)))
-                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .compose(body -> evaluate(details, body))
-                .otherwise(cause -> lost(details, cause, sent.future().succeeded()))
-                .onComplete(done ->
-                        sent.future().onSuccess(request -> request.connection().close()));
+                .compose(request -> request.send()
+                        .compose(response -> read(response, details)
+                                .map(body -> new Page(response.statusCode(), response.getHeader("Location"), body))))
+                .timeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+                .andThen(done ->
+                        sent.future().onSuccess(request -> request.connection().close()))
+                .compose(
+                        page -> isFollowed(page) ? follow(hop, page.location(), details) : evaluate(hop, details, page),
+                        cause -> Future.succeededFuture(
+                                lost(hop, details, cause, sent.future().succeeded())));
+    }
+
+    private boolean isFollowed(Page page) {
+        return settings.followRedirects() && Redirects.STATUSES.contains(page.status()) && page.location() != null;
+    }
+
+    private Future<ProbeResult> follow(Hop from, String location, Map<String, Object> details) {
+        Hop next = Redirects.resolve(from.url(), location).map(from::to).orElse(null);
+        if (next == null || next.redirects() > Redirects.MOST) {
+            String error = next == null
+                    ? named(from) + " redirects to something that is no http:// or https:// address"
+                    : shown + " redirects more than " + Redirects.MOST + " times, last to " + destination(next)
+                            + "; is it a loop?";
+            return Future.succeededFuture(ProbeResult.fail(details, error).with(Connection.ACCEPTED));
+        }
+        return (next.onServer() ? tls : tlsElsewhere)
+                .current()
+                .compose(trust -> getWithNewClient(next, trust, next.timeLeft()));
+    }
+
+    /** Without the parameters of the path, such as {@code ;jsessionid=…}. */
+    private String destination(Hop hop) {
+        return filter.quote(shown(hop.url()).replaceFirst(";.*", ""), 200);
+    }
+
+    /** The address of a request as errors have it. */
+    private String named(Hop hop) {
+        return hop.redirects() == 0 ? shown : shown + " (redirected to " + destination(hop) + ")";
     }
 
     @Override
     public void close() {
-        if (target != null) {
+        if (plain != null) {
+            plain.close();
+        }
+        if (target != null && target != plain) {
             target.close();
         }
     }
@@ -126,28 +207,26 @@ final class HttpProbe implements Probe {
         return read.future();
     }
 
-    private Future<ProbeResult> evaluate(Map<String, Object> details, Buffer body) {
-        int status = (int) details.get("status");
+    private Future<ProbeResult> evaluate(Hop hop, Map<String, Object> details, Page page) {
+        int status = page.status();
         if (!expected(status)) {
             String allowed = settings.status() == 0 ? "200 to 299" : String.valueOf(settings.status());
             // the answer may be the proxy's own
             String through = target.proxy() == null ? "" : " through proxy " + target.proxy();
-            return Future.succeededFuture(
-                    ProbeResult.fail(details, shown + " returned status " + status + through + ", expected " + allowed)
-                            .with(HttpTarget.connection(status)));
+            return Future.succeededFuture(ProbeResult.fail(
+                            details, named(hop) + " returned status " + status + through + ", expected " + allowed)
+                    .with(HttpTarget.connection(status)));
         }
         if (wanted == null) {
             return Future.succeededFuture(ProbeResult.pass(details));
         }
-        String text = body.toString();
-        String returned = shown + " returned a body of " + text.length() + " characters";
+        String text = page.body().toString();
+        String returned = named(hop) + " returned a body of " + text.length() + " characters";
         return vertx.executeBlocking(() -> wanted.in(text), false).map(result -> switch (result) {
             case FOUND -> ProbeResult.pass(details);
             case NOT_FOUND ->
                 ProbeResult.fail(
-                        details,
-                        returned + " without a match of /" + settings.body() + "/, it begins \""
-                                + filter.quote(text, 80) + "\"");
+                        details, returned + " without a match of /" + settings.body() + "/" + beginning(hop, text));
             case TOO_COSTLY ->
                 ProbeResult.fail(
                         details,
@@ -157,14 +236,23 @@ final class HttpProbe implements Probe {
         });
     }
 
-    private ProbeResult lost(Map<String, Object> details, Throwable cause, boolean connected) {
+    /** Quotes only the configured server, so that a site cannot bring a page of the internal network into an alert. */
+    private String beginning(Hop hop, String text) {
+        return hop.onServer() ? ", it begins \"" + filter.quote(text, 80) + "\"" : "";
+    }
+
+    private ProbeResult lost(Hop hop, Map<String, Object> details, Throwable cause, boolean connected) {
         ProbeResult result = ConnectError.isLate(cause)
-                ? ProbeResult.timeout(details, shown + ": " + ConnectError.late(timeout))
+                ? ProbeResult.timeout(details, named(hop) + ": " + ConnectError.late(cause, timeout))
                 : ProbeResult.fail(
                         details,
-                        shown + ": " + filter.quote(ConnectError.words(cause), 300)
+                        named(hop) + ": " + filter.quote(ConnectError.words(cause), 300)
                                 + (TlsError.is(cause) ? "" : ", expected a response"));
-        return result.with(target.connection(cause, connected)).with(TlsError.expired(cause));
+        if (hop.redirects() > 0) {
+            // the node has answered, with a redirect
+            return result.with(Connection.ACCEPTED);
+        }
+        return result.causedBy(cause).with(target.connection(cause, connected)).with(TlsError.expired(cause));
     }
 
     private boolean expected(int status) {

@@ -11,9 +11,14 @@ import java.util.Map;
 
 /** Probes that request a URL, and check the status and the body of the response. */
 public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
+    /** From this value of {@code defaults} on, a probe follows redirects and waits for a slow page, as a visitor does. */
+    private static final int LIKE_A_VISITOR = 3;
+
+    private static final Duration VISITOR_TIMEOUT = Duration.ofSeconds(10);
+
     /** Creates the kind {@code http}. */
     public HttpProbeKind() {
-        super("http", ProbeSettings.Http.class, "status", "body", "headers", "tls");
+        super("http", ProbeSettings.Http.class, "status", "body", "follow_redirects", "headers", "tls");
     }
 
     @Override
@@ -23,6 +28,7 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
         int status = entry.byDefault("status", 0).value("status");
         String body = entry.text("body");
         Map<String, Secret> headers = entry.value("headers");
+        boolean follows = entry.value("follow_redirects");
         URI url = text == null ? null : ProbeSettings.Http.parse(text.reveal()).orElse(null);
         if (text != null && url == null) {
             entry.problem(
@@ -31,8 +37,10 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
         } else if (url != null && ProbeSettings.Http.hasLogin(url) && headers.containsKey("Authorization")) {
             entry.problem("http", "contains a user name, and headers.Authorization is set; set one of them");
         }
-        ProbeSettings.Http http = url == null ? null : new ProbeSettings.Http(url, status, body, headers, tls);
-        if (http != null && entry.has("tls") && http.usesTls() != (tls != null)) {
+        ProbeSettings.Http http = url == null ? null : new ProbeSettings.Http(url, status, body, headers, tls, follows);
+        // a redirect may lead from http to https
+        boolean forRedirects = http != null && http.followRedirects() && tls != null;
+        if (http != null && entry.has("tls") && http.usesTls() != (tls != null) && !forRedirects) {
             entry.problem(
                     "tls",
                     http.usesTls()
@@ -41,6 +49,16 @@ public final class HttpProbeKind extends ProbeKind<ProbeSettings.Http> {
         }
         entry.show("http", http == null ? null : shown(http.url()));
         return http;
+    }
+
+    @Override
+    void setDefaults(ConfigSection entry, int defaults) {
+        entry.byDefault("follow_redirects", defaults >= LIKE_A_VISITOR && entry.has("http"));
+    }
+
+    @Override
+    Duration usualTimeout(int defaults) {
+        return defaults >= LIKE_A_VISITOR ? VISITOR_TIMEOUT : USUAL_TIMEOUT;
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class NagiosProbeKind extends ProbeKind<ProbeSettings.Nagios> {
     }
 
     @Override
-    Duration usualTimeout() {
+    Duration usualTimeout(int defaults) {
         return PLUGIN_TIMEOUT;
     }
 }

@@ -2,6 +2,7 @@ package io.tocsin.collect.probe;
 
 import io.tocsin.connect.CertificatePath;
 import io.tocsin.connect.CertificateValidity;
+import io.tocsin.connect.ConnectError;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
 import io.tocsin.model.HealthCheck;
@@ -49,6 +50,16 @@ record ProbeResult(
         } else {
             more.put(HealthCheck.ANSWERED_BY_NODE, true);
         }
+        return new ProbeResult(result, more, error, values, certificate);
+    }
+
+    /** The same, marked as {@link HealthCheck#unresolved} if that is why no connection came about. */
+    ProbeResult causedBy(Throwable cause) {
+        if (!ConnectError.isUnresolved(cause)) {
+            return this;
+        }
+        Map<String, Object> more = new LinkedHashMap<>(details);
+        more.put(HealthCheck.UNRESOLVED, true);
         return new ProbeResult(result, more, error, values, certificate);
     }
 

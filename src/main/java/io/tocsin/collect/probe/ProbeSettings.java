@@ -65,8 +65,15 @@ public record ProbeSettings(
      * @param body a regular expression that the body must match somewhere; null for none
      * @param headers headers of the request, each value a secret; names ignore case
      * @param tls how an {@code https} server is verified; null stands for {@link ClientTlsSettings#DEFAULT}
+     * @param followRedirects whether the check is about the page that redirects lead to; always false if {@code status} is a 3xx
      */
-    public record Http(URI url, int status, String body, Map<String, Secret> headers, ClientTlsSettings tls)
+    public record Http(
+            URI url,
+            int status,
+            String body,
+            Map<String, Secret> headers,
+            ClientTlsSettings tls,
+            boolean followRedirects)
             implements Target {
         private static final String AUTHORIZATION = "Authorization";
 
@@ -80,6 +87,12 @@ public record ProbeSettings(
             headers = Collections.unmodifiableMap(all);
             url = BasicLogin.remove(url);
             tls = tls == null ? ClientTlsSettings.DEFAULT : tls;
+            followRedirects = followRedirects && status / 100 != 3;
+        }
+
+        /** A probe that follows no redirect. */
+        public Http(URI url, int status, String body, Map<String, Secret> headers, ClientTlsSettings tls) {
+            this(url, status, body, headers, tls, false);
         }
 
         /** With the authorities that Java trusts. */

@@ -8,6 +8,7 @@ import io.tocsin.connect.Connector;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
+import io.tocsin.model.HealthStatus;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SystemState;
@@ -44,6 +45,7 @@ public final class ProbeVerticle extends VerticleBase {
     private final Function<Vertx, Probe> factory;
     private final Duration ttl;
     private Probe probe;
+    private boolean stopped;
     private PollLoop pollLoop;
     private SourceReporter reporter;
 
@@ -91,6 +93,9 @@ public final class ProbeVerticle extends VerticleBase {
     public Future<?> start() {
         reporter = new SourceReporter(vertx, "probe:" + settings.name(), collector, ttl);
         pollLoop = new PollLoop(reporter, collector, settings.every(), ttl);
+        if (settings.timeout().equals(settings.every())) {
+            pollLoop.catchUp();
+        }
         pollLoop.start(first(), this::round);
         log.info(
                 LogFamily.SUCCESS,
@@ -104,11 +109,11 @@ public final class ProbeVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
+        stopped = true;
         pollLoop.stop();
         if (probe != null) {
             probe.close();
         }
-        components.forget(settings);
         return Future.succeededFuture();
     }
 
@@ -136,9 +141,15 @@ public final class ProbeVerticle extends VerticleBase {
             boolean ofCertificate = last instanceof Metric && !plugin;
             if (last instanceof Reading reading
                     && !ofCertificate
-                    && !(last instanceof ComponentHealth ? componentGoesOn : checkGoesOn)) {
+                    && !(last instanceof ComponentHealth)
+                    && !checkGoesOn) {
                 gone.add(reading);
             }
+        }
+        // it is not among the latest readings while it is unknown
+        if (!plugin && !componentGoesOn) {
+            Head head = Head.of(settings.cluster(), settings.node(), now, ttl).describedBy(settings.labels());
+            gone.add(new ComponentHealth(head, settings.component(), HealthStatus.HEALTHY, Map.of(), now));
         }
         // these are not among the latest readings while the server is down
         String server = kind.tlsServer(settings.target());
@@ -170,7 +181,8 @@ public final class ProbeVerticle extends VerticleBase {
         }
         long from = System.nanoTime();
         return probe.check()
-                .map(answer -> findings(answer, millisSince(from)))
+                // stopping breaks off a check, which is no failure of its component
+                .map(answer -> stopped ? List.<Telemetry>of() : findings(answer, millisSince(from)))
                 // a probe that cannot run knows nothing about its component
                 .onFailure(cause -> components.forget(settings));
     }
@@ -186,13 +198,17 @@ public final class ProbeVerticle extends VerticleBase {
         Map<String, Object> details = new LinkedHashMap<>(answer.details());
         if (kind.connectsToNode()) {
             details.put(HealthCheck.OBSERVER, collector.node());
+            details.put("component", settings.component());
         }
         if (answer.certificate() != null) {
             details.putAll(CertificateReadings.details(answer.certificate()));
         }
-        List<Telemetry> found = new ArrayList<>(List.of(
-                labelled(new HealthCheck(head, settings.name(), answer.result(), tookMs, details, answer.error())),
-                components.update(settings, answer, tookMs, ttl, now)));
+        List<Telemetry> found = new ArrayList<>();
+        found.add(labelled(new HealthCheck(head, settings.name(), answer.result(), tookMs, details, answer.error())));
+        ComponentHealth health = components.update(settings, answer, tookMs, ttl, now);
+        if (health != null) {
+            found.add(health);
+        }
         if (answer.certificate() != null) {
             Metric left = CertificateReadings.left(answer.certificate(), settings.name(), head);
             found.add(labelled(left));

@@ -92,11 +92,16 @@ final class TcpProbe implements Probe {
         String where = target.host() + ":" + target.port() + ": ";
         if (ConnectError.isLate(cause)) {
             // with TLS, the time limit may have been over during the handshake
-            return ProbeResult.timeout(details, where + ConnectError.late(timeout))
-                    .with(tls == null ? ConnectError.connection(cause, false) : Connection.UNKNOWN);
+            return ProbeResult.timeout(details, where + ConnectError.late(cause, timeout))
+                    .causedBy(cause)
+                    .with(
+                            tls == null || ConnectError.isUnresolved(cause)
+                                    ? ConnectError.connection(cause, false)
+                                    : Connection.UNKNOWN);
         }
         String expected = TlsError.is(cause) ? "" : ", expected an open port";
         return ProbeResult.fail(details, where + ConnectError.words(cause) + expected)
+                .causedBy(cause)
                 .with(ConnectError.connection(cause, false))
                 .with(TlsError.expired(cause));
     }

@@ -33,6 +33,7 @@ final class AnswerParser {
     private String resultType;
     private List<Result> results;
     private String scalar;
+    private String partial;
 
     /**
      * @param limit the most results
@@ -72,7 +73,7 @@ final class AnswerParser {
             throw QueryFailure.unanswered(
                     "returned something else than the JSON of Prometheus' query API; is url the address of such a server?");
         }
-        return new QueryAnswer(results, warnings);
+        return new QueryAnswer(results, warnings, partial);
     }
 
     private void readEnvelope() throws IOException {
@@ -82,16 +83,28 @@ final class AnswerParser {
                 case "status" -> status = text();
                 case "error" -> error = text();
                 case "warnings" -> readWarnings();
+                case "isPartial" -> readIsPartial();
                 case "data" -> readData();
                 default -> json.skipChildren();
             }
         }
     }
 
+    /** A cluster of VictoriaMetrics sets this when one of its storage nodes is away. */
+    private void readIsPartial() throws IOException {
+        if (text().equals("true") && partial == null) {
+            partial = "the server sets isPartial, as it does when a storage node is down";
+        }
+    }
+
+    /** Prometheus begins its remarks about the expression itself with {@code PromQL}; other warnings are about missing data. */
     private void readWarnings() throws IOException {
         expect(JsonToken.START_ARRAY);
         while (json.nextToken() != JsonToken.END_ARRAY) {
             String warning = text();
+            if (partial == null && !warning.startsWith("PromQL ")) {
+                partial = "the server warns: " + secrets.quote(warning, MAX_QUOTED);
+            }
             if (warnings.size() < MAX_WARNINGS) {
                 warnings.add(secrets.quote(warning, MAX_QUOTED));
             }

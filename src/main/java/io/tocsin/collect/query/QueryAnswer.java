@@ -8,8 +8,9 @@ import java.util.Map;
  *
  * @param results one for each series; a scalar is one result without labels
  * @param warnings the first warnings of the server
+ * @param partial why the server may have computed it from only a part of its data; null if it is whole
  */
-record QueryAnswer(List<Result> results, List<String> warnings) {
+record QueryAnswer(List<Result> results, List<String> warnings, String partial) {
     /**
      * One series of an answer.
      *
@@ -17,11 +18,8 @@ record QueryAnswer(List<Result> results, List<String> warnings) {
      */
     record Result(Map<String, String> labels, Double value) {}
 
-    /**
-     * Whether series may be missing, as when Thanos cannot reach one of its stores. Prometheus begins its remarks about the
-     * expression itself with {@code PromQL}.
-     */
+    /** Whether series may be missing and sums too low, as when Thanos cannot reach one of its stores. */
     boolean mayBePartial() {
-        return warnings.stream().anyMatch(warning -> !warning.startsWith("PromQL "));
+        return partial != null;
     }
 }

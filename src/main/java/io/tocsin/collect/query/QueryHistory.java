@@ -77,15 +77,9 @@ final class QueryHistory {
         return expression.equals(matched);
     }
 
-    /**
-     * Takes the series of a successful answer.
-     *
-     * @param complete whether the answer counts against the series that it lacks
-     */
-    void answered(Set<ResultSeries> present, boolean complete) {
-        if (complete) {
-            missed.replaceAll((series, answers) -> Math.min(ANSWERS_UNTIL_ENDED, answers + 1));
-        }
+    /** Takes the series of a whole answer, which counts against those that it lacks. */
+    void answered(Set<ResultSeries> present) {
+        missed.replaceAll((series, answers) -> Math.min(ANSWERS_UNTIL_ENDED, answers + 1));
         present.forEach(series -> missed.put(series, 0));
     }
 
@@ -104,6 +98,10 @@ final class QueryHistory {
 
     boolean hasRaisedAlert() {
         return alerts.containsValue(true);
+    }
+
+    boolean hasRaised(String type) {
+        return alerts.keySet().stream().anyMatch(alert -> alert.type().equals(type) && alerts.get(alert));
     }
 
     /** Ends all series and alerts. */

@@ -21,7 +21,9 @@ public final class QueryReader {
     public static QuerySettings read(ConfigSection entry) {
         checkName(entry);
         checkUrl(entry);
+        boolean allowsEmpty = entry.value("allow_empty");
         Optional.ofNullable(entry.text("expr"))
+                .filter(any -> !allowsEmpty)
                 .flatMap(Comparisons::threshold)
                 .ifPresent(part -> entry.warning(
                         "expr",

@@ -24,9 +24,6 @@ final class QueryRunner {
     /** The first runs of many queries are spread over this time. */
     private static final Duration SPREAD = Duration.ofSeconds(5);
 
-    /** With so many times {@code result_limit} series, even a partial answer counts against those that it lacks. */
-    private static final int MOST_KEPT = 3;
-
     /** So many answers in a row with nothing but NaN raise an alert. */
     private static final int ANSWERS_UNTIL_BLIND = 3;
 
@@ -121,6 +118,10 @@ final class QueryRunner {
         if (stopped) {
             return Future.succeededFuture();
         }
+        if (done.succeeded() && done.result().answer().mayBePartial()) {
+            answered("partial");
+            return ignorePartial(done.result().answer(), history);
+        }
         if (done.succeeded()) {
             answered("ok");
             return take(done.result().answer(), done.result().mapped(), history);
@@ -145,7 +146,8 @@ final class QueryRunner {
 
     /** A single request may be lost while the server restarts, so only the second one in a row raises an alert. */
     private Future<?> unanswered(QueryFailure failure, boolean serverWorks, QueryHistory history) {
-        boolean again = unansweredBefore;
+        // an alert from before a restart goes on at once
+        boolean again = unansweredBefore || history.hasRaised(QueryAlert.FAILED);
         unansweredBefore = serverWorks;
         if (serverWorks && !stopped) {
             return failed(failure, again, history);
@@ -161,20 +163,25 @@ final class QueryRunner {
                 : Future.succeededFuture();
     }
 
+    /** Any of its values may be wrong in either direction: a sum is too low without a store, and a minimum too high. */
+    private Future<?> ignorePartial(QueryAnswer answer, QueryHistory history) {
+        String message = "gets a partial answer, which neither raises nor resolves alerts; " + answer.partial();
+        show(State.FAILED, 0, null, message);
+        return send(List.of(), QueryAlert.FAILED, message, history);
+    }
+
     private Future<?> take(QueryAnswer answer, Mapped mapped, QueryHistory history) {
         int results = answer.results().size();
         if (results > 0) {
             history.matched(fingerprint);
         }
-        history.answered(
-                mapped.present(),
-                !answer.mayBePartial()
-                        || history.liveSeries()
-                                > (long) MOST_KEPT * query.limits().resultLimit());
+        history.answered(mapped.present());
         countLeftOut("not_finite", mapped.notFinite());
         countLeftOut("duplicate", mapped.duplicates());
         countLeftOut("invalid", mapped.invalid());
-        State state = results > 0 ? State.OK : history.hasMatched(fingerprint) ? State.EMPTY : State.NEVER_MATCHED;
+        State state = results > 0 || query.allowEmpty()
+                ? State.OK
+                : history.hasMatched(fingerprint) ? State.EMPTY : State.NEVER_MATCHED;
         String mistake = mistake(mapped, history);
         boolean unusable = mistake != null && mapped.readings().isEmpty();
         show(unusable ? State.FAILED : state, results, mapped, remarks(answer, mapped));
@@ -182,11 +189,8 @@ final class QueryRunner {
         if (mistake != null) {
             return send(mapped.readings(), QueryAlert.FAILED, "loses results: " + mistake, history);
         }
-        if (missing > 0 && answer.mayBePartial()) {
-            String message = "lacks " + missing + " of its series, and " + warnings(answer);
-            return send(mapped.readings(), QueryAlert.FAILED, message, history);
-        }
-        String empty = "used to match and is now empty, so nothing alerts on it; was a metric or a label renamed?";
+        String empty = "used to match and is now empty, so nothing alerts on it; was a metric or a label renamed?"
+                + " If empty is healthy, set allow_empty";
         return send(mapped.readings(), state == State.EMPTY && missing == 0 ? QueryAlert.EMPTY : null, empty, history);
     }
 

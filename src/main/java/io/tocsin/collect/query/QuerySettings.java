@@ -17,6 +17,7 @@ import java.util.Map;
  * @param offset how far in the past the expression is evaluated; zero for the present time of the server
  * @param labels labels of all results, which replace those of the same name, and of the alerts about this query
  * @param limits what an answer may have; a larger one is refused as a whole
+ * @param allowEmpty whether an answer without results is healthy; otherwise it raises {@code query_empty} once there have been some
  */
 public record QuerySettings(
         String name,
@@ -26,7 +27,8 @@ public record QuerySettings(
         Duration timeout,
         Duration offset,
         Map<String, String> labels,
-        Limits limits) {
+        Limits limits,
+        boolean allowEmpty) {
 
     /**
      * How a server is reached.
@@ -51,6 +53,19 @@ public record QuerySettings(
 
     public QuerySettings {
         labels = Map.copyOf(labels);
+    }
+
+    /** A query that is expected to have results. */
+    public QuerySettings(
+            String name,
+            Endpoint endpoint,
+            String expr,
+            Duration every,
+            Duration timeout,
+            Duration offset,
+            Map<String, String> labels,
+            Limits limits) {
+        this(name, endpoint, expr, every, timeout, offset, labels, limits, false);
     }
 
     /** The URL below which the API is, without a query string. Queries with the same one have one server. */

@@ -112,6 +112,15 @@ public final class ScrapeRequest {
         }
     }
 
+    /** A request to a name that has no address, or whose resolver does not answer. */
+    static final class Unresolved extends Failed {
+        private static final long serialVersionUID = 1;
+
+        private Unresolved(CheckResult result, String message, Connection connection) {
+            super(result, message, connection);
+        }
+    }
+
     /** A body that exceeds a limit of its own. */
     public static final class TooLarge extends Failed {
         private static final long serialVersionUID = 1;
@@ -197,6 +206,11 @@ public final class ScrapeRequest {
             return (RuntimeException) cause;
         }
         Connection connection = target.connection(cause, connected);
+        if (ConnectError.isUnresolved(cause)) {
+            return ConnectError.isLate(cause)
+                    ? new Unresolved(CheckResult.TIMEOUT, ConnectError.late(cause, wanted.timeout()), connection)
+                    : new Unresolved(CheckResult.FAIL, ConnectError.words(cause), connection);
+        }
         return ConnectError.isLate(cause)
                 ? new Failed(
                         CheckResult.TIMEOUT,

@@ -5,6 +5,7 @@ import io.tocsin.bus.SeriesChecks;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.model.Head;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import java.net.URLEncoder;
@@ -29,7 +30,7 @@ import java.util.TreeMap;
  */
 record ScrapeTarget(String job, TargetAddress address, Map<String, String> labels, String cluster, String node) {
     /** The label with the exporter of a target that is named after what it probes. */
-    static final String PROBED_BY = "probed_by";
+    static final String PROBED_BY = HealthCheck.PROBED_BY;
 
     /** The label that tells apart several probes of one address. */
     static final String PROBE_MODULE = "probe_module";

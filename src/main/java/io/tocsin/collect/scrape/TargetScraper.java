@@ -267,8 +267,7 @@ final class TargetScraper {
         if (error == null) {
             coverage.scraped(done.result().telemetry());
         }
-        Connection connection = failed == null ? null : failed.connection;
-        return take(done.succeeded() ? done.result().telemetry() : List.of(), parsed, check(result, connection, now));
+        return take(done.succeeded() ? done.result().telemetry() : List.of(), parsed, check(result, failed, now));
     }
 
     private Future<Void> take(List<Telemetry> scraped, ParsedScrape page, HealthCheck check) {
@@ -303,7 +302,7 @@ final class TargetScraper {
                 : cause.getClass().getSimpleName() + ": " + cause.getMessage();
     }
 
-    private HealthCheck check(CheckResult result, Connection connection, Instant now) {
+    private HealthCheck check(CheckResult result, ScrapeRequest.Failed failed, Instant now) {
         Map<String, String> labels = new HashMap<>(target.labels());
         scope.mapping().node().forEach(label -> labels.remove(label, target.node()));
         scope.mapping().cluster().forEach(label -> labels.remove(label, target.cluster()));
@@ -316,9 +315,14 @@ final class TargetScraper {
         details.put("url", target.address().shown());
         details.put("samples", samples);
         details.put(HealthCheck.OBSERVER, scope.collector().node());
-        if (connection != null) {
+        if (failed instanceof ScrapeRequest.Unresolved) {
+            details.put(HealthCheck.UNRESOLVED, true);
+        }
+        if (target.isProbed() && result != CheckResult.PASS) {
+            details.put(HealthCheck.CONNECTION, Connection.UNKNOWN.wire());
+        } else if (failed != null && failed.connection != null) {
             isOnNode |= describesHost;
-            details.put(HealthCheck.CONNECTION, (isOnNode ? connection : Connection.UNKNOWN).wire());
+            details.put(HealthCheck.CONNECTION, (isOnNode ? failed.connection : Connection.UNKNOWN).wire());
         }
         if (result == CheckResult.PASS && describesHost && job.every().compareTo(ExporterSettings.PROOF_EVERY) <= 0) {
             details.put(HealthCheck.ANSWERED_BY_NODE, true);

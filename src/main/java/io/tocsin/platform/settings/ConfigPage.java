@@ -103,8 +103,8 @@ public final class ConfigPage {
     private static String byDefault(Key key) {
         String usual = key.has(OTHERWISE) ? prose(key.get(OTHERWISE)) : code(key, DEFAULT);
         return key.has(INITIAL)
-                ? "%s, or %s with `%s: %d`"
-                        .formatted(usual, code(key, INITIAL), InitialValues.KEY, InitialValues.NEW_INSTALLATION)
+                ? "%s, or %s with `%s: %d` or higher"
+                        .formatted(usual, code(key, INITIAL), InitialValues.KEY, InitialValues.FIRST_LEVEL)
                 : usual;
     }
 

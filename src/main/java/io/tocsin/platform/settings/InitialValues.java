@@ -3,15 +3,15 @@ package io.tocsin.platform.settings;
 import static io.tocsin.platform.settings.Key.Attribute.INITIAL;
 
 /**
- * Applies {@code defaults: 2}, the one setting of the shipped file. It stands for the {@code initial} values of the declaration,
+ * Applies {@code defaults}, the one setting of the shipped file. From 2 on it stands for the {@code initial} values of the declaration,
  * so that the file needs none of the sections that users add, and so that a file without it keeps its behaviour in an upgrade.
  */
 public final class InitialValues {
     /** The key that selects the defaults. */
     public static final String KEY = "defaults";
 
-    /** The value that selects those of a new installation. */
-    static final int NEW_INSTALLATION = 2;
+    /** The lowest value that selects the initial values. */
+    static final int FIRST_LEVEL = 2;
 
     private InitialValues() {}
 
@@ -31,7 +31,7 @@ public final class InitialValues {
         try {
             return value instanceof YamlNode.Scalar one
                     && one.text() != null
-                    && Integer.parseInt(one.text().strip()) == NEW_INSTALLATION;
+                    && Integer.parseInt(one.text().strip()) >= FIRST_LEVEL;
         } catch (NumberFormatException mistake) {
             // the reader of the key reports it
             return false;

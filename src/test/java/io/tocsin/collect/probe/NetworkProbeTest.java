@@ -23,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(VertxExtension.class)
 class NetworkProbeTest {
@@ -57,6 +59,16 @@ class NetworkProbeTest {
                 request.response()
                         .setStatusCode(302)
                         .putHeader("Location", "/ok")
+                        .end();
+            case "/to" ->
+                request.response()
+                        .setStatusCode(301)
+                        .putHeader("Location", request.query())
+                        .end();
+            case "/loop" ->
+                request.response()
+                        .setStatusCode(307)
+                        .putHeader("Location", "?session=SECRET")
                         .end();
             case "/endless" -> {
                 var response = request.response().setChunked(true);
@@ -99,6 +111,54 @@ class NetworkProbeTest {
     @Test
     void redirectIsNotFollowed() throws Exception {
         assertThat(http("/moved", 0, null, LONG_TIMEOUT).details()).containsEntry("status", 302);
+    }
+
+    @Test
+    void credentialsFollowARedirectOnlyOnTheSameServer() throws Exception {
+        String otherHost = "/to?http://localhost:" + port;
+
+        assertThat(following("/to?/login", LONG_TIMEOUT).result()).isEqualTo(CheckResult.PASS);
+        assertThat(following(otherHost + "/login", LONG_TIMEOUT).details()).containsEntry("status", 401);
+        assertThat(following(otherHost + "/to?http://127.0.0.1:" + port + "/login", LONG_TIMEOUT)
+                        .details())
+                .containsEntry("status", 401);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://shop, https://SHOP/a, true",
+        "https://shop, http://shop, false",
+        "http://shop, http://shop:81, false"
+    })
+    void serverIsTheSameAfterAnUpgradeToHttpsOnly(URI from, URI to, boolean same) {
+        assertThat(Redirects.staysOnServer(from, to)).isEqualTo(same);
+    }
+
+    @Test
+    void redirectsThatLeadNowhereFailWithTheReason() throws Exception {
+        assertThat(following("/loop", LONG_TIMEOUT).error())
+                .contains("redirects more than 10 times")
+                .doesNotContain("SECRET");
+        assertThat(following("/to?mailto:ann", LONG_TIMEOUT).error()).endsWith("no http:// or https:// address");
+        assertThat(following("/to?/slow", SHORT_TIMEOUT).result()).isEqualTo(CheckResult.TIMEOUT);
+    }
+
+    private ProbeResult following(String path, Duration timeout) throws Exception {
+        URI url = URI.create("http://user:p%40ss@127.0.0.1:" + port + path);
+        var page = new ProbeSettings.Http(url, 0, null, Map.of(), null, true);
+        return check(new HttpProbe(vertx, new Connector(vertx), page, timeout));
+    }
+
+    @Test
+    void nameThatDoesNotResolveIsAMissingConnection() throws Exception {
+        Connector connector = new Connector(vertx, "test", ProxySettings.NONE, name -> {
+            throw new UnknownHostException(name);
+        });
+
+        assertThat(check(new TcpProbe(vertx, connector, new ProbeSettings.Tcp("db-1", 5432), LONG_TIMEOUT))
+                        .details())
+                .containsEntry("node_connection", "none")
+                .containsEntry("name_unresolved", true);
     }
 
     @Test

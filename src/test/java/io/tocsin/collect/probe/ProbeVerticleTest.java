@@ -111,6 +111,26 @@ class ProbeVerticleTest {
     }
 
     @Test
+    void componentHasNoHealthAfterAStartUntilItsProbesHaveDecided() {
+        ProbeSettings good = probe("good", "store");
+        ProbeSettings bad = probe("bad", "store");
+        components.configure(List.of(good, bad));
+
+        assertThat(update(good, PASS)).isNull();
+        assertThat(update(bad, FAIL)).isNull();
+        assertThat(update(bad, FAIL)).isNull();
+        assertThat(update(bad, FAIL).status()).isEqualTo(HealthStatus.UNHEALTHY);
+        components.configure(List.of(good, bad));
+        assertThat(update(bad, FAIL).status()).isEqualTo(HealthStatus.UNHEALTHY);
+        components.configure(List.of(good));
+        assertThat(update(good, PASS).status()).isEqualTo(HealthStatus.HEALTHY);
+    }
+
+    private ComponentHealth update(ProbeSettings probe, ProbeResult result) {
+        return components.update(probe, result, 1, Duration.ofSeconds(9), FakeClusterRouter.NOW);
+    }
+
+    @Test
     void probesOfOtherComponentsDoNotMix() {
         components.update(probe("bad", "store"), FAIL, 3, Duration.ZERO, FakeClusterRouter.NOW);
 

@@ -36,7 +36,7 @@ class AnswerParserTest {
         QueryAnswer answer = parse(200, """
                 {"infos": ["a"], "warnings": null, "stats": {"a": [1]},
                  "data": {"result": [1.5, "42"], "resultType": "scalar"}, "status": "success"}""");
-        assertThat(answer).isEqualTo(new QueryAnswer(List.of(new Result(Map.of(), 42.0)), List.of()));
+        assertThat(answer).isEqualTo(new QueryAnswer(List.of(new Result(Map.of(), 42.0)), List.of(), null));
     }
 
     @Test

@@ -48,6 +48,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What queries report. The server's answers are set in their order, so no test depends on how many runs fit into a wait. */
 @ExtendWith(VertxExtension.class)
@@ -221,11 +223,40 @@ class QueryVerticleTest {
         start("q");
         await().until(() -> course().contains("9"));
 
-        assertThat(course()).startsWith("1", "0", "2", "3", "4", "5", "6", "7", "8", "gone {s=b}", "9");
+        assertThat(course()).startsWith("1", "0", "2", "3", "4", "5", "7", "8", "gone {s=b}", "9");
         assertThat(router.all(SystemState.class)).hasSize(1);
         assertThat(router.all(ExternalAlert.class).get(0).message())
-                .isEqualTo("query q lacks 1 of its series, and the server warns: a store is unreachable");
+                .isEqualTo("query q gets a partial answer, which neither raises nor resolves alerts;"
+                        + " the server warns: a store is unreachable");
         assertThat(alerts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'isPartial': true",
+                "'warnings': ['PromQL a', 'PromQL b', 'PromQL c', 'PromQL d', 'PromQL e', 'no store']"
+            })
+    void partialAnswerChangesNoValueAndEndsNoSeries(String sign) throws Exception {
+        String partial =
+                "{" + sign.replace('\'', '"') + "," + vector("s=a 20").body().substring(1);
+        server.answer("q", vector("s=a 500", "s=b 500"), new FakeQueryServer.Answer(200, partial));
+        start("q");
+        awaitMoreRuns("q");
+
+        assertThat(course()).containsExactly("500", "500");
+        assertThat(alerts().get("query_failed{query=q}")).contains("gets a partial answer");
+    }
+
+    @Test
+    void queryThatMayBeEmptyEndsItsSeriesWithoutAWarning() throws Exception {
+        server.answer("q", vector("s=a 1"), vector());
+        start("q, allow_empty: true");
+        await().until(() -> course().contains("gone {s=a}"));
+        awaitMoreRuns("q");
+
+        assertThat(everRaised()).isEmpty();
+        assertThat(status().getString("state")).isEqualTo("ok");
     }
 
     @Test
