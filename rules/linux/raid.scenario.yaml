@@ -12,3 +12,11 @@ cases:
   - {at: 5m, expect: {alerts: [{alert_type: linux_raid_degraded, state: firing, severity: critical, message: md0 has 1 of 2 disks}]}}
   - {at: 12m, expect: {alerts: [{alert_type: linux_raid_degraded, state: firing, severity: warning}]}}
   - {at: 16m, expect: {alerts: [{alert_type: linux_raid_degraded, state: resolved}]}}
+- name: a degraded array that becomes inactive is not back to normal
+  series:
+    node_md_disks_required{node=n1, device=md0}: 3x4 0x5 3x4
+    node_md_disks{node=n1, device=md0, state=active}: 2x4 0x5 3x4
+  timeline:
+  - {at: 4m, expect: {alerts: [{alert_type: linux_raid_degraded, state: firing, severity: critical}]}}
+  - {at: 10m, expect: {alerts: [{alert_type: linux_raid_gone, state: firing}]}}
+  - {at: 14m, expect: {alerts: [{alert_type: linux_raid_degraded, state: resolved}, {alert_type: linux_raid_gone, state: resolved}]}}

@@ -29,3 +29,12 @@ cases:
   - {at: 2m, expect: {alerts: []}}
   - {at: 12m, expect: {alerts: [{alert_type: linux_zfs_pool_gone, state: firing, severity: warning}]}}
   - {at: 16m, expect: {alerts: [{alert_type: linux_zfs_pool_gone, state: resolved}]}}
+- name: the alert about an array that was removed on purpose can be resolved by hand
+  series:
+    node_md_disks_required{node=n1, device=md0}: 2x2 stale
+    node_load1{node=n1}: 1x30
+  timeline:
+  - {at: 12m, expect: {alerts: [{alert_type: linux_raid_gone, state: firing}]}}
+  - {at: 13m, resolve: {alert_type: linux_raid_gone, by: operator}}
+  - {at: 14m, expect: {alerts: [{alert_type: linux_raid_gone, state: resolved}]}}
+  - {at: 30m, expect: {alerts: []}}

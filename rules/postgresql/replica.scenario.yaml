@@ -23,3 +23,13 @@ cases:
     pg_replication_slots_active{node=n1, slot_name=db3}: 0x10
   timeline:
   - {at: 10m, expect: {alerts: []}}
+- name: the pause of another consumer does not resolve the alert about a replica, but an operator can
+  series:
+    pg_replica_lag_bytes{node=n1, replica=db2}: 0x2 stale
+    pg_replication_slots_active{node=n1, slot_name=search}: 1x12 0x2 1x14
+  timeline:
+  - {at: 12m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing}]}}
+  - {at: 18m, expect: {alerts: []}}
+  - {at: 19m, resolve: {alert_type: postgresql_replica_gone, by: operator}}
+  - {at: 20m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: resolved}]}}
+  - {at: 30m, expect: {alerts: []}}
