@@ -20,3 +20,9 @@ cases:
     http_server_requests_seconds_count{node=n1, uri=/pay, status=500}: 0+1x15
   timeline:
   - {at: 15m, expect: {alerts: []}}
+- name: one burst of failures in an idle application pages nobody
+  series:
+    http_server_requests_seconds_count{node=n1, uri=/pay, status=200}: 0+1x20
+    http_server_requests_seconds_count{node=n1, uri=/pay, status=500}: 0x6 15x13
+  timeline:
+  - {at: 20m, expect: {alerts: []}}

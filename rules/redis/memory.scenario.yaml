@@ -33,3 +33,9 @@ cases:
   timeline:
   - {at: 6m, expect: {alerts: [{alert_type: redis_memory_full, state: firing, severity: critical}]}}
   - {at: 14m, expect: {alerts: [{alert_type: redis_memory_full, state: resolved}]}}
+- name: a full Redis whose policy is not reported may be a cache
+  series:
+    redis_memory_max_bytes{node=n1}: 1000x10
+    redis_memory_used_bytes{node=n1}: 1000x10
+  timeline:
+  - {at: 10m, expect: {alerts: []}}
