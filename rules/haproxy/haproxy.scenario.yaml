@@ -21,3 +21,13 @@ cases:
   - {at: 6m, expect: {alerts: []}}
   - {at: 13m, expect: {alerts: [{alert_type: haproxy_connections, state: firing, severity: warning}]}}
   - {at: 16m, expect: {alerts: [{alert_type: haproxy_connections, state: resolved}]}}
+- name: the separate exporter reports a backend without servers, and then a dead HAProxy
+  series:
+    haproxy_backend_up{node=n1, backend=shop}: 1x2 0x2 1x8
+    haproxy_up{node=n1}: 1x8 0x2 1x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: haproxy_backend_down, severity: critical, message: the backend shop has no server left}]}}
+  - {at: 8m, expect: {alerts: [{alert_type: haproxy_backend_down, state: resolved}]}}
+  - {at: 11m, expect: {alerts: [{alert_type: haproxy_down, state: firing, severity: critical}]}}
+  - {at: 14m, expect: {alerts: [{alert_type: haproxy_down, state: resolved}]}}
