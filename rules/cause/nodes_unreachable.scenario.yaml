@@ -67,3 +67,19 @@ cases:
       - {receiver: log, alert_type: node_failure, node: n1}
       - {receiver: slack, alert_type: node_failure, node: n1}
       - {receiver: pagerduty, alert_type: node_failure, node: n1}
+- name: one notification for the sites behind a lost exporter
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: shop, resource_type: cpu, usage_percent: 5}
+    - {type: resource_usage, node: blog, resource_type: cpu, usage_percent: 5}
+  - at: 15s
+    send:
+    - {type: health_check, node: shop, check_name: node, result: fail, details: {node_connection: unknown}, labels: {probed_by: "blackbox:9115"}, ttl: 1h}
+    - {type: health_check, node: blog, check_name: node, result: fail, details: {node_connection: unknown}, labels: {probed_by: "blackbox:9115"}, ttl: 1h}
+  - at: 5m15s
+    expect:
+      notifications:
+      - {receiver: log, subject: "exporter blackbox:9115"}
+      - {receiver: slack, subject: "exporter blackbox:9115"}
+      - {receiver: pagerduty, subject: "exporter blackbox:9115"}

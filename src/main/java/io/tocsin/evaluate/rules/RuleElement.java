@@ -23,8 +23,11 @@ public record RuleElement(String text, int line) {
         for (int i = start; i < then; i++) {
             if (text.code().charAt(i) == '(') {
                 i = text.closing(i, then);
-                elements.add(of(rule, text, start, i + 1));
-                start = i + 1;
+                // alternatives are compiled into one element
+                if (text.find("or", i + 1, then) != text.skipSpaces(i + 1, then)) {
+                    elements.add(of(rule, text, start, i + 1));
+                    start = i + 1;
+                }
             }
         }
         return elements;
