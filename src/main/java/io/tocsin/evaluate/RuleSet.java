@@ -372,6 +372,11 @@ public final class RuleSet implements AutoCloseable {
         return groups.get(rule).drl(rule, false).orElseThrow();
     }
 
+    /** Whether a rule is a row of a limit table with the direction {@code absent}. */
+    public boolean isAbsentRow(String rule) {
+        return groups.containsKey(rule) && groups.get(rule).absence();
+    }
+
     private static boolean isRow(RuleInfo rule) {
         return RuleFolder.isTable(rule.ref().file());
     }

@@ -160,7 +160,32 @@ public final class AlertEvidence {
         Alert alert = life.alert();
         boolean hasFired = alert.state() != AlertState.PENDING
                 && !life.tracking().history().flapsAndIsClear();
-        return standing(alert.key(), hasFired ? alert.severity() : null);
+        return hasFired
+                ? standing(alert.key(), alert.severity())
+                : standing(alert.key()).stream()
+                        .map(one -> withTimeToArrive(one, life))
+                        .toList();
+    }
+
+    /**
+     * A metric is not missing because Tocsin could not receive it. So the hold of an {@code absent} row begins again if it has run
+     * out during a restart or pause, or before sources had one time to live to report.
+     */
+    private Standing withTimeToArrive(Standing one, Life life) {
+        if (restoredAt == null || !rules.isAbsentRow(one.rule().name())) {
+            return one;
+        }
+        Duration hold = one.finding().holdFor();
+        Instant heardBy = restoredAt.plus(settings.session().defaultTtl());
+        return life.tracking().holds().stream()
+                .filter(running -> running.rule().equals(one.rule().name()))
+                .map(running -> running.since())
+                .filter(since -> since.isBefore(restoredAt) && since.plus(hold).isBefore(heardBy))
+                .findFirst()
+                .map(since -> one.finding()
+                        .holdFor(Duration.between(since, restoredAt).plus(hold)))
+                .map(longer -> new Standing(longer, one.rule(), one.facts(), one.omitted(), one.counted()))
+                .orElse(one);
     }
 
     private List<Standing> standing(AlertKey key, Severity reached) {

@@ -64,6 +64,17 @@ class AbsentRowsTest extends SharedRulesFixture {
     }
 
     @Test
+    void holdThatRanOutWhileTocsinWasDownBeginsAgain() {
+        send(0, "vault", "backup_ok", Map.of());
+        fixture.advance(200);
+        fixture.restart(1000);
+        fixture.advance(1599);
+        assertThat(firing()).isEmpty();
+        fixture.advance(1601);
+        assertThat(firing()).extracting(Alert::node).containsExactly("vault");
+    }
+
+    @Test
     void metricThatArrivesRaisesNothingAcrossARestart() {
         for (int second = 30; second < 1800; second += 60) {
             send(second, "vault", "backup_ok", Map.of());
