@@ -8,6 +8,7 @@ import io.tocsin.model.Total;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,21 +34,28 @@ final class CrossProductCheck {
         List<FactPattern> patterns =
                 rule.patterns().stream().filter(CrossProductCheck::matchesMany).toList();
         Set<String> joined = new HashSet<>();
+        RuleProblem warning = null;
         for (FactPattern pattern : patterns) {
             addAccumulated(rule, joined);
-            if (pattern != patterns.get(0) && joinedBy(pattern).noneMatch(joined::contains)) {
-                return rule.problem(
+            if (pattern != patterns.get(0)
+                    && joinedBy(pattern, FactPattern.Constraint::written).noneMatch(joined::contains)) {
+                RuleProblem unjoined = rule.problem(
                         pattern.at(),
                         pattern.name() + " shares nothing with "
                                 + patterns.get(0).name() + ", so every pair of them matches",
                         "bind a field of one and ask for it in the other, such as node == $n, or write exists");
+                if (joinedBy(pattern, one -> one.withComments(rule.text())).noneMatch(joined::contains)) {
+                    return unjoined;
+                }
+                // earlier releases took a join in a comment for one, and the rules that they loaded must still load
+                warning = unjoined.asWarning();
             }
             pattern.constraints().forEach(constraint -> joined.addAll(variables(constraint.written())));
             if (pattern.tree().getIdentifier() != null) {
                 joined.add(pattern.tree().getIdentifier());
             }
         }
-        return null;
+        return warning;
     }
 
     /** Whether many facts can match; a pattern for one node matches few, and a total without groups is one fact. */
@@ -61,9 +69,9 @@ final class CrossProductCheck {
     }
 
     /** The variables that a pattern compares for equality; any other comparison leaves many pairs. */
-    private static Stream<String> joinedBy(FactPattern pattern) {
+    private static Stream<String> joinedBy(FactPattern pattern, Function<FactPattern.Constraint, String> text) {
         return pattern.constraints().stream()
-                .flatMap(constraint -> Stream.of(constraint.written().split("&&|\\|\\|")))
+                .flatMap(constraint -> Stream.of(text.apply(constraint).split("&&|\\|\\|")))
                 .filter(comparison -> EQUALITY.matcher(comparison).find())
                 .flatMap(comparison -> variables(comparison).stream());
     }

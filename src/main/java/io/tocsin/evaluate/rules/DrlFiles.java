@@ -80,7 +80,7 @@ public final class DrlFiles {
             if (!RuleAttributes.isDisabled(rule.info())) {
                 raised.addAll(RaisedAlert.of(rule, marks));
             }
-            errors.addAll(RuleLint.problems(rule));
+            RuleLint.problems(rule).forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
             reviewProblems.addAll(CommentCheck.problems(rule));
             reviewProblems.addAll(SurpriseCheck.warnings(rule));
             reviewProblems.addAll(PatternCheck.warnings(rule));

@@ -83,6 +83,21 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
                 .filter(name -> name.literal() != null);
     }
 
+    /**
+     * A mistake with which a rule can still run. It is only a warning if the constraint at that place contains a comment, or follows
+     * a commented-out copy of itself. Earlier releases did not check such a constraint, and the rules that they loaded must still load.
+     */
+    RuleProblem tolerated(DrlText text, int place, RuleProblem mistake) {
+        boolean unchecked = constraints.stream()
+                .filter(one ->
+                        one.at() <= place && place < one.at() + one.code().length())
+                .map(one -> one.withComments(text))
+                .anyMatch(written -> !text.uncommented()
+                        .toString()
+                        .startsWith(written, text.text().indexOf(written, at)));
+        return unchecked ? mistake.asWarning() : mistake;
+    }
+
     /** A part of a rule {@linkplain DrlText#compact on one line}, with the values of constants in place of their calls. */
     static String resolved(DrlText text, RuleFunctions functions, Section part) {
         String line = text.compact(part);
@@ -131,6 +146,11 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
         /** The plain comparisons, for which a rule can be refused. Rules with a mistake in another one load with a warning. */
         List<Comparison> comparisons() {
             return allComparisons.stream().filter(Comparison::plain).toList();
+        }
+
+        /** Exactly as it stands in its file. */
+        String withComments(DrlText text) {
+            return text.text().substring(at, at + code.length());
         }
 
         /** Whether the fact need not fit each of its comparisons. */

@@ -131,15 +131,15 @@ final class PatternCheck {
             int over = text.find("over", pattern.at(), rule.section().end());
             add(Math.max(pattern.at(), over), "readings have no windows", Alternatives.toWindow(pattern));
         }
-        ConstraintRanges ranges = new ConstraintRanges(pattern.type());
+        ConstraintRanges ranges = new ConstraintRanges(pattern);
         int before = problems.size();
-        pattern.constraints().forEach(constraint -> checkConstraint(pattern.type(), constraint, ranges));
-        if (WindowPattern.is(pattern) && problems.size() == before) {
+        pattern.constraints().forEach(constraint -> checkConstraint(pattern, constraint, ranges));
+        if (WindowPattern.is(pattern) && problems.stream().skip(before).allMatch(RuleProblem::warning)) {
             problems.addAll(new WindowPattern(pattern, text).problems());
         }
     }
 
-    private void checkConstraint(Class<?> type, FactPattern.Constraint constraint, ConstraintRanges ranges) {
+    private void checkConstraint(FactPattern pattern, FactPattern.Constraint constraint, ConstraintRanges ranges) {
         if (constraint.positional()) {
             add(
                     constraint.at(),
@@ -153,20 +153,25 @@ final class PatternCheck {
         Matcher freeForm = FREE_FORM.matcher(constraint.code());
         if (freeForm.find()) {
             String map = freeForm.group(1);
-            add(
+            RuleProblem direct = text.problem(
                     constraint.at() + freeForm.start(),
                     "a free-form map is not compared directly, as its values may be of any type",
                     "use num(" + map + ", \"name\") or text(" + map + ", \"name\")");
+            problems.add(pattern.tolerated(text, constraint.at(), direct));
         }
-        RuleProblem unknown = RuleSymbols.unknownName(rule, type, constraint);
+        RuleProblem hidden = RuleSymbols.hiddenVariable(rule, pattern.type(), constraint);
+        if (hidden != null) {
+            problems.add(hidden);
+        }
+        RuleProblem unknown = RuleSymbols.unknownName(rule, pattern.type(), constraint);
         if (unknown != null) {
             problems.add(unknown);
             return;
         }
         for (FactPattern.Comparison comparison : constraint.comparisons()) {
-            RuleProblem wrong = ComparisonCheck.problem(rule, type, comparison);
+            RuleProblem wrong = ComparisonCheck.problem(rule, pattern.type(), comparison);
             if (wrong != null) {
-                problems.add(wrong);
+                problems.add(pattern.tolerated(text, comparison.at(), wrong));
                 return;
             }
         }
@@ -181,17 +186,17 @@ final class PatternCheck {
 
     /** The values that the constraints of one pattern leave for each field; a pattern that leaves none never matches. */
     private final class ConstraintRanges {
-        private final Class<?> type;
+        private final FactPattern pattern;
         private final Map<String, double[]> ranges = new HashMap<>();
         private final Map<String, String> values = new HashMap<>();
 
-        ConstraintRanges(Class<?> type) {
-            this.type = type;
+        ConstraintRanges(FactPattern pattern) {
+            this.pattern = pattern;
         }
 
         /** Adds a comparison that must hold beside the others. */
         void add(FactPattern.Comparison one) {
-            if (type == Alert.class
+            if (pattern.type() == Alert.class
                     && one.field().equals("state")
                     && one.value().endsWith("RESOLVED")) {
                 if (one.operator().equals("==")) {
@@ -240,7 +245,7 @@ final class PatternCheck {
         }
 
         private void neverMatches(FactPattern.Comparison one, String why, String hint) {
-            problems.add(text.problem(one.at(), "can never match: " + why, hint));
+            problems.add(pattern.tolerated(text, one.at(), text.problem(one.at(), "can never match: " + why, hint)));
         }
     }
 }

@@ -21,7 +21,7 @@ final class RuleLint {
         lint.add(FunctionCheck.draft(rule.text(), start, start, rule.section().end(), rule.functions()));
         List<RuleProblem> inPatterns = PatternCheck.problems(rule);
         lint.problems.addAll(inPatterns);
-        if (inPatterns.isEmpty()) {
+        if (inPatterns.stream().allMatch(RuleProblem::warning)) {
             lint.add(CrossProductCheck.problem(rule));
         }
         lint.problems.addAll(TerminationCheck.problems(rule));

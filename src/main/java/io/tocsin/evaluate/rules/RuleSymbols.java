@@ -45,6 +45,10 @@ public final class RuleSymbols {
     private static final TreeSet<String> STR_OPERATORS = new TreeSet<>(Set.of("startsWith", "endsWith", "length"));
     private static final TreeSet<String> HELPERS = methods(Rules.class);
 
+    /** Fields whose names were free in an earlier release, so that its rules may call functions of these names. */
+    private static final Set<String> LATER_FIELDS =
+            Set.of("rate", "ageSeconds", "ageText", "secondsLeft", "ended", "unresolved", "via");
+
     private final RuleOutline rule;
     private final Class<?> type;
     private final Set<String> fields;
@@ -103,6 +107,24 @@ public final class RuleSymbols {
         return rule.problem(at, name + " is not bound", "bind it before, " + name + " : field" + bound);
     }
 
+    /** A warning if a constraint binds a variable that a later field of its fact hides; else null. */
+    static RuleProblem hiddenVariable(RuleOutline rule, Class<?> type, FactPattern.Constraint constraint) {
+        String[] binding = constraint.written().split(" ?: ?", 2);
+        String name = binding[0];
+        if (binding.length < 2
+                || binding[1].equals(name)
+                || !LATER_FIELDS.contains(name)
+                || !FactTypes.fields(type).contains(name)) {
+            return null;
+        }
+        return rule.problem(
+                        constraint.at(),
+                        "in this pattern, " + name + " means the field of " + type.getSimpleName()
+                                + " and not the variable",
+                        "call the variable $" + name)
+                .asWarning();
+    }
+
     /** The first unknown name of a constraint on a fact type; null if there is none. */
     static RuleProblem unknownName(RuleOutline rule, Class<?> type, FactPattern.Constraint constraint) {
         RuleSymbols symbols = new RuleSymbols(rule, type, constraint);
@@ -157,7 +179,7 @@ public final class RuleSymbols {
             return null;
         }
         RuleFunction function = rule.functions().get(name);
-        if (function != null && fields.contains(name)) {
+        if (function != null && fields.contains(name) && !outranksField(function)) {
             return unknown(
                     at,
                     name + " is both a field of " + type.getSimpleName() + " and the function at "
@@ -175,6 +197,14 @@ public final class RuleSymbols {
                 at,
                 "there is no helper \"" + name + "\"",
                 Alternatives.to(name, FactTypes.hint(name, rule.functions().withHelpers())));
+    }
+
+    /** The compiler cannot take a call for the field if it has arguments, and never sees the call of a constant. */
+    private static boolean outranksField(RuleFunction function) {
+        int first = function.text()
+                .skipSpaces(function.parameters() + 1, function.section().end());
+        boolean takesArguments = !function.text().code().toString().startsWith(")", first);
+        return LATER_FIELDS.contains(function.name()) && (takesArguments || function.constant() != null);
     }
 
     /** A problem if a name is an enum of the model that does not have the constant behind it, such as WARNIN. */

@@ -125,7 +125,9 @@ final class WindowPattern {
 
     /** Reports a comparison of a field that says nothing about what the pattern names. */
     private void refuse(String field, String what, String hint) {
-        pattern.comparisons(field).findFirst().ifPresent(one -> problems.add(text.problem(one.at(), what, hint)));
+        pattern.comparisons(field)
+                .findFirst()
+                .ifPresent(one -> problems.add(pattern.tolerated(text, one.at(), text.problem(one.at(), what, hint))));
     }
 
     private void check(String field, Supplier<?> parse) {

@@ -80,10 +80,12 @@ class ConstraintLayoutTest {
                 Stream.of(MATCHING, NOT_MATCHING, REFUSED).flatMap(List::stream).toList()) {
             Map<String, String> plain = file(rule("r", plain(left)));
             assertThat(new RuleFiles(plain).errors()).as(left).hasSize(REFUSED.contains(left) ? 1 : 0);
-            List<Object> expected = meaning(plain);
+            List<Object> expected = meaning(plain, REFUSED.contains(left));
             for (int seed = 0; seed < 10 * ROUNDS; seed++) {
                 String varied = varied(left, new Random(seed));
-                assertThat(meaning(file(rule("r", varied)))).as(varied).isEqualTo(expected);
+                assertThat(meaning(file(rule("r", varied)), REFUSED.contains(left)))
+                        .as(varied)
+                        .isEqualTo(expected);
             }
         }
     }
@@ -117,10 +119,12 @@ class ConstraintLayoutTest {
         }
     }
 
-    private static List<Object> meaning(Map<String, String> texts) {
+    /** A refused rule has the same mistake in every layout, but it is a warning where a comment hid it from an earlier release. */
+    private static List<Object> meaning(Map<String, String> texts, boolean refused) {
         RuleFiles files = new RuleFiles(texts);
         return List.of(
                 Stream.concat(files.errors().stream(), files.reviewProblems().stream())
+                        .map(problem -> refused ? problem.asWarning() : problem)
                         .map(problem -> problem.warning() + " " + problem.text())
                         .sorted()
                         .toList(),
