@@ -139,7 +139,7 @@ class RuleKindTest {
     @Test
     void examplesOfWindowsPassCheckAndTestsBesideTheShippedRules() throws Exception {
         copyShipped("");
-        Path windows = Files.createDirectory(rules.resolve("windows"));
+        Path windows = Files.createDirectory(rules.resolve("site"));
         String guide = Files.readString(Path.of("docs/guides/windows.md"));
         try (Stream<Path> files = Files.list(COOKBOOK.resolve("windows"))) {
             for (Path file : files.toList()) {
