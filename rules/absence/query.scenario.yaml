@@ -30,6 +30,16 @@ cases:
   - at: 61s
     expect:
       alerts: [{alert_type: query_failed, state: resolved}]
+- name: partial answers page once they have lasted for 15 minutes
+  timeline:
+  - at: 0s
+    send: {type: system_alert, alert_type: query_failed, severity: warning, message: "query orders gets a partial answer", labels: {query: orders}, ttl: 1h}
+  - at: 14m
+    expect:
+      alerts: [{alert_type: query_failed, state: firing, severity: warning}]
+  - at: 16m
+    expect:
+      alerts: [{alert_type: query_failed, state: firing, severity: critical}]
 - name: an empty query is a warning until it matches again
   timeline:
   - at: 0s

@@ -165,6 +165,7 @@ final class QueryRunner {
 
     /** Any of its values may be wrong in either direction: a sum is too low without a store, and a minimum too high. */
     private Future<?> ignorePartial(QueryAnswer answer, QueryHistory history) {
+        // rules/absence/query.drl looks for the first words
         String message = "gets a partial answer, which neither raises nor resolves alerts; " + answer.partial();
         show(State.FAILED, 0, null, message);
         return send(List.of(), QueryAlert.FAILED, message, history);
