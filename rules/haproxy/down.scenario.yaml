@@ -15,3 +15,10 @@ cases:
     - {type: metric, node: n1, labels: {job: haproxy, instance: "n1:9001"}, name: haproxy_process_start_time_seconds, value: 1}
     - {type: health_check, node: n1, labels: {job: haproxy, instance: "n1:9001"}, check_name: haproxy, result: pass}
   - {at: 2m40s, expect: {alerts: [{alert_type: haproxy_down, state: resolved}]}}
+- name: the separate exporter finds HAProxy down
+  series:
+    haproxy_up{node=n1}: 1x2 0x2 1x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: haproxy_down, state: firing, severity: critical}]}}
+  - {at: 8m, expect: {alerts: [{alert_type: haproxy_down, state: resolved}]}}
