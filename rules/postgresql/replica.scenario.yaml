@@ -33,3 +33,10 @@ cases:
   - {at: 19m, resolve: {alert_type: postgresql_replica_gone, by: operator}}
   - {at: 20m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: resolved}]}}
   - {at: 30m, expect: {alerts: []}}
+- name: a slot that was dropped earlier hides no replica
+  series:
+    pg_up{node=n1}: 1x20
+    pg_replication_slots_active{node=n1, slot_name=search}: 1 stale
+    pg_replica_lag_bytes{node=n1, replica=db2}: 0x9 stale
+  timeline:
+  - {at: 20m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing}]}}
