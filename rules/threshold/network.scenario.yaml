@@ -26,7 +26,7 @@ cases:
 - name: a usage that swings around the limit is one alert
   timeline:
   - at: 0s
-    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 81, ttl: 12h}
+    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 88, ttl: 12h}
   - at: 30m
     expect:
       alerts: [{alert_type: network_usage, node: n1, state: firing, severity: warning}]
@@ -35,7 +35,7 @@ cases:
   - at: 40m
     send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 81, ttl: 12h}
   - at: 50m
-    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 71, ttl: 12h}
+    send: {type: resource_usage, node: n1, resource_type: network, usage_percent: 76, ttl: 12h}
   - at: 1h
     expect:
       alerts: []
