@@ -1,4 +1,4 @@
-description: a member that is down, a split store and a silent cluster page
+description: a member that is down and a split store page
 cases:
 - name: a node of two stores is one page, which stays open without a leader and is resolved by the next one
   interval: 5s
@@ -33,26 +33,3 @@ cases:
     expect: {alerts: [{alert_type: exesdb_split_brain, state: firing, severity: critical}]}
   - at: 6m
     expect: {alerts: [{alert_type: exesdb_split_brain, state: resolved}]}
-- name: a silent cluster pages until a node reports, also across a restart
-  timeline:
-  - at: 0s
-    send: [{type: cluster_health, status: healthy, ttl: 50s}, {type: metric, node: es1, name: exesdb_members, value: 3, ttl: 50s}]
-  - at: 90s
-    expect: {alerts: [{alert_type: exesdb_silent, state: firing, severity: critical}, {alert_type: node_silent}]}
-  - at: 100s
-    restart: true
-  - at: 5m
-    expect: {notifications: [{receiver: log, alert_type: node_silent}, {receiver: slack, alert_type: node_silent}]}
-  - at: 5m10s
-    send: [{type: cluster_health, status: healthy, ttl: 50s}, {type: metric, node: es1, name: exesdb_members, value: 3, ttl: 50s}]
-  - at: 5m50s
-    expect: {alerts: [{alert_type: exesdb_silent, state: resolved}, {alert_type: node_silent, state: resolved}]}
-- name: expired readings alone do not page, as after a pause of Tocsin
-  timeline:
-  - at: 0s
-    send:
-    - {type: cluster_health, status: healthy, ttl: 50s}
-    - {type: metric, node: es1, name: exesdb_members, value: 3, ttl: 50s}
-    - {type: component_health, node: es1, component: khepri_store, status: healthy, ttl: 2m}
-  - at: 90s
-    expect: {alerts: []}

@@ -6,6 +6,7 @@ cases:
     send:
     - {type: metric, node: es2, name: exesdb_members, value: 3, ttl: 50s}
     - {type: component_health, component: khepri_store, node: es2, status: healthy}
+    - {type: metric, node: es1, name: exesdb_members, value: 3, ttl: 1h}
     - {type: component_health, component: khepri_store, node: es1, status: unhealthy, ttl: 1h}
     - {type: metric, node: web1, name: load, value: 1}
     - {type: cluster_health, status: unhealthy, quorum_status: lost, ttl: 1h}
