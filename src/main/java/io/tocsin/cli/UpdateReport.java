@@ -21,6 +21,9 @@ record UpdateReport(Reply reply, Installation site, UpdatePlan plan, Path record
     /** More deleted files are only counted, so that they do not bury the changes. */
     private static final int DELETED_SHOWN = 10;
 
+    /** One deleted route can fail hundreds of cases, so the rest is only counted. */
+    private static final int FAILED_SHOWN = 5;
+
     int upToDate() {
         String rest = plan.entries().isEmpty() ? "" : "apart from the files above";
         return print(document("unchanged", List.of()), () -> reply.done("the defaults are up to date", rest));
@@ -92,7 +95,10 @@ record UpdateReport(Reply reply, Installation site, UpdatePlan plan, Path record
     private void printFailed(List<RuleProblem> cases) {
         if (!cases.isEmpty()) {
             reply.line("These cases fail when the new defaults run together with your files:");
-            lines(cases).forEach(line -> reply.line("  " + line));
+            lines(cases).stream().limit(FAILED_SHOWN).forEach(line -> reply.line("  " + line));
+            if (cases.size() > FAILED_SHOWN) {
+                reply.line("  and " + (cases.size() - FAILED_SHOWN) + " more");
+            }
             reply.line("After the update, \"tocsin test\" shows why. A running Tocsin may keep its former rules");
             reply.line("until you adapt these cases or run \"tocsin reload --force\".");
         }

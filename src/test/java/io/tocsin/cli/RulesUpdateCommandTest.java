@@ -110,6 +110,18 @@ class RulesUpdateCommandTest {
     }
 
     @Test
+    void manyFailingCasesAreCounted() throws Exception {
+        installOldCpuRule();
+        StringBuilder cases = new StringBuilder("cases:\n");
+        for (int number = 1; number <= 20; number++) {
+            cases.append("- {name: case " + number + ", timeline: [{at: 1s, expect: {alerts: [{node: n1}]}}]}\n");
+        }
+        Files.writeString(rules.resolve("own.scenario.yaml"), cases);
+        assertThat(run("rules", "update").out())
+                .containsPattern("your files:\\R(  .*: case \\d\\R){5}  and \\d\\d more\\R");
+    }
+
+    @Test
     void guardThatExpectsTheFormerPageStopsTheUpdate() throws Exception {
         installOldCpuRule();
         Files.writeString(rules.resolve("busy.scenario.yaml"), """

@@ -23,7 +23,7 @@ public record UpdatePlan(List<Entry> entries) {
     public enum Outcome {
         /** It is as an earlier release shipped it, or the user has asked for the default. */
         REPLACED,
-        /** It is later than the newest release that the files of its folder prove, or the user has asked for it. */
+        /** It is later than the release of its folder, or the user has asked for it. */
         ADDED,
         /** It is as an earlier release shipped it, and no longer a default. */
         REMOVED,
@@ -31,7 +31,7 @@ public record UpdatePlan(List<Entry> entries) {
         EDITED,
         /** It stays, as the rule or scenario that belongs to it was edited or deleted. */
         PAIRED,
-        /** It stays away, as the user has deleted it or has never taken any default into its folder. */
+        /** It stays away, as the user has deleted it or has never taken any default. */
         DELETED;
 
         /** Whether the update writes or removes the file. */
@@ -68,11 +68,12 @@ public record UpdatePlan(List<Entry> entries) {
             Collection<String> names, Map<String, String> present, DefaultFiles defaults, Set<String> taken) {
         Map<Area, Integer> proven = new EnumMap<>(Area.class);
         present.forEach((name, text) -> proven.merge(Area.of(name), defaults.releaseOf(name, text), Math::max));
+        proven.values().removeIf(release -> release == DefaultFiles.NO_RELEASE);
         Map<String, List<String>> pairs =
                 names.stream().collect(Collectors.groupingBy(ScenarioFile::beside, TreeMap::new, Collectors.toList()));
         List<Entry> entries = new ArrayList<>();
         for (List<String> pair : pairs.values()) {
-            int release = proven.getOrDefault(Area.of(pair.get(0)), DefaultFiles.NO_RELEASE);
+            int release = releaseOf(Area.of(pair.get(0)), proven);
             List<Entry> outdated = pair.stream()
                     .filter(name -> !Objects.equals(present.get(name), defaults.text(name)))
                     .map(name -> alone(name, present.get(name), defaults, release, taken.contains(name)))
@@ -84,6 +85,12 @@ public record UpdatePlan(List<Entry> entries) {
             }
         }
         return new UpdatePlan(List.copyOf(entries));
+    }
+
+    /** A folder that proves no release goes by the others, and first by the rules, so that new rules get their mappings. */
+    private static int releaseOf(Area area, Map<Area, Integer> proven) {
+        int newest = proven.values().stream().reduce(DefaultFiles.NO_RELEASE, Math::max);
+        return proven.getOrDefault(area, proven.getOrDefault(Area.RULES, newest));
     }
 
     /** What would become of a file if no other belonged to it. */

@@ -85,7 +85,33 @@ class UpdatePlanTest {
     }
 
     @Test
-    void folderWithoutAnyDefaultGetsNone() {
+    void rulesThatProveNoReleaseGoByTheOtherFolders() {
+        assertThat(outcomes(Map.of(CPU, "own", RUNBOOK, "1"))).containsEntry(RAID, Outcome.ADDED);
+        assertThat(outcomes(Map.of(CPU, "own", RUNBOOK, "3"))).containsEntry(RAID, Outcome.DELETED);
+    }
+
+    @Test
+    void mappingsThatProveNoReleaseGoByTheRulesEvenBesideNewRunbooks() throws IOException {
+        DefaultFiles shipped = DefaultFiles.shipped();
+        String rule = "rules/threshold/cpu.drl";
+        String runbook = "docs/runbooks/exesdb.md";
+        Installation site = install(
+                "site",
+                Map.of(
+                        rule,
+                        Files.readString(Path.of("src/test/resources/upgrade/a869089e", rule)),
+                        runbook,
+                        shipped.text(runbook),
+                        "config/exporters/node.yaml",
+                        "own"));
+        assertThat(UpdatePlan.of(site, shipped, List.of()).with(Outcome.ADDED))
+                .extracting(UpdatePlan.Entry::name)
+                .contains("config/exporters/redis.yaml")
+                .doesNotContain("config/exporters/node.yaml");
+    }
+
+    @Test
+    void installationWithoutAnyDefaultGetsNone() {
         assertThat(outcomes(Map.of(CPU, "own")).values()).noneMatch(Outcome::changes);
     }
 
