@@ -72,7 +72,11 @@ final class ExceptionRowParser {
     private void check(ExceptionRow row, ExceptionSelector selector) {
         boolean everywhere = selector.node().equals(ExceptionSelector.ANY)
                 && selector.labels().matchers().stream().allMatch(RowCondition::isAlwaysTrue);
-        if (row.off() && everywhere && selector.alert().equals(ExceptionSelector.ANY)) {
+        boolean everything = everywhere && selector.alert().equals(ExceptionSelector.ANY);
+        boolean lowersCritical = row.becomes() != null
+                && row.becomes() != Severity.CRITICAL
+                && (selector.severity() == null || selector.severity() == Severity.CRITICAL);
+        if (everything && row.off()) {
             fail(
                     "becomes",
                     "the row would switch off every type of alert on every node; name an alert, a node or labels");
@@ -80,6 +84,13 @@ final class ExceptionRowParser {
             fail("limit", "a limit belongs to one type of alert; name it in the column alert, without a wildcard");
         } else if (selector.alert().text().equals("recovery_off")) {
             fail("alert", "recovery_off cannot be changed, as this alert is what keeps recovery actions from its node");
+        } else if (everything && lowersCritical) {
+            problems.accept(line.problem(
+                            columns.indexOf("becomes"),
+                            "the row lowers critical alerts of every type on every node to "
+                                    + row.becomes().wire() + ", which takes away their pages",
+                            "name an alert, a node or labels")
+                    .asWarning());
         } else if (row.limit() == null && row.hold() == null && !row.setsSeverity()) {
             problems.accept(line.problem(0, "the row changes nothing", "fill in limit, hold or becomes")
                     .asWarning());

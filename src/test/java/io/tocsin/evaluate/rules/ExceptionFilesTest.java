@@ -47,6 +47,9 @@ class ExceptionFilesTest {
             disk_*,warning,,,90,,                  -> 2: a limit belongs to one type
             *,,,,,,off                             -> 2: the row would switch off every type
             ,critical,**,env=~.*,,,OFF             -> 2: the row would switch off every type
+            ,,,,,,info                             -> 2: warning: the row lowers critical alerts of every type
+            *,,,,,,warning                         -> 2: warning: the row lowers critical alerts of every type
+            ,critical,*,env=~.*,,,warning          -> 2: warning: the row lowers critical alerts of every type
             disk_usage,warning,,,NaN,,             -> 2: limit: "NaN" is not a number
             disk_usage,warning,,,2 GiB,,           -> 2: limit: "2 GiB" is not a number
             disk_usage,,,,,soon,                   -> 2: hold:
@@ -66,6 +69,9 @@ class ExceptionFilesTest {
             strings = {
                 "",
                 "network_usage,,db1,,95,,",
+                ",warning,,,,,info",
+                "*,,,env=test,,,info",
+                "*,,,,,,critical",
                 "disk_usage,warning,db1,mount=/data,97,, + disk_usage,critical,db*,,99,,",
                 "disk_usage,warning,db1,,97,, + disk_usage,critical,db1,,,,off",
                 "queue_depth_high,critical,db1,,5000,,",
