@@ -683,7 +683,8 @@ defmodule TocsinForwarder.Http do
     http = [timeout: @timeout_ms, connect_timeout: @timeout_ms, autoredirect: false] ++ tls(url)
 
     case :httpc.request(:post, request, http, body_format: :binary) do
-      {:ok, {{_, status, _}, _, _}} when status in [401, 403, 408, 429] or status >= 500 ->
+      # a proxy may redirect, or know no such route, while Tocsin is being deployed
+      {:ok, {{_, status, _}, _, _}} when status in 300..399 or status in [401, 403, 404, 405, 408, 429] or status >= 500 ->
         {:status, status}
 
       {:ok, {{_, status, _}, _, answer}} ->

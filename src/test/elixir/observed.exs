@@ -170,6 +170,30 @@ defmodule BroadcastTest do
     assert rejected =~ ~r/latency.percentile: expected .* found "p42"/
   end
 
+  # Answers one request with a status, and returns its body.
+  defp answer(server, status) do
+    {:ok, socket} = :gen_tcp.accept(server, 20_000)
+    head = Stream.repeatedly(fn -> {:ok, _} = :gen_tcp.recv(socket, 0) end) |> Enum.take_while(&(&1 != {:ok, :http_eoh}))
+    [size] = for {:ok, {:http_header, _, :"Content-Length", _, size}} <- head, do: String.to_integer(size)
+    :ok = :inet.setopts(socket, packet: :raw)
+    {:ok, body} = :gen_tcp.recv(socket, size)
+    :ok = :gen_tcp.send(socket, "HTTP/1.1 #{status} Status\r\nlocation: /away\r\nconnection: close\r\ncontent-length: 0\r\n\r\n")
+    :gen_tcp.close(socket)
+    body
+  end
+
+  test "an alert is sent again after a 404 and a redirect" do
+    {:ok, server} = :gen_tcp.listen(0, [:binary, ip: {127, 0, 0, 1}, packet: :http_bin, active: false])
+    {:ok, port} = :inet.port(server)
+
+    assert capture_log(fn ->
+             forwarder = start_supervised!({TocsinForwarder, url: "http://127.0.0.1:#{port}"})
+             send(forwarder, {:event, %{__struct__: SystemAlert, severity: :critical, title: "Write failed"}})
+             Wait.until(fn -> answer(server, 404) =~ "Write failed" end)
+             for status <- [302, 202], do: assert(answer(server, status) =~ "Write failed")
+           end) =~ "trying again: {:status, 404}"
+  end
+
   test "metrics do not push an alert out of a full outbox" do
     assert capture_log(fn ->
              {failed, outbox} = Outbox.new(3) |> Outbox.add(urgent: "alert") |> Outbox.replace_poll(["old"]) |> Outbox.take()
