@@ -104,7 +104,7 @@ class RulesUpdateCommandTest {
         assertThat(run("rules", "update", "--take", cpu.toString()).out())
                 .contains("updated 2 files")
                 .as("the cases that expect the deleted route to Slack")
-                .contains("These cases fail", "disk.scenario.yaml:");
+                .contains("These cases fail", "cpu.scenario.yaml:");
         assertThat(cpu).hasSameTextualContentAs(Path.of("rules/threshold/cpu.drl"));
         assertThat(run("check").err()).doesNotContain("newer defaults");
     }

@@ -40,6 +40,11 @@ final class SavingMonitor implements AutoCloseable {
         commit();
     }
 
+    void forget(String node) {
+        monitor.forget(node, null, "ann");
+        commit();
+    }
+
     private void commit() {
         Step step = monitor.drain();
         store.commit(step.transaction());

@@ -1,43 +1,56 @@
 package io.tocsin.monitor;
 
+import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.evaluate.RuleSet;
+import io.tocsin.model.Alert;
+import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
-import io.tocsin.monitor.port.Command;
+import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the scenarios of {@code exesdb_silent} cannot play: hours without Tocsin, and forgotten nodes. */
-class SilentExesdbTest extends TeamsFixture {
-    @Override
-    public RuleSet rules() throws Exception {
-        return shipped();
+class SilentExesdbTest {
+    private static final int RESTART = 6 * 3600;
+
+    private SavingMonitor monitor;
+
+    @BeforeEach
+    void powerCut() throws Exception {
+        monitor = new SavingMonitor(SharedRulesFixture.shipped());
+        monitor.put(0, List.of(metric("es1", "exesdb_members"), metric("web1", "load")));
+        monitor.save();
+        monitor.reopen(RESTART);
     }
 
-    private void powerCut() throws Exception {
-        run(600, any -> List.of(new Metric(head("es1"), "exesdb_members", 1), new Metric(head("web1"), "load", 1)));
-        second += 6 * 3600;
-        fixture.restart(second, shipped());
+    @AfterEach
+    void close() {
+        monitor.close();
+    }
+
+    private static Metric metric(String node, String name) {
+        return new Metric(Head.of(SavingMonitor.CLUSTER, node, at(0), Duration.ofSeconds(50)), name, 1);
+    }
+
+    private List<String> alertsAfter(int seconds) {
+        monitor.put(RESTART + seconds, List.of());
+        return monitor.openAlerts().stream().map(Alert::alertType).toList();
     }
 
     @Test
-    void clusterThatStaysAwayAfterHoursWithoutTocsinPages() throws Exception {
-        powerCut();
-        run(30, any -> List.of());
-        assertThat(fixture.alerts()).isEmpty();
-        run(90, any -> List.of());
-        assertThat(fixture.kinds("exesdb_silent")).containsExactly("FIRED");
+    void clusterThatStaysAwayPagesOnceItHasHadTimeToReport() {
+        assertThat(alertsAfter(30)).isEmpty();
+        assertThat(alertsAfter(90)).contains("exesdb_silent");
     }
 
     @Test
-    void forgottenClusterDoesNotPageWhenAnotherNodeIsSilent() throws Exception {
-        powerCut();
-        fixture.monitor().execute(new Command.Forget(null, "es1", "ann", null), MonitorFixture.at(second));
-        run(120, any -> List.of());
-        fixture.restart(second, shipped());
-        run(120, any -> List.of());
-        assertThat(fixture.isOpen("node_silent")).isTrue();
-        assertThat(fixture.kinds("exesdb_silent")).isEmpty();
+    void forgottenClusterDoesNotPageEvenIfAKillBringsItsWindowsBack() {
+        monitor.forget("es1");
+        assertThat(alertsAfter(90)).containsExactly("node_silent");
+        monitor.reopen(RESTART + 100);
+        assertThat(alertsAfter(300)).containsExactly("node_silent");
     }
 }
