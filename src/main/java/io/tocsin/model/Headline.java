@@ -26,11 +26,13 @@ public final class Headline {
             " has not ", " had not ",
             " has never ", " had never ",
             " answers, ", " answered, ",
+            " refuses ", " refused ",
+            ", and blocks ", ", and blocked ",
             " fails", " failed",
             " times out", " timed out");
 
-    private static final Pattern VERB =
-            Pattern.compile(" may be down| cannot | has not | has never | answers, | fails(?=:|$)| times out$");
+    private static final Pattern VERB = Pattern.compile(
+            " may be down| cannot | has not | has never | answers, | refuses |, and blocks | fails(?=:|$)| times out$");
 
     /** The most characters of a summary; the name of the alert stands for a longer one. */
     private static final int LONGEST_SUMMARY = 100;

@@ -138,6 +138,23 @@ class NotificationTextTest {
                         + "HOST and web-2.vie.example.org could not be reached\nBack to normal");
     }
 
+    @Test
+    void bothVerbsOfAMessageAreInThePastTense() {
+        assertThat(titleOfEnd("Redis is down, or refuses its exporter"))
+                .endsWith("Redis was down, or refused its exporter");
+        assertThat(titleOfEnd("RabbitMQ is short of disk space, and blocks publishers"))
+                .endsWith("RabbitMQ was short of disk space, and blocked publishers");
+        assertThat(titleOfEnd("12 blocks are bad")).endsWith("12 blocks were bad");
+    }
+
+    private static String titleOfEnd(String message) {
+        Alert over = alert("service", "n1", message)
+                .state(AlertState.RESOLVED)
+                .resolution(new Resolution(AT.plusSeconds(60), "back to normal", null))
+                .alert();
+        return NotificationText.title(notification(over, ChangeKind.RESOLVED, null, "back to normal"));
+    }
+
     private static String consequences(AlertBuilder cause, int more, List<String> names) {
         Alert alert = cause.alert()
                 .in(new Incident(
