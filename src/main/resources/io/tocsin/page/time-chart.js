@@ -132,7 +132,10 @@ class TimeChart extends HTMLElement {
       const y = plot.valToPos(limit, 'y', true);
       const ink = colour(severity === 'critical' ? '--crit' : '--warn');
       drawLine(ctx, ink, [5 * scale, 4 * scale], [bbox.left, y, right, y]);
-      labels.push({ text: `limit ${formatNumber(limit)}${row ? ` (${row})` : ''}`, ink, x: bbox.left + 5 * scale, y: y - bbox.top > 16 * scale ? y - 4 * scale : y + 13 * scale });
+      const text = `limit ${formatNumber(limit)}${row ? ` (${row})` : ''}`;
+      const baseline = y - bbox.top > 16 * scale ? y - 4 * scale : y + 13 * scale;
+      const box = { x: bbox.left + 5 * scale, y: baseline, width: ctx.measureText(text).width + 8 * scale, height: 13 * scale };
+      labels.push({ text, ink, ...placeLabel(box, labels, right) });
     }
     for (const { at, text } of this.#data.events ?? []) {
       const x = plot.valToPos(at / 1000, 'x', true);
@@ -145,6 +148,22 @@ class TimeChart extends HTMLElement {
     labels.forEach((label) => drawLabel(ctx, label, colour('--panel')));
     ctx.restore();
   }
+}
+
+/** @typedef {{x: number, y: number, width: number, height: number}} LabelBox The room that a label takes, in pixels of the canvas. */
+
+/**
+ * Moves a label to the right of those that it would cover, or below them if there is no room.
+ * @param {LabelBox} box where it would stand alone
+ * @param {LabelBox[]} placed the labels that have their place, all of the same height
+ * @param {number} right the right edge of the chart
+ * @returns {LabelBox}
+ */
+export function placeLabel(box, placed, right) {
+  const near = placed.filter(({ y }) => Math.abs(y - box.y) < box.height);
+  if (!near.length) return box;
+  const x = Math.max(...near.map((other) => other.x + other.width));
+  return x + box.width <= right ? { ...box, x } : placeLabel({ ...box, y: box.y + box.height }, placed, right);
 }
 
 function drawLine(ctx, ink, dash, [fromX, fromY, toX, toY]) {
