@@ -3,6 +3,7 @@ package io.tocsin.evaluate.engine;
 import io.tocsin.evaluate.rules.Alternatives;
 import io.tocsin.evaluate.rules.DrlText;
 import io.tocsin.evaluate.rules.FactTypes;
+import io.tocsin.evaluate.rules.LimitMarks;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.evaluate.rules.RuleSymbols;
@@ -106,7 +107,8 @@ public final class CompileErrors {
         private static final Pattern NO_FUNCTION = Pattern.compile("Unknown accumulate function: '(\\w+)'");
         private static final Set<String> FUNCTIONS =
                 Set.of("average", "collectList", "collectSet", "count", "max", "min", "sum", "standardDeviation");
-        private static final Pattern TOKEN = Pattern.compile("[\\w$]+|\"(?:\\\\.|[^\"\\\\])*+\"|\\S");
+        /** {@code limit()} is one word, because a plain number in {@code .max(85)} is compiled to it too. */
+        private static final Pattern TOKEN = Pattern.compile("limit\\(\\)|[\\w$]+|\"(?:\\\\.|[^\"\\\\])*+\"|\\S");
 
         private final RuleInfo rule;
         private final RuleCompiler.Error error;
@@ -274,13 +276,12 @@ public final class CompileErrors {
             if (body < 0 || error.at() < body || error.source().contains(".build(")) {
                 return -1;
             }
-            long number = tokens(error.source(), body).stream()
-                            .filter(start -> start <= error.at())
-                            .count()
-                    - 1;
+            String upToError = error.source()
+                    .substring(body, Math.min(error.at() + 1, error.source().length()));
+            int number = tokens(LimitMarks.asWritten(upToError), 0).size() - 1;
             int begin = drl.find("insertLogical", then, rule.text().length());
             List<Integer> written = begin < 0 ? List.of() : tokens(drl.uncommented(), begin);
-            return number < written.size() ? written.get((int) number) : -1;
+            return number < written.size() ? written.get(number) : -1;
         }
 
         private static List<Integer> tokens(CharSequence text, int from) {
