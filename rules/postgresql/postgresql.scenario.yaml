@@ -5,7 +5,7 @@ cases:
     pg_up{node=n1}: 1x2 0x2 1x2
   timeline:
   - {at: 2m, expect: {alerts: []}}
-  - {at: 5m, expect: {alerts: [{alert_type: postgresql_down, state: firing, severity: critical}]}}
+  - {at: 5m, expect: {alerts: [{alert_type: postgresql_down, state: firing, severity: critical, value: null}]}}
   - {at: 8m, expect: {alerts: [{alert_type: postgresql_down, state: resolved}]}}
 - name: postgresql_connections is a warning while pg_client_connections_percent is 90
   series:

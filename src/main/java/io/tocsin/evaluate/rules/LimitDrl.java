@@ -62,8 +62,7 @@ public final class LimitDrl {
                 $r : %2$s
             then
                 insertLogical(Finding.of("%3$s", $r)
-                    .%4$s(%5$s)
-                    .value($r.%6$s())%7$s);
+                    .%4$s(%5$s)%6$s%7$s);
             end
             """;
 
@@ -206,7 +205,7 @@ public final class LimitDrl {
                 row.alertType(),
                 row.severity().wire(),
                 row.message(still).drl(row, field.name(), marked, name -> labelOfMatch(name, field)),
-                field.name(),
+                row.showsValue() ? "\n        .value($r." + field.name() + "())" : "",
                 calls);
     }
 

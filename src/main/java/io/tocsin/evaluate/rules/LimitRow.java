@@ -166,6 +166,11 @@ record LimitRow(
         return message != null ? message : RowMessage.standard(this, still);
     }
 
+    /** Whether its alert has a value. The code of a state means nothing to people once a message says it in words. */
+    boolean showsValue() {
+        return direction != LimitDirection.EQUALS || message == null;
+    }
+
     Finding findingBeyondLimit(Object fact) {
         return finding(fact, false).holdFor(Text.duration(hold));
     }
@@ -177,7 +182,8 @@ record LimitRow(
     private Finding finding(Object fact, boolean still) {
         Finding finding =
                 fact instanceof Window of ? Finding.of(alertType(), of) : Finding.of(alertType(), (Reading) fact);
-        finding = finding.severity(severity, message(still).text(this, fact)).value(figure(fact));
+        finding = finding.severity(severity, message(still).text(this, fact));
+        finding = showsValue() ? finding.value(figure(fact)) : finding;
         finding = direction.shown == null ? finding : finding.limit(still ? clear : limit, direction.shown);
         return runbook == null ? finding : finding.runbook(runbook);
     }
