@@ -247,8 +247,8 @@ class LastingFaultsTest {
     }
 
     private void raiseAndAcknowledge(LocalAppliance tocsin) {
-        // by then, those that begin as warnings are critical
-        pass(tocsin, Duration.ofMinutes(8));
+        // by then, those that begin as warnings are critical; partial answers take longest, with 15 minutes
+        pass(tocsin, Duration.ofMinutes(19));
         for (JsonObject alert : tocsin.http().alerts("&state=firing")) {
             tocsin.http()
                     .post("/api/v1/alerts/" + alert.getString("id") + "/ack", JsonObject.of("acknowledged_by", "ann"));
@@ -259,6 +259,7 @@ class LastingFaultsTest {
         assertThat(FAULTS)
                 .allSatisfy(fault -> assertThat(acknowledged).anyMatch(alert -> alert.startsWith(fault.alert())));
         assertThat(acknowledged).noneMatch(alert -> alert.startsWith("node_silent gateway"));
+        assertThat(acknowledged).anyMatch(alert -> alert.startsWith("query_failed default{query=partial} critical"));
         assertThat(incidents).isNotEmpty();
     }
 
