@@ -96,9 +96,10 @@ class McpClientIT {
                                 JsonObject.of("label", List.of("type=disk_full", "severity=critical"), "at", "03:00"),
                         "readings", JsonObject.of("cluster", CLUSTER, "node", "n1", "type", "resource_usage"),
                         "statistics", new JsonObject(),
-                        "list_rules", new JsonObject())
+                        "list_rules", JsonObject.of("q", "Component"))
                 .forEach((name, arguments) -> calls.put(name, JsonObject.of("name", name, "arguments", arguments)));
         return calls.put("no alert", JsonObject.of("name", "why_alert", "arguments", Map.of("alert_id", "../../audit")))
+                .put("all rules", JsonObject.of("name", "list_rules"))
                 .put("no cluster", JsonObject.of("name", "readings"))
                 .put("no tool", JsonObject.of("name", "acknowledge"));
     }
@@ -124,7 +125,12 @@ class McpClientIT {
                 .asString()
                 .contains(CLUSTER, "\"n1\"", "memory", "\"fresh\":true");
         assertThat(answer(results, "statistics")).contains("\"component is unhealthy\":1");
-        assertThat(answer(results, "list_rules")).contains("threshold/component.drl", "component is unhealthy");
+        assertThat(answer(results, "list_rules"))
+                .contains("threshold/component.drl", "component is unhealthy")
+                .doesNotContain("redis");
+        assertThat(answer(results, "all rules"))
+                .contains("absence/checkin.drl", "threshold/component.drl", "windows/")
+                .doesNotContain("left out");
 
         assertThat(results.getJsonObject("no alert").getBoolean("isError")).isTrue();
         assertThat(text(results, "no alert")).contains("there is no alert \"../../audit\"");

@@ -121,9 +121,10 @@ public final class McpServer {
         String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
         return Future.succeededFuture(given == null ? new JsonObject() : (JsonObject) given)
                 .map(tool::checked)
-                .compose(arguments -> tool.call().apply(api, arguments))
-                .compose(json -> worker.apply(() -> ShortAnswer.of(
-                        JsonObject.of("as_of", now).mergeIn(tool.summary().apply(Json.decodeValue(json))))))
+                .compose(arguments -> tool.call()
+                        .apply(api, arguments)
+                        .compose(json -> worker.apply(() -> ShortAnswer.of(JsonObject.of("as_of", now)
+                                .mergeIn(tool.summary().apply(Json.decodeValue(json), arguments))))))
                 .map(text -> result(text, false))
                 .recover(failure -> failure instanceof HttpFault fault
                         ? Future.succeededFuture(result(ShortAnswer.ofError(fault.getMessage()), true))

@@ -63,6 +63,11 @@ final class ShortAnswer {
                 .encode();
     }
 
+    /** Whether an answer is within the limit as it is. */
+    static boolean fits(JsonObject answer) {
+        return answer.encode().length() <= MAX_LENGTH;
+    }
+
     static String ofError(String message) {
         return Text.cut(message, MAX_ERROR_LENGTH);
     }

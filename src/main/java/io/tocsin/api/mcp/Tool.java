@@ -16,7 +16,7 @@ import java.util.function.Function;
  *
  * @param description tells a model when to use it, and how to read the answer
  * @param call reads the API with the {@linkplain #checked checked} arguments
- * @param summary picks from the decoded JSON what a model needs; runs on a worker
+ * @param summary picks from the decoded JSON what a model needs, given the checked arguments; runs on a worker
  */
 record Tool(
         String name,
@@ -24,7 +24,18 @@ record Tool(
         String description,
         List<Argument> arguments,
         BiFunction<ApiReader, MultiMap, Future<Buffer>> call,
-        Function<Object, JsonObject> summary) {
+        BiFunction<Object, MultiMap, JsonObject> summary) {
+
+    /** One whose summary does not depend on the arguments. */
+    Tool(
+            String name,
+            String title,
+            String description,
+            List<Argument> arguments,
+            BiFunction<ApiReader, MultiMap, Future<Buffer>> call,
+            Function<Object, JsonObject> summary) {
+        this(name, title, description, arguments, call, (json, given) -> summary.apply(json));
+    }
 
     /** @param schema its JSON Schema, of a string, an integer or an array of strings */
     record Argument(String name, boolean required, JsonObject schema) {

@@ -13,7 +13,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -124,10 +123,12 @@ final class Tools {
             new Tool(
                     "list_rules",
                     "Rules in force",
-                    "Lists the names of the rules in force by their file, and marks those that do not run.",
-                    List.of(),
-                    get("/rules"),
-                    Tools::rules));
+                    "Lists the names of the rules in force by their file, and marks those that do not run."
+                            + " If they are too many, it only counts those that run; ask again with q for their names.",
+                    List.of(text("q", "Only rules with this text in their name or file, such as redis.")),
+                    (api, arguments) -> api.get(API + "/rules", MultiMap.caseInsensitiveMultiMap()),
+                    (json, arguments) ->
+                            RuleList.of(objects(((JsonObject) json).getJsonArray("rules")), arguments.get("q"))));
 
     private Tools() {}
 
@@ -184,22 +185,6 @@ final class Tools {
             alerts.add(alert.getBoolean("stale") ? summary.put("stale", true) : summary);
         }
         return page.put("alerts", alerts);
-    }
-
-    private static JsonObject rules(Object json) {
-        JsonObject files = new JsonObject();
-        objects(((JsonObject) json).getJsonArray("rules")).stream()
-                .sorted(Comparator.comparing(rule -> rule.getString("file")))
-                .forEach(rule -> {
-                    String file = rule.getString("file");
-                    String mark = !rule.getString("state").equals("active")
-                            ? " (" + rule.getString("state") + ")"
-                            : rule.getBoolean("enabled") ? "" : " (disabled)";
-                    files.put(file, files.getJsonArray(file, new JsonArray()).add(rule.getString("name") + mark));
-                });
-        JsonArray list = new JsonArray();
-        files.forEach(file -> list.add(JsonObject.of("file", file.getKey(), "rules", file.getValue())));
-        return JsonObject.of("files", list);
     }
 
     private static List<JsonObject> objects(JsonArray array) {
