@@ -10,33 +10,18 @@ import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Escalation;
-import io.tocsin.model.ExternalAlert;
-import io.tocsin.model.FailedNode;
 import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Reading;
-import io.tocsin.model.Route;
-import io.tocsin.model.Rules;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
-import io.tocsin.model.Tracking;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Lifecycle;
 import io.tocsin.monitor.alert.Signal;
-import io.tocsin.monitor.plan.IncidentTable;
-import io.tocsin.monitor.plan.MessageGroups;
-import io.tocsin.monitor.plan.NotificationPlanner;
-import io.tocsin.monitor.plan.PagingUpdate;
-import io.tocsin.monitor.plan.Rerouting;
-import io.tocsin.monitor.plan.SharedIncidents;
-import io.tocsin.monitor.plan.StandIns;
-import io.tocsin.monitor.plan.TeamNotifications;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
@@ -44,9 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,17 +38,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The open alerts of one cluster. Passes signals to {@link Lifecycle} and applies its decisions: the rules see the
  * changed alert, its next deadline is set, and the change is recorded for the {@link Step}.
  */
 public final class AlertRegistry {
-    private static final int LONGEST_NEWS = 1000;
-
-    private static final Set<ChangeKind> MATTER_TO_CONSEQUENCES =
-            EnumSet.of(ChangeKind.FIRED, ChangeKind.RAISED, ChangeKind.FELL, ChangeKind.STALE);
+    /** The most characters of a line in the history that only says who is notified. */
+    static final int LONGEST_NEWS = 1000;
 
     /** Alerts whose figures are stored when the monitor closes; more would delay the next owner. */
     private static final int MAX_STORED_AT_CLOSE = 2000;
@@ -81,9 +61,6 @@ public final class AlertRegistry {
     /** Alerts resolved by hand while their finding stood: they do not open again until it is gone or gets worse. */
     private final Map<AlertKey, Life> muted = new HashMap<>();
 
-    /** The keys of the restored alerts that {@link LegacySubject} may find. */
-    private final Set<AlertKey> restoredKeys = new HashSet<>();
-
     /** When the figures of open alerts changed that are not stored with them; the next change of an alert stores them. */
     private final Map<AlertKey, Instant> unstoredFigures = new LinkedHashMap<>();
 
@@ -92,20 +69,13 @@ public final class AlertRegistry {
 
     private final EndedAlerts ended = new EndedAlerts();
     private final Deadlines deadlines = new Deadlines();
-    private final SuppressionFinder suppressions;
+    private final AlertSuppressor suppressor;
+    private final NotificationStages notifications;
+    private final FormerSubjects formerSubjects;
     private final AlertLabels labels;
     private final EscalationPlanner escalations;
     private final RowDelays delays;
     private final AffectedTeams affected;
-    private final Reminders reminders;
-    private final PagingReview paging;
-    private final MaintenanceReports reports;
-    private final Supplier<Recipients> recipients;
-    private final Set<String> incidentReceivers;
-    private final Set<String> updatingReceivers;
-    private final IncidentTable incidents;
-    private final SharedIncidents sharedIncidents;
-    private final MessageGroups messageGroups;
     private Lifecycle lifecycle;
 
     private StepBuilder step = new StepBuilder();
@@ -123,23 +93,13 @@ public final class AlertRegistry {
             ClusterSnapshot restored) {
         ConsequenceWait wait =
                 new ConsequenceWait(evidence, ended, settings.session().defaultTtl());
-        CauseFinder causes = new CauseFinder(this::causes, this::life, wait);
         this.escalations = new EscalationPlanner(session, settings.session().zone(), recipients);
         this.delays = new RowDelays(session, recipients);
         this.affected = new AffectedTeams(this, session, escalations, delays, recipients);
-        this.reminders = new Reminders(delays::routes);
-        this.paging = new PagingReview(recipients);
-        this.reports = new MaintenanceReports(restored.unreported());
-        this.recipients = recipients;
-        this.incidentReceivers = new HashSet<>(settings.incidentReceivers());
-        this.updatingReceivers = new HashSet<>(settings.updatingReceivers());
-        this.suppressions = new SuppressionFinder(
-                causes, new SilencedNodes(session, settings, open::get, restored.open()), settings.silences());
+        this.notifications = new NotificationStages(this, session, delays, affected, settings, recipients, restored);
+        this.suppressor = new AlertSuppressor(this, session, notifications, wait, settings, restored);
+        this.formerSubjects = new FormerSubjects(this, session, evidence, restored);
         this.labels = new AlertLabels(session, settings.session().topology());
-        this.incidents =
-                new IncidentTable(id -> session.concluded().consequences(id), this::life, this::replaceAndStore);
-        this.sharedIncidents = new SharedIncidents(this::life, incidentReceivers, restored.open());
-        this.messageGroups = new MessageGroups(incidentReceivers, updatingReceivers);
         this.session = session;
         this.lifecycle = lifecycle;
         this.evidence = evidence;
@@ -153,16 +113,12 @@ public final class AlertRegistry {
         }
         for (Life life : restored.muted()) {
             muted.put(life.alert().key(), life);
-            restoredKeys.add(life.alert().key());
         }
         for (Life stored : restored.open()) {
             Life life = SentLabels.restored(stored);
             open.put(life.alert().key(), life);
             keysById.put(life.alert().id(), life.alert().key());
             showRules(life.alert());
-            reminders.planned(life);
-            paging.changed(life);
-            restoredKeys.add(life.alert().key());
         }
     }
 
@@ -176,212 +132,30 @@ public final class AlertRegistry {
         }
     }
 
-    /**
-     * The alerts that rules name as causes of one, except the failures of nodes that have reported again. No shipped rule makes one
-     * alert of Prometheus the cause of another, whatever its copy in the folder says.
-     */
-    private Set<String> causes(String alertId) {
-        Set<String> named = session.concluded().causes(alertId);
-        return named.isEmpty()
-                ? named
-                : named.stream()
-                        .filter(id -> !hasReportedAgain(life(id)))
-                        .filter(id -> !isFromPrometheus(life(alertId))
-                                || !leadsToPrometheus(id)
-                                || session.concluded()
-                                        .causesForEverybody(alertId)
-                                        .contains(id))
-                        .collect(Collectors.toSet());
-    }
-
-    /** Whether an alert is one of Prometheus, or a consequence of one by way of any others. */
-    private boolean leadsToPrometheus(String alertId) {
-        Set<String> seen = new HashSet<>();
-        Life life = life(alertId);
-        while (life != null && !isFromPrometheus(life)) {
-            Alert alert = life.alert();
-            life = seen.add(alert.id()) && ConsequenceIndex.isConsequence(alert)
-                    ? life(alert.suppression().id())
-                    : null;
-        }
-        return life != null;
-    }
-
-    private static boolean isFromPrometheus(Life life) {
-        return life != null && Rules.wasSent(life.alert());
-    }
-
-    private static boolean hasReportedAgain(Life life) {
-        return life != null && FailedNode.hasReportedAgain(life.alert());
-    }
-
     /** Sets the lifecycle that decides from now on. */
     void useLifecycle(Lifecycle other) {
         lifecycle = other;
         keysById.keySet().forEach(affected::changed);
     }
 
-    /** Sets which receivers keep incidents and update messages, for the groups of alerts too. */
-    void useReceivers(OutputSettings outputs) {
-        incidentReceivers.clear();
-        incidentReceivers.addAll(outputs.incidentReceivers());
-        updatingReceivers.clear();
-        updatingReceivers.addAll(outputs.updatingReceivers());
-    }
-
-    /** Has an alert leave removed receivers and go to those that hear of it now. */
-    void reroute(Life life, Rerouting rerouting, Instant now) {
-        if (rerouting.isEmpty()) {
-            return;
-        }
-        List<Transition> transitions = new ArrayList<>(2);
-        Life leaving = rerouting.leaving() == null ? life : rerouted(life, rerouting.leaving(), transitions, now);
-        Life arriving = rerouting.after(rerouted(leaving, rerouting.arriving(), transitions, now));
-        List<Notification> notifications = new ArrayList<>(rerouting.ends(leaving.alert()));
-        notifications.addAll(rerouting.starts(arriving.alert()));
-        step.planned(transitions, sharedIncidents.plan(new NotificationPlanner.Plan(arriving, notifications)));
-        reminders.planned(arriving);
-        apply(new Decision.Changed(arriving, transitions, false), now);
-    }
-
-    private Life rerouted(Life life, String detail, List<Transition> transitions, Instant now) {
-        Decision.Changed changed =
-                (Decision.Changed) lifecycle.decide(life, new Signal.Reroute(detail, Cause.COMMAND), now);
-        transitions.addAll(changed.transitions());
-        return changed.life();
+    /** What suppresses and releases the alerts. */
+    public AlertSuppressor suppressor() {
+        return suppressor;
     }
 
     /** The silences and maintenance windows in force. */
     public SilenceIndex silences() {
-        return suppressions.silences();
+        return suppressor.silences();
     }
 
-    /** Which of some silences covers an alert or all of its nodes, whether they are in force or not; null if none does. */
-    public Suppression silenceAmong(SilenceIndex among, Alert alert, Instant now) {
-        return suppressions.silence(alert, among, now);
+    /** What plans their notifications. */
+    NotificationStages notifications() {
+        return notifications;
     }
 
-    /** Puts silences in force, and suppresses and releases the open alerts accordingly. */
-    void useSilences(SilenceIndex other, Cause cause, Instant now) {
-        suppressions.useSilences(other, now);
-        for (Life life : List.copyOf(open.values())) {
-            if (suppress(life.alert().key(), cause, now)) {
-                escalate(life.alert().id(), now, false);
-            }
-        }
-        reportDue(now);
-    }
-
-    /** Reports the alerts that ended during a maintenance, if nothing suppresses them any longer. */
-    private void reportDue(Instant now) {
-        for (Life life : reports.due(silences(), now)) {
-            Life reported = life.reportingTo(Set.of());
-            muted.computeIfPresent(
-                    life.alert().key(),
-                    (key, old) -> old.alert().id().equals(life.alert().id()) ? reported : old);
-            record(reported, List.of(), false);
-            step.report(life.alert().id(), life.tracking().reportTo(), now);
-        }
-    }
-
-    /**
-     * Has an alert that ended during a maintenance reported to the receivers of messages that do not know it; returns it as it is
-     * to be stored. Call it while the rules still route the alert.
-     */
-    private Life reportLater(Life life, Instant now) {
-        Set<String> receivers = recipients.get().withoutPeople(life.alert(), routes(life));
-        receivers.removeAll(incidentReceivers);
-        receivers.removeAll(life.tracking().heard());
-        Suppression present = suppressions.silence(life.alert(), now);
-        Life unreported = life.reportingTo(receivers);
-        if (present != null && unreported.unreported() && reports.add(unreported, present.until())) {
-            return unreported;
-        }
-        step.report(life.alert().id(), receivers, present == null ? now : present.until());
-        return life;
-    }
-
-    /** Compares an alert with what the rules say of its causes; returns whether it is suppressed in another way now. */
-    boolean causesChanged(String alertId, Cause cause, Instant now) {
-        suppressions.useCauses();
-        Life life = life(alertId);
-        return life != null
-                && (life.alert().suppression() != null
-                        || !session.concluded().causes(alertId).isEmpty())
-                && suppress(life.alert().key(), cause, now);
-    }
-
-    /** Compares an alert with silences and causes; returns whether it is suppressed in another way now. */
-    private boolean suppress(AlertKey key, Cause cause, Instant now) {
-        Life life = open.get(key);
-        if (life == null || life.alert().state() == AlertState.PENDING) {
-            return false;
-        }
-        Suppression before = life.alert().suppression();
-        Suppression present = suppressions.find(life, cause, now);
-        if (present == null ? before == null : present.sameAs(before)) {
-            if (suppressions.isDormant(life, now)) {
-                releaseConsequences(life.alert().id(), cause, now);
-            }
-            return false;
-        }
-        Suppression.End end = present == null ? suppressions.end(life, now) : null;
-        Decision decision = lifecycle.decide(life, new Signal.Suppress(present, end, cause), now);
-        apply(decision, cause, now);
-        if (present == null && life.alert().incidentId() == null && open.containsKey(key)) {
-            forgetFormerIncident(open.get(key), now);
-        }
-        if (present != null && present.kind() == Suppression.Kind.CONSEQUENCE && !isInhibitedLate(life, present)) {
-            incidents.join(open.get(key), present.id(), now);
-        }
-        if (present != null && present.isByAlert() || before != null && before.isByAlert()) {
-            reconsiderChain(life.alert().id(), cause, new HashSet<>(), now);
-        }
-        return decision instanceof Decision.Changed;
-    }
-
-    /**
-     * Whether an inhibition has begun for an alert that was notified already. Its source is announced like any other alert, so it
-     * must take over neither the messages nor the incident of its target.
-     */
-    private boolean isInhibitedLate(Life target, Suppression suppression) {
-        return !target.tracking().heard().isEmpty()
-                && session.concluded().inhibits(suppression.id(), target.alert().id());
-    }
-
-    /** The former incident of a consequence went to its cause. Receivers that get no new one now know nothing of the alert. */
-    private void forgetFormerIncident(Life life, Instant now) {
-        Tracking old = life.tracking();
-        Set<String> routed =
-                recipients.get().of(life.alert(), routes(life), now).keySet();
-        Set<String> heard = new HashSet<>(old.heard());
-        if (heard.removeIf(one -> incidentReceivers.contains(one) && !routed.contains(one))) {
-            replaceAndStore(new Life(
-                    life.alert(), old.withReceivers(heard, old.passedOver(), old.reminders()), life.because()));
-        }
-    }
-
-    private void releaseConsequences(String causeId, Cause cause, Instant now) {
-        for (String id : new TreeSet<>(session.concluded().consequences(causeId))) {
-            Life life = life(id);
-            Suppression suppression = life == null ? null : life.alert().suppression();
-            if (suppression != null && suppression.id().equals(causeId) && causesChanged(id, cause, now)) {
-                escalate(id, now, false);
-            }
-        }
-    }
-
-    /** Compares the alerts of Prometheus below one with their causes, as another alert stands at the top of their chain now. */
-    private void reconsiderChain(String causeId, Cause cause, Set<String> seen, Instant now) {
-        for (String id : new TreeSet<>(session.concluded().consequences(causeId))) {
-            if (seen.add(id)) {
-                if (isFromPrometheus(life(id))) {
-                    causesChanged(id, cause, now);
-                } else {
-                    reconsiderChain(id, cause, seen, now);
-                }
-            }
-        }
+    /** What continues restored alerts under other subjects. */
+    FormerSubjects formerSubjects() {
+        return formerSubjects;
     }
 
     /** The teams that causes affect. */
@@ -394,7 +168,7 @@ public final class AlertRegistry {
         Decision.Changed changed = (Decision.Changed) lifecycle.decide(cause, signal, now);
         step.planned(changed.transitions(), List.of());
         apply(changed, signal.cause(), now);
-        paging.changed(changed.life());
+        notifications.review(changed.life());
     }
 
     /** Compares the firing alerts with who is on call and can be reached, as that has changed. */
@@ -403,34 +177,6 @@ public final class AlertRegistry {
             step.routesChanged(id);
             escalate(id, now, false);
         }
-    }
-
-    /**
-     * Gives the alerts that need {@link StandIns} a revision for their notifications; returns whether there were any. Call it when
-     * the rules have settled, and fire them afterwards.
-     */
-    boolean standIn(Cause cause, Instant now) {
-        boolean any = false;
-        for (String id : paging.drain()) {
-            Life life = life(id);
-            if (life == null) {
-                continue;
-            }
-            paging.planned(life, now);
-            String news = step.hasStandIns(id) ? null : standIns(life, now).news();
-            if (news != null) {
-                Decision.Changed changed = (Decision.Changed)
-                        lifecycle.decide(life, new Signal.Reroute(Text.cut(news, LONGEST_NEWS), cause), now);
-                step.standIns(id, changed.transitions());
-                apply(changed, now);
-                any = true;
-            }
-        }
-        return any;
-    }
-
-    private StandIns standIns(Life life, Instant now) {
-        return new StandIns(life, routes(life), recipients.get(), incidentReceivers, now);
     }
 
     /** The names that the rules and rows route an alert to, without those for which the delay of their row is not over. */
@@ -474,19 +220,9 @@ public final class AlertRegistry {
         return routes;
     }
 
-    /** The incidents of alerts that fire shortly after one another. */
-    SharedIncidents sharedIncidents() {
-        return sharedIncidents;
-    }
-
-    /** The messages of alerts that fire shortly after one another. */
-    MessageGroups messageGroups() {
-        return messageGroups;
-    }
-
     /** Replaces an open alert whose incident changed, and has it stored. */
-    private void replaceAndStore(Life life) {
-        sharedIncidents.changed(open.put(life.alert().key(), life), life);
+    void replaceAndStore(Life life) {
+        notifications.changed(open.put(life.alert().key(), life), life);
         record(life, List.of(), false);
     }
 
@@ -496,7 +232,7 @@ public final class AlertRegistry {
         FlapDetection limits = life == null ? null : session.concluded().flapDetection(alertId);
         if (limits != null || life != null && life.tracking().history().flaps()) {
             apply(lifecycle.decide(life, new Signal.DetectFlapping(limits), now), cause, now);
-            suppress(life.alert().key(), cause, now);
+            suppressor.suppress(life.alert().key(), cause, now);
         }
     }
 
@@ -507,88 +243,21 @@ public final class AlertRegistry {
 
     /** Plans the notifications of the step that was being built, returns it, and begins the next one. */
     StepBuilder finishStep(Instant now) {
-        incidents.passOn(cause -> notified(cause, now), incidentReceivers, now);
+        notifications.plan(now);
         finished = step;
-        finished.alerts(this::life).forEach(alert -> planNotifications(alert, now));
         step = new StepBuilder();
         ended.endStep();
         escalations.endStep();
         return finished;
     }
 
-    /** The receivers of an open alert, with those of the teams that it affects. */
-    private Set<String> notified(Alert alert, Instant now) {
-        Set<String> names = new HashSet<>(routes(life(alert.id())));
-        affectedRoutes(alert.id()).values().forEach(names::addAll);
-        return recipients.get().of(alert, names, now).keySet();
-    }
-
-    /** Decides who is notified of an alert and when, and remembers that with the alert. */
-    private void planNotifications(StepBuilder.ChangedAlert alert, Instant now) {
-        String id = alert.life.alert().id();
-        Recipients present = recipients.get();
-        alert.namePeople(present, now);
-        List<Transition> transitions = alert.transitions();
-        Set<Route> grouped =
-                present.grouped(alert.life.alert(), session.concluded().grouped(id), now);
-        boolean affectsTeams = !alert.life.tracking().affected().isEmpty();
-        if (affectsTeams) {
-            grouped.addAll(affected.grouped(alert.life, now));
-        }
-        if (!transitions.isEmpty()) {
-            Life shown = incidents.withConsequences(alert.life);
-            if (!grouped.isEmpty() && transitions.stream().anyMatch(one -> one.kind() == ChangeKind.FIRED)) {
-                shown = sharedIncidents.join(shown, grouped, now);
-            }
-            rememberNotified(alert, sharedIncidents.shared(shown));
-        }
-        Set<String> routes = routes(alert.life);
-        NotificationPlanner.Plan plan = NotificationPlanner.plan(
-                alert.life,
-                step.unplanned(transitions),
-                routes,
-                step.stepNames(alert.life, routes, session.concluded().labelSetRows(id)),
-                delays.delayedNames(id),
-                present,
-                updatingReceivers,
-                incidentReceivers,
-                now);
-        if (affectsTeams) {
-            plan = new TeamNotifications(plan.life(), routes, affected::shownTo, present, incidentReceivers, now)
-                    .addTo(plan, transitions, step.teamChanges(id));
-        }
-        if (!transitions.isEmpty() && StandIns.concern(plan.life(), present)) {
-            plan = standIns(plan.life(), now).addTo(plan, affected::shownTo);
-        }
-        rememberNotified(alert, plan.life());
-        List<Notification> planned = new ArrayList<>();
-        for (Notification one : sharedIncidents.plan(plan)) {
-            // the reminders of a receiver are due together as it is, and stand-ins wait for no group
-            planned.add(plan.reminded().contains(one.receiver()) ? one : messageGroups.plan(one, grouped));
-        }
-        planned.forEach(step::send);
-        if (transitions.stream().anyMatch(one -> one.kind() == ChangeKind.RESOLVED)) {
-            delays.skipped(alert.life, now).forEach(step::send);
-        }
-        rememberNotified(alert, PagingUpdate.after(alert.life, routes, planned, present, now));
-        paging.planned(alert.life, now);
-        step.sendReport(alert.life, present, now);
-    }
-
-    /** Stores which receivers were notified, unless the alert has resolved meanwhile. */
-    private void rememberNotified(StepBuilder.ChangedAlert alert, Life life) {
-        if (life == alert.life) {
-            return;
-        }
-        alert.life = life;
-        alert.store = true;
-        reports.update(life);
-        reminders.planned(life);
+    /** Replaces an alert by the same one with other notified receivers, unless it has resolved meanwhile. */
+    void replaceIfOpen(Life life) {
         Life old = open.get(life.alert().key());
         if (old != null
                 && old.alert().id().equals(life.alert().id())
                 && life.alert().open()) {
-            sharedIncidents.changed(open.put(life.alert().key(), life), life);
+            notifications.changed(open.put(life.alert().key(), life), life);
         }
     }
 
@@ -665,11 +334,6 @@ public final class AlertRegistry {
         return List.copyOf(muted.values());
     }
 
-    /** A copy of the alerts that ended during a maintenance and wait for the report about it. */
-    List<Life> unreportedLives() {
-        return reports.waiting();
-    }
-
     /** Whether all readings that support an open alert are known and fresh. */
     boolean onFreshReadings(AlertKey key) {
         Life life = open.get(key);
@@ -682,34 +346,21 @@ public final class AlertRegistry {
     Instant nextDeadline() {
         return Deadlines.earliest(
                 Deadlines.earliest(
-                        Deadlines.earliest(deadlines.next(), affected.nextDeadline()), suppressions.nextSilence()),
-                Deadlines.earliest(
-                        Deadlines.earliest(incidents.nextDue(), reports.nextDue()),
-                        Deadlines.earliest(reminders.nextDue(), paging.nextDue())));
+                        Deadlines.earliest(deadlines.next(), affected.nextDeadline()), suppressor.nextDeadline()),
+                notifications.nextDeadline());
     }
 
     /** Handles every alert whose deadline has passed: silence, acknowledgement, hold, quiet time, escalation or reminder. */
     void runDeadlines(Instant now) {
-        Instant nextSilence = suppressions.nextSilence();
-        if (nextSilence != null && !nextSilence.isAfter(now)) {
-            useSilences(silences(), Cause.DEADLINE, now);
-        }
-        if (reports.nextDue() != null && !reports.nextDue().isAfter(now)) {
-            reportDue(now);
-        }
-        for (Life cause : incidents.due(now)) {
-            Incident grown = incidents.withConsequences(cause).alert().incident();
-            if (grown != null && grown.count() > 0) {
-                apply(lifecycle.decide(cause, new Signal.MoreConsequences(grown.count(), grown.text()), now), now);
-            }
-        }
+        suppressor.runDeadlines(now);
+        notifications.runUpdates(suppressor.silences(), now);
         for (AlertKey key : deadlines.due(now)) {
             Life life = open.get(key);
             if (life == null) {
                 reassess(key, Cause.DEADLINE, now);
                 continue;
             }
-            suppress(key, Cause.DEADLINE, now);
+            suppressor.suppress(key, Cause.DEADLINE, now);
             apply(lifecycle.decide(open.get(key), new Signal.CheckAckExpiry(), now), now);
             reassess(key, Cause.DEADLINE, now);
             if (open.containsKey(key)) {
@@ -717,8 +368,7 @@ public final class AlertRegistry {
             }
         }
         affected.runDeadlines(now);
-        paging.runDeadlines(open.values(), now);
-        reminders.due(open.values(), recipients.get(), now).forEach((id, remind) -> command(life(id), remind, now));
+        notifications.runReminders(now);
     }
 
     /** Compares the findings of a key with its alert, and opens, changes or resolves the alert accordingly. */
@@ -730,12 +380,13 @@ public final class AlertRegistry {
                     && labels.differ(life.alert(), open.get(key).alert())) {
                 labelsChanged(open.get(key), cause, now);
             }
-            if (open.containsKey(key) && hasReportedAgain(open.get(key)) != hasReportedAgain(life)) {
+            if (open.containsKey(key)
+                    && AlertSuppressor.hasReportedAgain(open.get(key)) != AlertSuppressor.hasReportedAgain(life)) {
                 failedNodeChanged(open.get(key));
             }
             if (AlertEvidence.awaitsReading(life)) {
                 // a reading that confirms the alert changes nothing else of it
-                suppress(key, cause, now);
+                suppressor.suppress(key, cause, now);
             }
             schedule(key, now);
             return;
@@ -760,10 +411,10 @@ public final class AlertRegistry {
                             || !evidence.standing(before.alert().key()).isEmpty());
             Life life = stands ? labels.label(before) : before;
             if (life != before) {
-                sharedIncidents.changed(open.put(life.alert().key(), life), life);
+                notifications.changed(open.put(life.alert().key(), life), life);
                 labelsChanged(life, cause, now);
             } else if (life != null && life.alert().node() == null) {
-                nodesChanged(life, cause, now);
+                suppressor.nodesChanged(life, cause, now);
             }
         }
         return !ids.isEmpty();
@@ -773,18 +424,7 @@ public final class AlertRegistry {
     private void labelsChanged(Life life, Cause cause, Instant now) {
         record(life, List.of(), false);
         showRules(life.alert());
-        nodesChanged(life, cause, now);
-    }
-
-    /** Compares an alert with silences; for one about several nodes also its consequences, which it may hide no longer. */
-    private void nodesChanged(Life life, Cause cause, Instant now) {
-        String id = life.alert().id();
-        if (suppress(life.alert().key(), cause, now)) {
-            escalate(id, now, false);
-        }
-        if (life.alert().node() == null && !silences().isEmpty()) {
-            new TreeSet<>(session.concluded().consequences(id)).forEach(other -> causesChanged(other, cause, now));
-        }
+        suppressor.nodesChanged(life, cause, now);
     }
 
     /** Tells the store, the rules and the consequences of an alert that its node is back, or no longer is. No transition does that. */
@@ -798,60 +438,15 @@ public final class AlertRegistry {
                 .forEach(consequence -> showRules(consequence.alert()));
     }
 
-    /**
-     * Gives keys the alerts that an earlier version, or one with other {@code telemetry.info_labels}, opened for the same series
-     * under other subjects. Call it before any of the keys is reassessed: a former subject has no findings, which would end its
-     * alert.
-     */
-    void continueFormer(Set<AlertKey> keys) {
-        for (AlertKey key : restoredKeys.isEmpty() ? Set.<AlertKey>of() : keys) {
-            if (!open.containsKey(key)) {
-                continueFormer(key);
-            }
-        }
+    /** The alert of a key that was resolved by hand and keeps it muted, else the open one; null if there is neither. */
+    Life mutedOrOpen(AlertKey key) {
+        return muted.getOrDefault(key, open.get(key));
     }
 
-    private void continueFormer(AlertKey key) {
-        for (Standing one : evidence.standing(key)) {
-            for (Object fact : one.facts()) {
-                if (continueFormer(key, LegacySubject.of(fact), fact)) {
-                    return;
-                }
-                if (fact instanceof ExternalAlert alert
-                        && alert.failedNode() != null
-                        && continueFormer(key, alert.aboutCluster().subject(), fact)) {
-                    return;
-                }
-                for (Reading former : session.lookup().continuedBy(fact)) {
-                    if (continueFormer(key, former.subject(), former)) {
-                        return;
-                    }
-                }
-            }
-        }
-    }
-
-    private boolean continueFormer(AlertKey key, String subject, Object fact) {
-        AlertKey former = new AlertKey(key.cluster(), key.alertType(), subject);
-        return subject != null
-                && !former.equals(key)
-                && restoredKeys.contains(former)
-                && evidence.standing(former).isEmpty()
-                && rename(former, key, fact);
-    }
-
-    private boolean rename(AlertKey former, AlertKey key, Object fact) {
-        boolean isMuted = muted.containsKey(former);
-        Life life = isMuted ? muted.get(former) : open.get(former);
-        if (life == null || life.because().stream().noneMatch(because -> LegacySubject.reads(because, fact))) {
-            return false;
-        }
-        restoredKeys.remove(former);
-        Alert alert = fact instanceof ExternalAlert one && one.failedNode() != null
-                ? life.alert().under(key, one.failedNode())
-                : life.alert().under(key);
-        Life renamed = new Life(alert, life.tracking(), LegacySubject.withoutTrends(life, fact));
-        if (isMuted) {
+    /** Replaces the muted or open alert of a key by the same alert under another key. */
+    void move(AlertKey former, Life renamed) {
+        AlertKey key = renamed.alert().key();
+        if (muted.containsKey(former)) {
             muted.remove(former);
             muted.put(key, renamed);
         } else {
@@ -864,7 +459,6 @@ public final class AlertRegistry {
             showRules(renamed.alert());
         }
         record(renamed, List.of(), false);
-        return true;
     }
 
     private void open(AlertKey key, List<Standing> standing, Cause cause, Instant now) {
@@ -982,8 +576,16 @@ public final class AlertRegistry {
     private void unmute(AlertKey key, Instant now) {
         Life resolved = muted.remove(key);
         if (resolved != null) {
-            record(reports.update(resolved.clear(now)), List.of(), false);
+            record(notifications.withReport(resolved.clear(now)), List.of(), false);
         }
+    }
+
+    /** Has an alert that is over stored anew. */
+    void storeEnded(Life life) {
+        muted.computeIfPresent(
+                life.alert().key(),
+                (key, old) -> old.alert().id().equals(life.alert().id()) ? life : old);
+        record(life, List.of(), false);
     }
 
     /** Has an alert stored as it is. */
@@ -1008,12 +610,17 @@ public final class AlertRegistry {
         }
     }
 
-    private void apply(Decision decision, Instant now) {
+    /** What a signal would do to an alert; {@link #apply} carries it out. */
+    Decision decide(Life life, Signal signal, Instant now) {
+        return lifecycle.decide(life, signal, now);
+    }
+
+    void apply(Decision decision, Instant now) {
         apply(decision, Cause.READING, now);
     }
 
     /** Applies a decision; {@code cause} is that of a changed suppression if the decision has no transitions. */
-    private void apply(Decision decision, Cause cause, Instant now) {
+    void apply(Decision decision, Cause cause, Instant now) {
         if (decision instanceof Decision.NothingToStore nothing) {
             refresh(nothing.life(), now);
         }
@@ -1024,20 +631,20 @@ public final class AlertRegistry {
         Alert alert = life.alert();
         AlertKey key = alert.key();
         if (changed.discarded() || !alert.open()) {
-            sharedIncidents.changed(open.remove(key), null);
+            notifications.changed(open.remove(key), null);
             keysById.remove(alert.id());
             levelsForRules.remove(alert.id());
             deadlines.remove(key);
             session.awaited().stop(key);
             Suppression suppression = alert.suppression();
             if (suppression != null && suppression.kind() == Suppression.Kind.MAINTENANCE) {
-                life = reportLater(life, now);
+                life = notifications.reportLater(life, suppressor.silenceAmong(suppressor.silences(), alert, now), now);
             }
             session.put(alert);
             ended.add(life, changed.discarded(), now);
         } else {
             Life before = open.put(key, life);
-            sharedIncidents.changed(before, life);
+            notifications.changed(before, life);
             keysById.put(alert.id(), key);
             ended.reopened(alert.id());
             // what became due while the problem was gone follows from the conclusions about the alert
@@ -1058,24 +665,7 @@ public final class AlertRegistry {
                 session.countFiring(key, alert.node(), transition.at());
             }
         }
-        if (!changed.transitions().isEmpty()) {
-            suppress(key, changed.transitions().get(0).cause(), now);
-            reconsiderConsequences(changed.transitions(), now);
-        } else if (alert.suppression() != null) {
-            suppress(key, cause, now);
-        }
-    }
-
-    /** Compares the consequences of an alert with it after it fired, its severity changed or its readings expired. */
-    private void reconsiderConsequences(List<Transition> transitions, Instant now) {
-        for (Transition transition : transitions) {
-            if (MATTER_TO_CONSEQUENCES.contains(transition.kind())) {
-                // in the same order after a reload or restart
-                for (String id : new TreeSet<>(session.concluded().consequences(transition.alertId()))) {
-                    causesChanged(id, transition.cause(), now);
-                }
-            }
-        }
+        suppressor.changed(changed, cause, now);
     }
 
     /** Sets the alert's next deadline, and the missing readings whose return reassesses it. */
@@ -1104,7 +694,7 @@ public final class AlertRegistry {
     boolean escalate(String alertId, Instant now, boolean fromNow) {
         affected.changed(alertId);
         Life life = followRows(life(alertId), now);
-        paging.changed(life);
+        notifications.review(life);
         if (life != null) {
             int level = escalations.levelForRules(escalations.of(life));
             Integer shown = level == life.alert().level() ? null : level;

@@ -224,7 +224,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private void reassess(List<Life> restored, Predicate<Life> rulesChanged) {
         alerts.step().collapseEscalations();
-        alerts.useSilences(settings.silences(), Cause.RESTORE, now);
+        alerts.suppressor().useSilences(settings.silences(), Cause.RESTORE, now);
         for (Life life : restored) {
             recoveries.restore(life, now);
             if (life.alert().alertType().equals(InternalFindings.RECOVERY_OFF)) {
@@ -745,7 +745,7 @@ public final class ClusterMonitor implements AutoCloseable {
     /** Puts other silences and maintenance windows in force, for open alerts too. */
     public void silence(SilenceIndex silences, Instant at) {
         advance(at);
-        alerts.useSilences(silences, Cause.COMMAND, now);
+        alerts.suppressor().useSilences(silences, Cause.COMMAND, now);
         settleLoop.settle(Cause.COMMAND, now);
     }
 
@@ -783,7 +783,7 @@ public final class ClusterMonitor implements AutoCloseable {
         recipients = others;
         outputs = changed;
         settings = settings.with(others, changed);
-        alerts.useReceivers(changed);
+        alerts.notifications().useReceivers(changed);
         recoveries.useSettings(settings);
     }
 
@@ -798,7 +798,7 @@ public final class ClusterMonitor implements AutoCloseable {
             Life life = alerts.life(id);
             boolean ends = ending.contains(life.alert().key());
             Set<String> routes = ends ? Set.of() : alerts.routes(life);
-            alerts.reroute(life, new Rerouting(life, routes, recipients, outputs.removed(), now), now);
+            alerts.notifications().reroute(life, new Rerouting(life, routes, recipients, outputs.removed(), now), now);
             if (!ends) {
                 // a row of a table of routes counts only while its receivers exist
                 alerts.escalate(id, now, false);
@@ -892,7 +892,7 @@ public final class ClusterMonitor implements AutoCloseable {
                 && !session.hasWindows()
                 && session.sources().all().isEmpty()
                 && alerts.openLives().isEmpty()
-                && alerts.unreportedLives().isEmpty();
+                && alerts.notifications().unreportedLives().isEmpty();
     }
 
     /** The rule session, to read from. */

@@ -46,7 +46,7 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
                 monitor.registry().mutedLives(),
                 List.of(),
                 monitor.registry().lifeFloor(),
-                monitor.registry().unreportedLives());
+                monitor.registry().notifications().unreportedLives());
     }
 
     /**

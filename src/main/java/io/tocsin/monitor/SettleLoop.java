@@ -95,7 +95,7 @@ final class SettleLoop {
                 if (++teamRounds <= MAX_TEAM_ROUNDS && alerts.affected().update(cause, now)) {
                     continue;
                 }
-                if (alerts.standIn(trigger, now)) {
+                if (alerts.notifications().standIn(trigger, now)) {
                     continue;
                 }
                 break;
@@ -107,7 +107,7 @@ final class SettleLoop {
                 cause = causeAfterFault;
                 continue;
             }
-            alerts.continueFormer(changedKeys);
+            alerts.formerSubjects().continueFormer(changedKeys);
             if (nodeFailures.handOver(changedKeys, now)) {
                 continue;
             }
@@ -140,7 +140,7 @@ final class SettleLoop {
     /** Applies to an alert what the rules conclude about it: routes, causes, flapping, escalations and recovery actions. */
     private void conclusionsChanged(String alertId, Cause cause, EndlessRuleDetector endlessRules, Instant now) {
         alerts.step().routesChanged(alertId);
-        if (alerts.causesChanged(alertId, cause, now)) {
+        if (alerts.suppressor().causesChanged(alertId, cause, now)) {
             endlessRules.suppressions.merge(alertId, 1, Integer::sum);
         }
         alerts.detectFlapping(alertId, cause, now);

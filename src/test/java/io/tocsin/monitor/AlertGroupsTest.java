@@ -100,9 +100,7 @@ class AlertGroupsTest extends SharedRulesFixture {
             }
             assertThat(ever.notifications).hasSizeGreaterThanOrEqualTo(800);
             AlertRegistry registry = ever.monitor().registry();
-            assertThat(registry.messageGroups().size()
-                            + registry.sharedIncidents().size())
-                    .isLessThan(20);
+            assertThat(registry.notifications().groupCount()).isLessThan(20);
         }
     }
 
@@ -358,7 +356,8 @@ class AlertGroupsTest extends SharedRulesFixture {
         put(60, "n1", "component", 0);
         put(70, "n1", "down", 0);
         assertThat(fixture.monitor().openAlerts()).isEmpty();
-        assertThat(fixture.monitor().registry().sharedIncidents())
+        assertThat(fixture.monitor().registry().notifications())
+                .extracting("sharedIncidents")
                 .extracting("members")
                 .isEqualTo(Map.of());
     }

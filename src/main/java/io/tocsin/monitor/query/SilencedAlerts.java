@@ -37,7 +37,8 @@ final class SilencedAlerts {
                     List.of(new Silence("preview", matchers, Instant.EPOCH, Instant.MAX, "", "", Instant.EPOCH)));
             List<String> ids = monitors.stream()
                     .flatMap(monitor -> fired(monitor)
-                            .filter(alert -> monitor.registry().silenceAmong(planned, alert, monitor.now()) != null))
+                            .filter(alert -> monitor.registry().suppressor().silenceAmong(planned, alert, monitor.now())
+                                    != null))
                     .map(Alert::id)
                     .toList();
             long open = monitors.stream().flatMap(SilencedAlerts::fired).count();
@@ -71,7 +72,7 @@ final class SilencedAlerts {
         SilenceIndex inForce = monitor.registry().silences();
         Set<String> own = inForce.ids(alert, monitor.now());
         return own.isEmpty() && alert.node() == null
-                ? Stream.ofNullable(monitor.registry().silenceAmong(inForce, alert, monitor.now()))
+                ? Stream.ofNullable(monitor.registry().suppressor().silenceAmong(inForce, alert, monitor.now()))
                         .map(Suppression::id)
                 : own.stream();
     }

@@ -1,0 +1,234 @@
+package io.tocsin.monitor;
+
+import io.tocsin.evaluate.RuleSession;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Cause;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.FailedNode;
+import io.tocsin.model.Life;
+import io.tocsin.model.Rules;
+import io.tocsin.model.Suppression;
+import io.tocsin.model.Transition;
+import io.tocsin.monitor.alert.Decision;
+import io.tocsin.monitor.alert.Signal;
+import io.tocsin.silence.SilenceIndex;
+import io.tocsin.store.ClusterSnapshot;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Suppresses and releases the open alerts of one cluster. {@link SuppressionFinder} says what holds an alert back, and this class
+ * applies the difference, also to the alert's consequences.
+ */
+public final class AlertSuppressor {
+    private static final Set<ChangeKind> MATTER_TO_CONSEQUENCES =
+            EnumSet.of(ChangeKind.FIRED, ChangeKind.RAISED, ChangeKind.FELL, ChangeKind.STALE);
+
+    private final AlertRegistry alerts;
+    private final RuleSession session;
+    private final NotificationStages notifications;
+    private final SuppressionFinder suppressions;
+
+    AlertSuppressor(
+            AlertRegistry alerts,
+            RuleSession session,
+            NotificationStages notifications,
+            ConsequenceWait wait,
+            MonitorSettings settings,
+            ClusterSnapshot restored) {
+        this.alerts = alerts;
+        this.session = session;
+        this.notifications = notifications;
+        this.suppressions = new SuppressionFinder(
+                new CauseFinder(this::causes, alerts::life, wait),
+                new SilencedNodes(session, settings, alerts::life, restored.open()),
+                settings.silences());
+    }
+
+    /** The silences and maintenance windows in force. */
+    SilenceIndex silences() {
+        return suppressions.silences();
+    }
+
+    /** Which of some silences covers an alert or all of its nodes, whether they are in force or not; null if none does. */
+    public Suppression silenceAmong(SilenceIndex among, Alert alert, Instant now) {
+        return suppressions.silence(alert, among, now);
+    }
+
+    /** Puts silences in force, and suppresses and releases the open alerts accordingly. */
+    void useSilences(SilenceIndex other, Cause cause, Instant now) {
+        suppressions.useSilences(other, now);
+        for (Life life : List.copyOf(alerts.openLives())) {
+            if (suppress(life.alert().key(), cause, now)) {
+                alerts.escalate(life.alert().id(), now, false);
+            }
+        }
+        notifications.reportDue(other, now);
+    }
+
+    /** When {@link #runDeadlines} has to be called next; null if nothing is due. */
+    Instant nextDeadline() {
+        return suppressions.nextSilence();
+    }
+
+    /** Applies the silences and maintenance windows that have begun. */
+    void runDeadlines(Instant now) {
+        Instant nextSilence = suppressions.nextSilence();
+        if (nextSilence != null && !nextSilence.isAfter(now)) {
+            useSilences(silences(), Cause.DEADLINE, now);
+        }
+    }
+
+    /** Compares an alert that has just changed, and its consequences, with silences and causes. */
+    void changed(Decision.Changed changed, Cause cause, Instant now) {
+        Alert alert = changed.life().alert();
+        AlertKey key = alert.key();
+        if (!changed.transitions().isEmpty()) {
+            suppress(key, changed.transitions().get(0).cause(), now);
+            reconsiderConsequences(changed.transitions(), now);
+        } else if (alert.suppression() != null) {
+            suppress(key, cause, now);
+        }
+    }
+
+    /** Compares an alert with silences; for one about several nodes also its consequences, which it may hide no longer. */
+    void nodesChanged(Life life, Cause cause, Instant now) {
+        String id = life.alert().id();
+        if (suppress(life.alert().key(), cause, now)) {
+            alerts.escalate(id, now, false);
+        }
+        if (life.alert().node() == null && !silences().isEmpty()) {
+            new TreeSet<>(session.concluded().consequences(id)).forEach(other -> causesChanged(other, cause, now));
+        }
+    }
+
+    /** Compares an alert with what the rules say of its causes; returns whether it is suppressed in another way now. */
+    boolean causesChanged(String alertId, Cause cause, Instant now) {
+        suppressions.useCauses();
+        Life life = alerts.life(alertId);
+        return life != null
+                && (life.alert().suppression() != null
+                        || !session.concluded().causes(alertId).isEmpty())
+                && suppress(life.alert().key(), cause, now);
+    }
+
+    /** Compares an alert with silences and causes; returns whether it is suppressed in another way now. */
+    boolean suppress(AlertKey key, Cause cause, Instant now) {
+        Life life = alerts.life(key);
+        if (life == null || life.alert().state() == AlertState.PENDING) {
+            return false;
+        }
+        Suppression before = life.alert().suppression();
+        Suppression present = suppressions.find(life, cause, now);
+        if (present == null ? before == null : present.sameAs(before)) {
+            if (suppressions.isDormant(life, now)) {
+                releaseConsequences(life.alert().id(), cause, now);
+            }
+            return false;
+        }
+        Suppression.End end = present == null ? suppressions.end(life, now) : null;
+        Decision decision = alerts.decide(life, new Signal.Suppress(present, end, cause), now);
+        alerts.apply(decision, cause, now);
+        if (present == null && life.alert().incidentId() == null && alerts.life(key) != null) {
+            notifications.forgetFormerIncident(alerts.life(key), now);
+        }
+        if (present != null && present.kind() == Suppression.Kind.CONSEQUENCE && !isInhibitedLate(life, present)) {
+            notifications.becameConsequence(alerts.life(key), present.id(), now);
+        }
+        if (present != null && present.isByAlert() || before != null && before.isByAlert()) {
+            reconsiderChain(life.alert().id(), cause, new HashSet<>(), now);
+        }
+        return decision instanceof Decision.Changed;
+    }
+
+    /**
+     * Whether an inhibition has begun for an alert that was notified already. Its source is announced like any other alert, so it
+     * must take over neither the messages nor the incident of its target.
+     */
+    private boolean isInhibitedLate(Life target, Suppression suppression) {
+        return !target.tracking().heard().isEmpty()
+                && session.concluded().inhibits(suppression.id(), target.alert().id());
+    }
+
+    private void releaseConsequences(String causeId, Cause cause, Instant now) {
+        for (String id : new TreeSet<>(session.concluded().consequences(causeId))) {
+            Life life = alerts.life(id);
+            Suppression suppression = life == null ? null : life.alert().suppression();
+            if (suppression != null && suppression.id().equals(causeId) && causesChanged(id, cause, now)) {
+                alerts.escalate(id, now, false);
+            }
+        }
+    }
+
+    /** Compares the alerts of Prometheus below one with their causes, as another alert stands at the top of their chain now. */
+    private void reconsiderChain(String causeId, Cause cause, Set<String> seen, Instant now) {
+        for (String id : new TreeSet<>(session.concluded().consequences(causeId))) {
+            if (seen.add(id)) {
+                if (isFromPrometheus(alerts.life(id))) {
+                    causesChanged(id, cause, now);
+                } else {
+                    reconsiderChain(id, cause, seen, now);
+                }
+            }
+        }
+    }
+
+    /** Compares the consequences of an alert with it after it fired, its severity changed or its readings expired. */
+    private void reconsiderConsequences(List<Transition> transitions, Instant now) {
+        for (Transition transition : transitions) {
+            if (MATTER_TO_CONSEQUENCES.contains(transition.kind())) {
+                // in the same order after a reload or restart
+                for (String id : new TreeSet<>(session.concluded().consequences(transition.alertId()))) {
+                    causesChanged(id, transition.cause(), now);
+                }
+            }
+        }
+    }
+
+    /**
+     * The alerts that rules name as causes of one, except the failures of nodes that have reported again. No shipped rule makes one
+     * alert of Prometheus the cause of another, whatever its copy in the folder says.
+     */
+    private Set<String> causes(String alertId) {
+        Set<String> named = session.concluded().causes(alertId);
+        return named.isEmpty()
+                ? named
+                : named.stream()
+                        .filter(id -> !hasReportedAgain(alerts.life(id)))
+                        .filter(id -> !isFromPrometheus(alerts.life(alertId))
+                                || !leadsToPrometheus(id)
+                                || session.concluded()
+                                        .causesForEverybody(alertId)
+                                        .contains(id))
+                        .collect(Collectors.toSet());
+    }
+
+    /** Whether an alert is one of Prometheus, or a consequence of one by way of any others. */
+    private boolean leadsToPrometheus(String alertId) {
+        Set<String> seen = new HashSet<>();
+        Life life = alerts.life(alertId);
+        while (life != null && !isFromPrometheus(life)) {
+            Alert alert = life.alert();
+            life = seen.add(alert.id()) && ConsequenceIndex.isConsequence(alert)
+                    ? alerts.life(alert.suppression().id())
+                    : null;
+        }
+        return life != null;
+    }
+
+    private static boolean isFromPrometheus(Life life) {
+        return life != null && Rules.wasSent(life.alert());
+    }
+
+    /** Whether an alert, which may be null, is about a failed node that is back. */
+    static boolean hasReportedAgain(Life life) {
+        return life != null && FailedNode.hasReportedAgain(life.alert());
+    }
+}

@@ -1,0 +1,311 @@
+package io.tocsin.monitor;
+
+import io.tocsin.evaluate.RuleSession;
+import io.tocsin.model.Alert;
+import io.tocsin.model.Cause;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
+import io.tocsin.model.Notification;
+import io.tocsin.model.Route;
+import io.tocsin.model.Suppression;
+import io.tocsin.model.Text;
+import io.tocsin.model.Tracking;
+import io.tocsin.model.Transition;
+import io.tocsin.monitor.alert.Decision;
+import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.plan.IncidentTable;
+import io.tocsin.monitor.plan.MessageGroups;
+import io.tocsin.monitor.plan.NotificationPlanner;
+import io.tocsin.monitor.plan.PagingUpdate;
+import io.tocsin.monitor.plan.Rerouting;
+import io.tocsin.monitor.plan.SharedIncidents;
+import io.tocsin.monitor.plan.StandIns;
+import io.tocsin.monitor.plan.TeamNotifications;
+import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.SilenceIndex;
+import io.tocsin.store.ClusterSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Plans the notifications of one cluster's alerts at the end of each step. */
+final class NotificationStages {
+    private final AlertRegistry alerts;
+    private final RuleSession session;
+    private final RowDelays delays;
+    private final AffectedTeams affected;
+    private final Reminders reminders;
+    private final PagingReview paging;
+    private final MaintenanceReports reports;
+    private final Supplier<Recipients> recipients;
+    private final Set<String> incidentReceivers;
+    private final Set<String> updatingReceivers;
+    private final IncidentTable incidents;
+    private final SharedIncidents sharedIncidents;
+    private final MessageGroups messageGroups;
+
+    NotificationStages(
+            AlertRegistry alerts,
+            RuleSession session,
+            RowDelays delays,
+            AffectedTeams affected,
+            MonitorSettings settings,
+            Supplier<Recipients> recipients,
+            ClusterSnapshot restored) {
+        this.alerts = alerts;
+        this.session = session;
+        this.delays = delays;
+        this.affected = affected;
+        this.reminders = new Reminders(delays::routes);
+        this.paging = new PagingReview(recipients);
+        this.reports = new MaintenanceReports(restored.unreported());
+        this.recipients = recipients;
+        this.incidentReceivers = new HashSet<>(settings.incidentReceivers());
+        this.updatingReceivers = new HashSet<>(settings.updatingReceivers());
+        this.incidents =
+                new IncidentTable(id -> session.concluded().consequences(id), alerts::life, alerts::replaceAndStore);
+        this.sharedIncidents = new SharedIncidents(alerts::life, incidentReceivers, restored.open());
+        this.messageGroups = new MessageGroups(incidentReceivers, updatingReceivers);
+        for (Life life : restored.open()) {
+            reminders.planned(life);
+            paging.changed(life);
+        }
+    }
+
+    /** Plans the notifications of the step that is being built. */
+    void plan(Instant now) {
+        incidents.passOn(cause -> notified(cause, now), incidentReceivers, now);
+        alerts.step().alerts(alerts::life).forEach(alert -> planNotifications(alert, now));
+    }
+
+    /** The receivers of an open alert, with those of the teams that it affects. */
+    private Set<String> notified(Alert alert, Instant now) {
+        Set<String> names = new HashSet<>(alerts.routes(alerts.life(alert.id())));
+        alerts.affectedRoutes(alert.id()).values().forEach(names::addAll);
+        return recipients.get().of(alert, names, now).keySet();
+    }
+
+    /** Decides who is notified of an alert and when, and remembers that with the alert. */
+    private void planNotifications(StepBuilder.ChangedAlert alert, Instant now) {
+        String id = alert.life.alert().id();
+        Recipients present = recipients.get();
+        alert.namePeople(present, now);
+        List<Transition> transitions = alert.transitions();
+        Set<Route> grouped =
+                present.grouped(alert.life.alert(), session.concluded().grouped(id), now);
+        boolean affectsTeams = !alert.life.tracking().affected().isEmpty();
+        if (affectsTeams) {
+            grouped.addAll(affected.grouped(alert.life, now));
+        }
+        if (!transitions.isEmpty()) {
+            Life shown = incidents.withConsequences(alert.life);
+            if (!grouped.isEmpty() && transitions.stream().anyMatch(one -> one.kind() == ChangeKind.FIRED)) {
+                shown = sharedIncidents.join(shown, grouped, now);
+            }
+            rememberNotified(alert, sharedIncidents.shared(shown));
+        }
+        Set<String> routes = alerts.routes(alert.life);
+        NotificationPlanner.Plan plan = NotificationPlanner.plan(
+                alert.life,
+                alerts.step().unplanned(transitions),
+                routes,
+                alerts.step().stepNames(alert.life, routes, session.concluded().labelSetRows(id)),
+                delays.delayedNames(id),
+                present,
+                updatingReceivers,
+                incidentReceivers,
+                now);
+        if (affectsTeams) {
+            plan = new TeamNotifications(plan.life(), routes, affected::shownTo, present, incidentReceivers, now)
+                    .addTo(plan, transitions, alerts.step().teamChanges(id));
+        }
+        if (!transitions.isEmpty() && StandIns.concern(plan.life(), present)) {
+            plan = standIns(plan.life(), now).addTo(plan, affected::shownTo);
+        }
+        rememberNotified(alert, plan.life());
+        List<Notification> planned = new ArrayList<>();
+        for (Notification one : sharedIncidents.plan(plan)) {
+            // the reminders of a receiver are due together as it is, and stand-ins wait for no group
+            planned.add(plan.reminded().contains(one.receiver()) ? one : messageGroups.plan(one, grouped));
+        }
+        planned.forEach(alerts.step()::send);
+        if (transitions.stream().anyMatch(one -> one.kind() == ChangeKind.RESOLVED)) {
+            delays.skipped(alert.life, now).forEach(alerts.step()::send);
+        }
+        rememberNotified(alert, PagingUpdate.after(alert.life, routes, planned, present, now));
+        paging.planned(alert.life, now);
+        alerts.step().sendReport(alert.life, present, now);
+    }
+
+    /** Stores which receivers were notified, unless the alert has resolved meanwhile. */
+    private void rememberNotified(StepBuilder.ChangedAlert alert, Life life) {
+        if (life == alert.life) {
+            return;
+        }
+        alert.life = life;
+        alert.store = true;
+        reports.update(life);
+        reminders.planned(life);
+        alerts.replaceIfOpen(life);
+    }
+
+    /**
+     * Gives the alerts that need {@link StandIns} a revision for their notifications; returns whether there were any. Call it when
+     * the rules have settled, and fire them afterwards.
+     */
+    boolean standIn(Cause cause, Instant now) {
+        boolean any = false;
+        for (String id : paging.drain()) {
+            Life life = alerts.life(id);
+            if (life == null) {
+                continue;
+            }
+            paging.planned(life, now);
+            String news =
+                    alerts.step().hasStandIns(id) ? null : standIns(life, now).news();
+            if (news != null) {
+                Decision.Changed changed = (Decision.Changed)
+                        alerts.decide(life, new Signal.Reroute(Text.cut(news, AlertRegistry.LONGEST_NEWS), cause), now);
+                alerts.step().standIns(id, changed.transitions());
+                alerts.apply(changed, now);
+                any = true;
+            }
+        }
+        return any;
+    }
+
+    private StandIns standIns(Life life, Instant now) {
+        return new StandIns(life, alerts.routes(life), recipients.get(), incidentReceivers, now);
+    }
+
+    /** Sets which receivers keep incidents and update messages, for the groups of alerts too. */
+    void useReceivers(OutputSettings outputs) {
+        incidentReceivers.clear();
+        incidentReceivers.addAll(outputs.incidentReceivers());
+        updatingReceivers.clear();
+        updatingReceivers.addAll(outputs.updatingReceivers());
+    }
+
+    /** Has an alert leave removed receivers and go to those that hear of it now. */
+    void reroute(Life life, Rerouting rerouting, Instant now) {
+        if (rerouting.isEmpty()) {
+            return;
+        }
+        List<Transition> transitions = new ArrayList<>(2);
+        Life leaving = rerouting.leaving() == null ? life : rerouted(life, rerouting.leaving(), transitions, now);
+        Life arriving = rerouting.after(rerouted(leaving, rerouting.arriving(), transitions, now));
+        List<Notification> notifications = new ArrayList<>(rerouting.ends(leaving.alert()));
+        notifications.addAll(rerouting.starts(arriving.alert()));
+        alerts.step().planned(transitions, sharedIncidents.plan(new NotificationPlanner.Plan(arriving, notifications)));
+        reminders.planned(arriving);
+        alerts.apply(new Decision.Changed(arriving, transitions, false), now);
+    }
+
+    private Life rerouted(Life life, String detail, List<Transition> transitions, Instant now) {
+        Decision.Changed changed =
+                (Decision.Changed) alerts.decide(life, new Signal.Reroute(detail, Cause.COMMAND), now);
+        transitions.addAll(changed.transitions());
+        return changed.life();
+    }
+
+    /** Reports the alerts that ended during a maintenance, if nothing suppresses them any longer. */
+    void reportDue(SilenceIndex silences, Instant now) {
+        for (Life life : reports.due(silences, now)) {
+            Life reported = life.reportingTo(Set.of());
+            alerts.storeEnded(reported);
+            alerts.step().report(life.alert().id(), life.tracking().reportTo(), now);
+        }
+    }
+
+    /**
+     * Has an alert that ended during a maintenance reported to the receivers of messages that do not know it; returns it as it is
+     * to be stored. Call it while the rules still route the alert.
+     *
+     * @param present the silence or maintenance that covers it now; null if none does
+     */
+    Life reportLater(Life life, Suppression present, Instant now) {
+        Set<String> receivers = recipients.get().withoutPeople(life.alert(), alerts.routes(life));
+        receivers.removeAll(incidentReceivers);
+        receivers.removeAll(life.tracking().heard());
+        Life unreported = life.reportingTo(receivers);
+        if (present != null && unreported.unreported() && reports.add(unreported, present.until())) {
+            return unreported;
+        }
+        alerts.step().report(life.alert().id(), receivers, present == null ? now : present.until());
+        return life;
+    }
+
+    /** The former incident of a consequence went to its cause. Receivers that get no new one now know nothing of the alert. */
+    void forgetFormerIncident(Life life, Instant now) {
+        Tracking old = life.tracking();
+        Set<String> routed =
+                recipients.get().of(life.alert(), alerts.routes(life), now).keySet();
+        Set<String> heard = new HashSet<>(old.heard());
+        if (heard.removeIf(one -> incidentReceivers.contains(one) && !routed.contains(one))) {
+            alerts.replaceAndStore(new Life(
+                    life.alert(), old.withReceivers(heard, old.passedOver(), old.reminders()), life.because()));
+        }
+    }
+
+    /** An ended alert that is stored anew, with the receivers that still wait for its report. */
+    Life withReport(Life ended) {
+        return reports.update(ended);
+    }
+
+    /** A copy of the alerts that ended during a maintenance and wait for the report about it. */
+    List<Life> unreportedLives() {
+        return reports.waiting();
+    }
+
+    /** Notes that an alert has become the consequence of another one. */
+    void becameConsequence(Life consequence, String causeId, Instant now) {
+        incidents.join(consequence, causeId, now);
+    }
+
+    /** As {@link SharedIncidents#changed}. */
+    void changed(Life before, Life after) {
+        sharedIncidents.changed(before, after);
+    }
+
+    /** Notes that the routes or the people of an alert, which may be null, may have changed. */
+    void review(Life life) {
+        paging.changed(life);
+    }
+
+    /** When {@link #runUpdates} and {@link #runReminders} have to be called next; null if nothing is due. */
+    Instant nextDeadline() {
+        return Deadlines.earliest(
+                Deadlines.earliest(incidents.nextDue(), reports.nextDue()),
+                Deadlines.earliest(reminders.nextDue(), paging.nextDue()));
+    }
+
+    /** Begins the reports about maintenance windows and about further consequences that are due. */
+    void runUpdates(SilenceIndex silences, Instant now) {
+        if (reports.nextDue() != null && !reports.nextDue().isAfter(now)) {
+            reportDue(silences, now);
+        }
+        for (Life cause : incidents.due(now)) {
+            Incident grown = incidents.withConsequences(cause).alert().incident();
+            if (grown != null && grown.count() > 0) {
+                alerts.apply(alerts.decide(cause, new Signal.MoreConsequences(grown.count(), grown.text()), now), now);
+            }
+        }
+    }
+
+    /** Begins the hand-overs and reminders that are due. Call it after the deadlines of the alerts, which may end them. */
+    void runReminders(Instant now) {
+        paging.runDeadlines(alerts.openLives(), now);
+        reminders
+                .due(alerts.openLives(), recipients.get(), now)
+                .forEach((id, remind) -> alerts.command(alerts.life(id), remind, now));
+    }
+
+    /** How many groups of messages and shared incidents it remembers. */
+    int groupCount() {
+        return messageGroups.size() + sharedIncidents.size();
+    }
+}
