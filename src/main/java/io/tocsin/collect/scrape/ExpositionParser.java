@@ -52,12 +52,14 @@ final class ExpositionParser<S> {
      * For one target.
      *
      * @param places for the lines that are remembered
+     * @param shared the lines of other targets
      * @param mostSamples how many samples of a scrape are taken
      * @param age null to ignore time stamps
      */
-    ExpositionParser(KnownLines.Naming<S> naming, SeriesPlaces places, int mostSamples, Age<S> age) {
+    ExpositionParser(
+            KnownLines.Naming<S> naming, SeriesPlaces places, SharedLines shared, int mostSamples, Age<S> age) {
         this.age = age;
-        this.lines = new KnownLines<>(naming, places);
+        this.lines = new KnownLines<>(naming, places, shared);
         this.mostSamples = mostSamples;
     }
 
@@ -70,25 +72,24 @@ final class ExpositionParser<S> {
      */
     ParsedScrape parse(byte[] body, int length, boolean openMetrics, long now, Output<S> output) {
         Scrape scrape = new Scrape(body, openMetrics, now, output);
-        lines.begin();
         int at = 0;
         while (at < length && !scrape.finished && scrape.result.limit() == null) {
             scrape.number++;
             at = SeriesText.skipBlanks(body, at, length);
             at = 1 + (at == length || body[at] == '\n' ? at : scrape.line(at, length));
         }
-        if (openMetrics && !scrape.finished && scrape.result.limit() == null) {
+        boolean cutOff = openMetrics && !scrape.finished && scrape.result.limit() == null;
+        if (cutOff) {
             // what is missing may follow in the next scrape
             scrape.reject("invalid", "the end of the text", "# EOF; the rest may be missing");
-        } else {
-            lines.endMissing(scrape::end);
         }
+        scrape.cursor.finish(!cutOff);
         return scrape.result;
     }
 
     /** Ends all series, as the target is gone. */
     void end(Output<S> output) {
-        lines.endAll(series -> output.add(series, SampleBatch.END, 0));
+        lines.begin(series -> output.add(series, SampleBatch.END, 0)).finish(true);
     }
 
     /** The state of one scrape. */
@@ -98,6 +99,7 @@ final class ExpositionParser<S> {
         private final long now;
         private final Output<S> output;
         private final ParsedScrape result = new ParsedScrape();
+        private final KnownLines<S>.Cursor cursor = lines.begin(this::end);
         private int number;
         private boolean finished;
 
@@ -118,29 +120,28 @@ final class ExpositionParser<S> {
 
         /** Reads the line that begins here; returns its end. */
         private int line(int at, int length) {
-            KnownLines.Line<S> line;
+            LineText line;
             try {
-                line = lines.at(body, at, length, this::end);
+                line = cursor.next(body, at, length);
             } catch (SeriesText.Unreadable e) {
                 result.reject(number, "invalid", e.getMessage());
                 return SeriesText.endOfLine(body, at, length);
             }
             int value = at + line.length();
-            boolean first = lines.addToScrape(line);
             if (line.isComment()) {
                 finished = openMetrics && line.length() == 5 && body[at + 2] == 'E';
                 return value;
             }
             int end = SeriesText.endOfLine(body, value, length);
-            if (line.series() == null) {
+            if (cursor.series() == null) {
                 return end;
             }
-            if (!first) {
+            if (cursor.isRepeated()) {
                 reject("duplicate", SeriesText.quote(body, at, value) + " a second time", "each series once");
-            } else if (result.samples() == mostSamples && output.counts(line.series())) {
+            } else if (result.samples() == mostSamples && output.counts(cursor.series())) {
                 result.limitReached("more than " + mostSamples + " samples, the limit sample_limit");
             } else {
-                sample(line.series(), value, end);
+                sample(cursor.series(), value, end);
             }
             return end;
         }

@@ -3,30 +3,34 @@ package io.tocsin.collect.scrape;
 import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.MetricType;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * The lines of a target's last scrape, those of samples up to their values. As targets list their series in the same order each
- * time, a known line is found by one comparison of bytes and costs no text.
+ * The lines of a target's last page, in their order, with the series of each. Targets list their series in the same order each
+ * time, so a known line is found by one comparison of bytes and allocates nothing. Between scrapes a line costs its target two
+ * references, as the text is {@linkplain SharedLines shared} and an index exists only while a page that differs is read.
  */
 final class KnownLines<S> {
     private final Naming<S> naming;
     private final SeriesPlaces places;
-    private final Map<Slice, Line<S>> lines = new HashMap<>();
+    private final SharedLines shared;
     private final DeclaredTypes types = new DeclaredTypes();
-    private final Line<S> top = new Line<>(new Slice(new byte[0], 0, 0), null, null, null);
-    private Line<S> last = top;
-    private int scrape;
-    private int seen;
 
-    KnownLines(Naming<S> naming, SeriesPlaces places) {
+    /** While a page is read, new lines are appended, and those that end leave a null. */
+    private List<LineText> texts = new ArrayList<>();
+
+    private List<S> series = new ArrayList<>();
+
+    KnownLines(Naming<S> naming, SeriesPlaces places, SharedLines shared) {
         this.naming = naming;
         this.places = places;
+        this.shared = shared;
     }
 
     /** Finds the series of a sample. */
@@ -41,198 +45,156 @@ final class KnownLines<S> {
         S series(String name, MetricType type, Map<String, String> labels) throws SeriesText.Unreadable;
     }
 
-    /** A part of an array, compared by its bytes. */
-    private record Slice(byte[] bytes, int from, int to) {
-        private Slice copy() {
-            return new Slice(Arrays.copyOfRange(bytes, from, to), 0, to - from);
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Slice slice && Arrays.equals(bytes, from, to, slice.bytes, slice.from, slice.to);
-        }
-
-        @Override
-        public int hashCode() {
-            int hash = 1;
-            for (int i = from; i < to; i++) {
-                hash = 31 * hash + bytes[i];
-            }
-            return hash;
-        }
-    }
-
-    /** A comment, or a sample up to its value. */
-    static final class Line<S> {
-        private final byte[] text;
-        private final S series;
-
-        /** The metric whose type a comment declares, and the type; null for other lines. */
-        private final String metric;
-
-        private final MetricType type;
-        private int scrape;
-        private boolean ended;
-
-        /** Whether the next scrape knows it. */
-        private boolean kept;
-
-        /** The line that followed it in the last scrape. */
-        private Line<S> next;
-
-        private Line(Slice text, S series, String metric, MetricType type) {
-            this.text = text.bytes;
-            this.series = series;
-            this.metric = metric;
-            this.type = type;
-        }
-
-        /** The number of bytes up to the value. */
-        int length() {
-            return text.length;
-        }
-
-        boolean isComment() {
-            return text[0] == '#';
-        }
-
-        /** Null if samples of the series are not wanted. */
-        S series() {
-            return series;
-        }
-
-        private boolean beginsAt(byte[] body, int at, int end) {
-            int after = at + text.length;
-            if (ended || after > end || !Arrays.equals(text, 0, text.length, body, at, after)) {
-                return false;
-            }
-            if (isComment()) {
-                return after == end || body[after] == '\n';
-            }
-            int value = SeriesText.skipBlanks(body, after, end);
-            return text[text.length - 1] == '}' || value > after && value < end && body[value] != '{';
-        }
-    }
-
-    /** Begins a scrape. */
-    void begin() {
-        scrape++;
-        seen = 0;
-        last = top;
-    }
-
     /**
-     * The line that begins at a place of a text; it is read if it is new.
+     * Begins to read a page.
      *
-     * @param ended takes the series that end because the type of their metric has changed
+     * @param ended takes the series that end, because they are missing or the type of their metric has changed
      */
-    Line<S> at(byte[] body, int at, int length, Consumer<S> ended) throws SeriesText.Unreadable {
-        Line<S> expected = last.next;
-        if (expected != null && expected.beginsAt(body, at, length)) {
-            return expected;
-        }
-        int end = SeriesText.endOfLine(body, at, length);
-        boolean comment = body[at] == '#';
-        Slice text = new Slice(body, at, comment ? end : SeriesText.end(body, at, end));
-        Line<S> line = lines.get(text);
-        if (line == null) {
-            line = comment ? comment(text, ended) : sample(text, end);
-            line.kept = comment || places.acquire();
-            if (line.kept) {
-                lines.put(new Slice(line.text, 0, line.text.length), line);
-            }
-        }
-        return line;
+    Cursor begin(Consumer<S> ended) {
+        return new Cursor(ended);
     }
 
-    /** Notes that a line is part of this scrape; false if it was there before. */
-    boolean addToScrape(Line<S> line) {
-        if (!line.kept) {
-            return true;
-        }
-        if (line.scrape == scrape) {
-            return false;
-        }
-        line.scrape = scrape;
-        last.next = line;
-        last = line;
-        seen++;
-        return true;
-    }
+    /** Goes through the lines of one page. */
+    final class Cursor {
+        private final Consumer<S> ended;
+        private final BitSet seen = new BitSet(texts.size());
+        private int expected;
+        private S current;
+        private boolean repeated;
 
-    /** Removes the lines that are not part of this scrape. */
-    void endMissing(Consumer<S> ended) {
-        if (seen != lines.size()) {
-            end(line -> line.scrape != scrape, ended);
+        /** The position of each line; null as long as the page is like the last one. */
+        private Map<LineText, Integer> index;
+
+        /** The positions in the order of this page; null as long as {@link #index} is. */
+        private IntStream.Builder order;
+
+        private Cursor(Consumer<S> ended) {
+            this.ended = ended;
         }
-        types.limit(lines.size());
-    }
 
-    /** Ends all series. */
-    void endAll(Consumer<S> ended) {
-        end(line -> true, ended);
-    }
+        /** Moves to the line that begins at a place of the page, and parses it if it is new. */
+        LineText next(byte[] page, int at, int length) throws SeriesText.Unreadable {
+            LineText likely = expected < texts.size() ? texts.get(expected) : null;
+            return likely != null && likely.isAt(page, at, length) ? moveTo(expected) : lookUp(page, at, length);
+        }
 
-    private void end(Predicate<Line<S>> which, Consumer<S> ended) {
-        Iterator<Line<S>> all = lines.values().iterator();
-        while (all.hasNext()) {
-            Line<S> line = all.next();
-            if (which.test(line)) {
-                all.remove();
-                places.release(line.isComment() ? 0 : 1);
-                line.ended = true;
-                if (line.metric != null) {
-                    types.remove(line.metric, line.type);
-                }
-                if (line.series != null) {
-                    ended.accept(line.series);
+        /** The series of the current line; null for a comment, or if its samples are not wanted. */
+        S series() {
+            return current;
+        }
+
+        /** Whether this page had the current line before. */
+        boolean isRepeated() {
+            return repeated;
+        }
+
+        private LineText moveTo(int position) {
+            current = series.get(position);
+            repeated = seen.get(position);
+            if (!repeated) {
+                seen.set(position);
+                expected = position + 1;
+                if (order != null) {
+                    order.add(position);
                 }
             }
+            return texts.get(position);
+        }
+
+        private LineText lookUp(byte[] page, int at, int length) throws SeriesText.Unreadable {
+            int end = SeriesText.endOfLine(page, at, length);
+            int textEnd = page[at] == '#' ? end : SeriesText.end(page, at, end);
+            LineText text = new LineText(page, at, textEnd);
+            if (index == null) {
+                buildIndex();
+            }
+            Integer known = index.get(text);
+            if (known != null) {
+                return moveTo(known);
+            }
+            repeated = false;
+            current = text.isComment() ? null : seriesOf(SeriesText.read(page, at, textEnd == at ? end : textEnd));
+            return text.isComment() || places.acquire() ? append(shared.intern(text)) : text;
+        }
+
+        private void buildIndex() {
+            index = new HashMap<>(2 * texts.size());
+            for (int position = 0; position < texts.size(); position++) {
+                index.put(texts.get(position), position);
+            }
+            order = IntStream.builder();
+            seen.stream().forEach(order);
+        }
+
+        private S seriesOf(SeriesText sample) throws SeriesText.Unreadable {
+            MetricType type = types.of(sample.name());
+            return type == null ? null : naming.series(sample.name(), type, sample.labels());
+        }
+
+        private LineText append(LineText text) {
+            LineText.Declaration declared = text.declaration();
+            if (declared != null && types.declare(declared.metric(), declared.type())) {
+                endSamplesOf(declared.metric());
+            }
+            index.put(text, texts.size());
+            texts.add(text);
+            series.add(current);
+            return moveTo(texts.size() - 1);
+        }
+
+        private void endSamplesOf(String metric) {
+            byte[] name = metric.getBytes(StandardCharsets.UTF_8);
+            for (int position = 0; position < texts.size(); position++) {
+                LineText text = texts.get(position);
+                if (text != null && !text.isComment() && text.startsWith(name)) {
+                    index.remove(text);
+                    end(position);
+                }
+            }
+        }
+
+        /**
+         * Remembers the lines in the order of this page.
+         *
+         * @param whole whether the lines that it lacks end; otherwise they stay known
+         */
+        void finish(boolean whole) {
+            if (order == null && expected == texts.size()) {
+                return;
+            }
+            if (whole) {
+                missing().forEach(this::end);
+            }
+            int[] kept = IntStream.concat(order == null ? seen.stream() : order.build(), missing())
+                    .filter(position -> texts.get(position) != null)
+                    .toArray();
+            texts = select(texts, kept);
+            series = select(series, kept);
+            types.limit(kept.length);
+        }
+
+        private IntStream missing() {
+            return IntStream.range(0, texts.size())
+                    .filter(position -> !seen.get(position) && texts.get(position) != null);
+        }
+
+        private void end(int position) {
+            LineText text = texts.set(position, null);
+            places.release(text.isComment() ? 0 : 1);
+            if (text.declaration() != null) {
+                types.remove(text.declaration().metric(), text.declaration().type());
+            }
+            if (series.get(position) != null) {
+                ended.accept(series.get(position));
+            }
         }
     }
 
-    private Line<S> sample(Slice text, int end) throws SeriesText.Unreadable {
-        SeriesText read = SeriesText.read(text.bytes, text.from, text.to == text.from ? end : text.to);
-        MetricType type = types.of(read.name());
-        S series = type == null ? null : naming.series(read.name(), type, read.labels());
-        return new Line<>(text.copy(), series, null, null);
-    }
-
-    /** Reads {@code # TYPE name type}; any other comment says nothing. */
-    private Line<S> comment(Slice text, Consumer<S> ended) throws SeriesText.Unreadable {
-        byte[] bytes = text.bytes;
-        int at = SeriesText.skipBlanks(bytes, text.from + 1, text.to);
-        int name = SeriesText.skipBlanks(bytes, at + 4, text.to);
-        boolean declaration =
-                name > at + 4 && Arrays.equals(bytes, at, at + 4, "TYPE".getBytes(StandardCharsets.US_ASCII), 0, 4);
-        if (!declaration) {
-            return new Line<>(text.copy(), null, null, null);
+    private static <T> List<T> select(List<T> all, int[] positions) {
+        List<T> selected = new ArrayList<>(positions.length);
+        for (int position : positions) {
+            selected.add(all.get(position));
         }
-        int nameEnd = SeriesText.endOfName(bytes, name, text.to);
-        String metric = SeriesText.readName(bytes, name, nameEnd);
-        int word = SeriesText.skipBlanks(bytes, nameEnd, text.to);
-        MetricType type = type(bytes, word, SeriesText.endOfWord(bytes, word, text.to));
-        if (types.declare(metric, type)) {
-            byte[] begin = metric.getBytes(StandardCharsets.UTF_8);
-            end(
-                    line -> !line.isComment()
-                            && line.text.length >= begin.length
-                            && Arrays.equals(line.text, 0, begin.length, begin, 0, begin.length),
-                    ended);
-        }
-        return new Line<>(text.copy(), null, metric, type);
-    }
-
-    private static MetricType type(byte[] text, int from, int end) throws SeriesText.Unreadable {
-        return switch (new String(text, from, end - from, StandardCharsets.US_ASCII)) {
-            case "counter" -> MetricType.COUNTER;
-            case "gauge", "info", "stateset", "gaugehistogram" -> MetricType.GAUGE;
-            case "histogram" -> MetricType.HISTOGRAM;
-            case "summary" -> MetricType.SUMMARY;
-            case "untyped", "unknown" -> MetricType.UNKNOWN;
-            default ->
-                throw new SeriesText.Unreadable(
-                        "type " + SeriesText.quote(text, from, end), "counter, gauge, histogram, summary or untyped");
-        };
+        return selected;
     }
 }

@@ -159,7 +159,7 @@ public final class ScrapeVerticle extends VerticleBase {
         // the limit only avoids warnings about blocked threads
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("tocsin-scrape", THREADS, 10, TimeUnit.MINUTES);
         TelemetryIntake intake = new TelemetryIntake(vertx, "scrape", collector, TelemetryIntake.MOST_MESSAGES).start();
-        scope = new TargetScraper.Scope(workers, collector, mapping, mapper, intake, watched);
+        scope = new TargetScraper.Scope(workers, collector, mapping, mapper, intake, watched, new SharedLines());
         sources = discoveryScope();
         mapper.onChange(() -> context.runOnContext(any -> scrapers.values().forEach(TargetScraper::forgetSeries)));
         stopSearching = collector

@@ -98,7 +98,8 @@ final class TargetScraper {
             MappingSettings mapping,
             MetricsMapper mapper,
             TelemetryIntake intake,
-            RuleCoverage watched) {}
+            RuleCoverage watched,
+            SharedLines lines) {}
 
     /** What a scrape has found. */
     private record Scraped(List<Telemetry> telemetry, ParsedScrape parsed) {}
@@ -136,6 +137,7 @@ final class TargetScraper {
         return new ExpositionParser<>(
                 this::series,
                 scope.mapper().places(),
+                scope.lines(),
                 job.limits().samples(),
                 job.honorTimestamps() ? MetricSeries::isOld : null);
     }

@@ -23,6 +23,7 @@ class ExpositionParserTest {
                     ? null
                     : type.name().toLowerCase(java.util.Locale.ROOT) + " " + name + Text.labels(labels),
             SeriesPlaces.UNLIMITED,
+            new SharedLines(),
             1000,
             (series, timestamp, now, limit) -> false);
 

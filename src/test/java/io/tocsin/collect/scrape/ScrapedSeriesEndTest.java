@@ -33,6 +33,7 @@ class ScrapedSeriesEndTest extends EndOfSeriesCases {
         parser = new ExpositionParser<>(
                 (name, type, own) -> pages.found(mapper.series(name, type, target.labelsOf(own, false))),
                 mapper.places(),
+                new SharedLines(),
                 100_000,
                 null);
     }

@@ -1,0 +1,108 @@
+package io.tocsin.collect.scrape;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.tocsin.collect.SeriesPlaces;
+import io.tocsin.collect.metrics.SampleBatch;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A line is parsed once for each target and kept once for all of them, however the pages change. */
+class KnownLinesTest {
+    private final SharedLines shared = new SharedLines();
+    private final AtomicInteger places = new AtomicInteger();
+    private final List<String> parsed = new ArrayList<>();
+    private final ExpositionParser<String> parser = new ExpositionParser<>(
+            (name, type, labels) -> {
+                parsed.add(name);
+                return name;
+            },
+            SeriesPlaces.of(() -> places.incrementAndGet() > 0, count -> places.addAndGet(-count)),
+            shared,
+            Integer.MAX_VALUE,
+            null);
+
+    private static byte[] page(List<String> names) {
+        return names.stream()
+                .map(name -> name + " 1\n")
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void targetsShareTheTextOfALineButNotItsSeries() throws Exception {
+        byte[] page = page(List.of("load"));
+        var one = new KnownLines<>((name, type, labels) -> "web-1", SeriesPlaces.UNLIMITED, shared).begin(any -> {});
+        var other = new KnownLines<>((name, type, labels) -> "web-2", SeriesPlaces.UNLIMITED, shared).begin(any -> {});
+
+        assertThat(one.next(page, 0, page.length)).isSameAs(other.next(page, 0, page.length));
+        assertThat(List.of(one.series(), other.series())).containsExactly("web-1", "web-2");
+    }
+
+    @Test
+    void onlyNewLinesAreParsedAndOnlyMissingOnesEnd() {
+        Random random = new Random(1);
+        Set<String> known = new HashSet<>();
+        for (int scrape = 0; scrape < 500; scrape++) {
+            List<String> names = random.ints(random.nextInt(30), 0, 12)
+                    .sorted()
+                    .mapToObj(i -> "m" + i)
+                    .collect(Collectors.toList());
+            if (random.nextInt(4) == 0) {
+                Collections.shuffle(names, random);
+            }
+            List<String> distinct = names.stream().distinct().toList();
+            byte[] page = page(random.nextBoolean() ? names : distinct);
+            boolean lacksEof = random.nextInt(5) == 0;
+            List<String> taken = new ArrayList<>();
+            List<String> ended = new ArrayList<>();
+            parsed.clear();
+
+            parser.parse(
+                    page,
+                    page.length,
+                    lacksEof,
+                    0,
+                    (name, value, at) -> (SampleBatch.isEnd(value) ? ended : taken).add(name));
+
+            assertThat(taken).isEqualTo(distinct);
+            assertThat(parsed)
+                    .isEqualTo(distinct.stream()
+                            .filter(name -> !known.contains(name))
+                            .toList());
+            assertThat(ended)
+                    .containsExactlyInAnyOrderElementsOf(known.stream()
+                            .filter(name -> !lacksEof && !names.contains(name))
+                            .toList());
+            known.addAll(names);
+            ended.forEach(known::remove);
+            assertThat(places).hasValue(known.size());
+        }
+    }
+
+    @Test
+    void knownPageOf200000SeriesAllocatesLessThanAByteForEach() {
+        int count = 200_000;
+        byte[] page = page(IntStream.range(0, count).mapToObj(i -> "m" + i).toList());
+        ExpositionParser.Output<String> nowhere = (name, value, at) -> {};
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        parser.parse(page, page.length, false, 0, nowhere);
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        ParsedScrape second = parser.parse(page, page.length, false, 0, nowhere);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(count);
+        assertThat(second.samples()).isEqualTo(count);
+    }
+}
