@@ -295,7 +295,7 @@ final class SessionFacts {
             one.take(reading, settings.defaultTtl());
         }
         if (one.takeLabels()) {
-            sources.labels().seriesRelabelled(one);
+            sources.relabelled(one);
             one.exceptions = null;
         } else if (one.node == null || reading instanceof ExternalAlert) {
             // it is not among the series of the node that it names, which follow a change of that node's labels

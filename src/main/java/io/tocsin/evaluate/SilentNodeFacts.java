@@ -22,7 +22,7 @@ final class SilentNodeFacts {
     /** Fewer silent nodes are no fact. */
     private static final int FEWEST = 3;
 
-    /** How often all nodes are counted again while they come and go, milliseconds. */
+    /** How often the nodes are counted again while they come and go, milliseconds. */
     private static final long RECOUNT_MS = 10_000;
 
     private static final Label ALL = new Label("cluster", "*");
@@ -53,8 +53,7 @@ final class SilentNodeFacts {
 
     private boolean wanted;
 
-    /** Whether nodes or their labels may have changed since {@link #countedAt}. */
-    private boolean outdated;
+    private final NodeCounts allNodes = new NodeCounts();
 
     /** When the nodes were last counted, milliseconds since 1970. */
     private long countedAt;
@@ -95,8 +94,7 @@ final class SilentNodeFacts {
 
     /** A node has fallen silent. */
     void add(SourceState node) {
-        // it may have been counted for every label
-        outdated |= node.newestSeries == null;
+        silenceChanged(node);
         unchecked.add(node);
         add(ALL, node);
         node.labels.forEach((name, value) -> add(new Label(name, value), node));
@@ -108,8 +106,22 @@ final class SilentNodeFacts {
         }
     }
 
-    /** A node reports again, or is gone. */
+    /** A node without series has the labels with which it fell silent, and is counted for every label before that. */
+    private void silenceChanged(SourceState node) {
+        if (node.newestSeries == null) {
+            allNodes.changed(node);
+        }
+    }
+
+    /** A node is gone, whether it was silent or not. */
+    void forget(SourceState node) {
+        remove(node);
+        allNodes.remove(node);
+    }
+
+    /** A node reports again. */
     void remove(SourceState node) {
+        silenceChanged(node);
         unchecked.remove(node);
         remove(ALL, node);
         node.labels.forEach((name, value) -> remove(new Label(name, value), node));
@@ -124,9 +136,9 @@ final class SilentNodeFacts {
         });
     }
 
-    /** Notes that a node has another series, or one less: it may be new, gone or have other labels. */
-    void seriesChanged() {
-        outdated = true;
+    /** Notes that a node is new or may have other labels, as when it has another series or one less. */
+    void nodeChanged(SourceState node) {
+        allNodes.changed(node);
     }
 
     /** Notes that other silences may cover a silent node. */
@@ -224,51 +236,33 @@ final class SilentNodeFacts {
      *
      * @param changedAlerts gets the ids of the alerts that are about other nodes from now on
      */
-    void update(Collection<SourceState> sources, Collection<String> changedAlerts) {
+    void update(Collection<String> changedAlerts) {
         long now = session.getSessionClock().getCurrentTime();
         if (!unchecked.isEmpty()) {
             checkSilences(Instant.ofEpochMilli(now));
         }
-        if (outdated && (!changed.isEmpty() || now - countedAt >= RECOUNT_MS)) {
+        if (wanted && allNodes.isOutdated() && (!changed.isEmpty() || now - countedAt >= RECOUNT_MS)) {
+            allNodes.update();
+            countedAt = now;
             changed.addAll(facts.keySet());
         }
         if (changed.isEmpty()) {
             return;
         }
-        Map<Label, Integer> totals = new HashMap<>();
         for (Label label : changed) {
-            if (wanted && count(label, changedAlerts) >= FEWEST) {
-                totals.put(label, 0);
-            }
+            put(label, wanted && count(label, changedAlerts) >= FEWEST ? Integer.valueOf(total(label)) : null);
         }
         isCounted = true;
-        if (!totals.isEmpty()) {
-            outdated = false;
-            countedAt = now;
-            int awaited = 0;
-            for (SourceState source : sources) {
-                if (source.check == null) {
-                    awaited += source.awaited() ? 1 : 0;
-                    totals.computeIfPresent(ALL, (any, count) -> count + 1);
-                    source.presentLabels()
-                            .forEach((name, value) ->
-                                    totals.computeIfPresent(new Label(name, value), (any, count) -> count + 1));
-                }
-            }
-            if (awaited > 0) {
-                addAwaited(awaited, totals);
-            }
-        }
-        changed.forEach(label -> put(label, totals.get(label)));
         changed.clear();
     }
 
-    /** Adds the nodes that may have any label, except where that could end an alert. */
-    private void addAwaited(int awaited, Map<Label, Integer> totals) {
-        totals.replaceAll((label, count) -> {
-            String name = new SilentNodes(label.name, label.value, 0, 0).name();
-            return label.equals(ALL) || restored.contains(name) ? count : Integer.valueOf(count + awaited);
-        });
+    /** The nodes with a label, and those that may have any label, except where these could end an alert. */
+    private int total(Label label) {
+        if (label.equals(ALL)) {
+            return allNodes.all();
+        }
+        boolean hadAlert = restored.contains(new SilentNodes(label.name, label.value, 0, 0).name());
+        return allNodes.with(label.name, label.value) + (hadAlert ? 0 : allNodes.awaited());
     }
 
     private void put(Label label, Integer total) {

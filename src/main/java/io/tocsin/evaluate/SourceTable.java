@@ -139,6 +139,7 @@ public final class SourceTable {
             }
             source.observers = observers.getOrDefault(source.node, 0);
             names.add(source.node);
+            silentNodes.nodeChanged(source);
             source.agreedLabels = agreedLabels(source);
             findDeparture(source, one -> one.matches(source.node, Map.of()));
             String lowerCase = source.node.toLowerCase(Locale.ROOT);
@@ -228,7 +229,7 @@ public final class SourceTable {
             series.previousOfNode.nextOfNode = series;
         }
         series.node.newestSeries = series;
-        silentNodes.seriesChanged();
+        silentNodes.nodeChanged(series.node);
         labels.seriesChanged(series);
     }
 
@@ -243,7 +244,7 @@ public final class SourceTable {
         }
         series.previousOfNode = null;
         series.nextOfNode = null;
-        silentNodes.seriesChanged();
+        silentNodes.nodeChanged(series.node);
         labels.seriesChanged(series);
     }
 
@@ -261,6 +262,14 @@ public final class SourceTable {
         countObservers(source.node, source.representedObservers() - before);
         source.ttl = Math.max(source.ttl, ttl);
         return source;
+    }
+
+    /** Notes that the newest reading of a series has other labels than the one before. */
+    void relabelled(Series series) {
+        labels.seriesRelabelled(series);
+        if (series.node != null) {
+            silentNodes.nodeChanged(series.node);
+        }
     }
 
     /** Notes that a series has turned fresh. */
@@ -349,6 +358,7 @@ public final class SourceTable {
             labels.restoreFormer(
                     source.node, stored.labels(), session.getSessionClock().getCurrentTime());
             source.agreedLabels = agreedLabels(source);
+            silentNodes.nodeChanged(source);
             silentNodes.remove(source);
             Map<String, String> all = new HashMap<>(stored.labels());
             all.putAll(source.labels);
@@ -392,7 +402,7 @@ public final class SourceTable {
         }
         if (!agreed.equals(node.agreedLabels)) {
             node.agreedLabels = agreed;
-            silentNodes.seriesChanged();
+            silentNodes.nodeChanged(node);
             if (node.silent) {
                 countSilent(node);
                 session.update(node.handle, node.fact());
@@ -411,7 +421,7 @@ public final class SourceTable {
      * @param changedAlerts gets the ids of the alerts that are about other nodes from now on
      */
     void countSilentNodes(Collection<String> changedAlerts) {
-        silentNodes.update(sources.values(), changedAlerts);
+        silentNodes.update(changedAlerts);
     }
 
     SilentNodeFacts silentNodes() {
@@ -614,7 +624,7 @@ public final class SourceTable {
                 removed.add(source.check == null ? source.node : source.node + "/" + source.check);
             }
             if (source.check == null) {
-                silentNodes.remove(source);
+                silentNodes.forget(source);
                 names.remove(source.node);
                 labels.remove(source.node);
                 forgetCase(source.node);

@@ -1,0 +1,71 @@
+package io.tocsin.evaluate;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Counts the nodes of a session by their labels. Finding the labels of a node takes a walk through its series, so only the nodes
+ * that have changed are looked at again. The counts are those of the last {@link #update}.
+ */
+final class NodeCounts {
+    private final Map<SourceState, Counted> counted = new HashMap<>();
+    private final Map<Map.Entry<String, String>, Integer> byLabel = new HashMap<>();
+    private Set<SourceState> changed = new HashSet<>();
+    private boolean outdated;
+    private int awaited;
+
+    private record Counted(Map<String, String> labels, boolean awaited) {}
+
+    /** Notes that a node is new, or may have other labels. */
+    void changed(SourceState node) {
+        changed.add(node);
+        outdated = true;
+    }
+
+    /** Notes that a node is gone. */
+    void remove(SourceState node) {
+        changed.remove(node);
+        count(counted.remove(node), -1);
+        outdated = true;
+    }
+
+    /** Whether a node has changed or gone since the last {@link #update}. */
+    boolean isOutdated() {
+        return outdated;
+    }
+
+    void update() {
+        for (SourceState node : changed) {
+            Counted now = new Counted(Map.copyOf(node.presentLabels()), node.awaited());
+            count(counted.put(node, now), -1);
+            count(now, 1);
+        }
+        // a set that is only cleared keeps the capacity of the whole fleet, and so does each walk through it
+        changed = new HashSet<>();
+        outdated = false;
+    }
+
+    private void count(Counted node, int more) {
+        if (node != null) {
+            awaited += node.awaited ? more : 0;
+            for (Map.Entry<String, String> label : node.labels.entrySet()) {
+                byLabel.merge(label, more, (a, b) -> a + b == 0 ? null : Integer.valueOf(a + b));
+            }
+        }
+    }
+
+    int all() {
+        return counted.size();
+    }
+
+    int with(String label, String value) {
+        return byLabel.getOrDefault(Map.entry(label, value), 0);
+    }
+
+    /** How many nodes have yet to report after a restart, and so may have any label. */
+    int awaited() {
+        return awaited;
+    }
+}
