@@ -2,6 +2,7 @@ package io.tocsin.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The result of one health check of a node.
@@ -48,6 +49,8 @@ public record HealthCheck(
 
     /** The label with the exporter that has probed a node from outside, as blackbox_exporter does. Its metrics have it too. */
     public static final String PROBED_BY = "probed_by";
+
+    private static final Pattern AROUND_ADDRESS = Pattern.compile("^\\w+://|[/?].*");
 
     public HealthCheck {
         details = details == null ? Map.of() : Values.copy(details);
@@ -128,7 +131,7 @@ public record HealthCheck(
     /** What it connects to, {@code 10.0.0.5:9100}; its name if it does not say it. */
     public String address() {
         if (details.get("url") instanceof String url) {
-            return url.replaceFirst("^\\w+://", "").replaceFirst("[/?].*", "");
+            return AROUND_ADDRESS.matcher(url).replaceAll("");
         }
         return details.get("host") instanceof String host ? host + ":" + details.get("port") : checkName;
     }

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,7 +22,6 @@ public final class Rules {
     private static final Pattern DOWN =
             Pattern.compile("(?i)(instance|target|node|host|server|exporter)[_ -]?(down|missing|unreachable)$");
     private static final Pattern NODE_JOB = Pattern.compile("(?<![a-z])node(s|exporter)?(?![a-z])");
-    private static final Pattern HOST_NAME = Pattern.compile("([\\d.]*+[^:]+)(?::\\d+)?");
     private static final Pattern PORT = Pattern.compile(":(\\d+)$");
 
     private static final int MOST_EXPRESSIONS = 1000;
@@ -181,40 +179,22 @@ public final class Rules {
 
     /** The nodes to which collected health checks find no connection while none passes or is answered, sorted, without duplicates. */
     public static List<String> unreachable(Collection<?> checks) {
-        Set<String> lost = new TreeSet<>();
-        Set<String> reached = new HashSet<>();
-        for (Object one : checks) {
-            if (one instanceof HealthCheck check && check.connection() == Connection.NONE) {
-                lost.add(check.node());
-            } else if (one instanceof HealthCheck check
-                    && (check.result() == CheckResult.PASS || check.answeredByNode())) {
-                reached.add(check.node());
-            }
-        }
-        lost.removeAll(reached);
-        return List.copyOf(lost);
+        return CollectedFacts.countsOf(checks).unreachable();
     }
 
     /** Whether collected health checks find no connection to {@code fewest} nodes or more, and to more than half of their nodes. */
     public static boolean losesMost(Collection<?> checks, int fewest) {
-        int lost = unreachable(checks).size();
-        return lost >= fewest && lost * 2 > nodesOf(checks).size();
+        return CollectedFacts.countsOf(checks).losesMost(fewest);
     }
 
     /** Whether all collected health checks that find no connection have the same {@link HealthCheck#place}, and have one. */
     public static boolean lostInOnePlace(Collection<?> checks) {
-        Set<String> places = new HashSet<>();
-        for (Object one : checks) {
-            if (one instanceof HealthCheck check && check.connection() == Connection.NONE) {
-                places.add(check.place());
-            }
-        }
-        return places.size() == 1 && !places.contains(null);
+        return CollectedFacts.countsOf(checks).lostInOnePlace();
     }
 
     /** The host names that collected health checks cannot resolve, sorted, without duplicates. */
     public static List<String> unresolvedNames(Collection<?> checks) {
-        return hostNames(checks, HealthCheck::unresolved);
+        return CollectedFacts.countsOf(checks).unresolvedNames();
     }
 
     /**
@@ -222,26 +202,7 @@ public final class Rules {
      * three quarters of them. A few may still resolve from a cache or from {@code /etc/hosts}.
      */
     public static boolean losesNames(Collection<?> checks) {
-        int lost = unresolvedNames(checks).size();
-        return lost >= 2
-                && lost * 4
-                        > 3
-                                * hostNames(checks, check -> !check.details().containsKey("proxy"))
-                                        .size();
-    }
-
-    /** Without IP addresses and localhost, which need no resolver. */
-    private static List<String> hostNames(Collection<?> checks, Predicate<HealthCheck> counts) {
-        Set<String> names = new TreeSet<>();
-        for (Object one : checks) {
-            if (one instanceof HealthCheck check && counts.test(check)) {
-                Matcher host = HOST_NAME.matcher(check.address());
-                if (host.matches() && !Loopback.isOrSubdomain(host.group(1))) {
-                    names.add(host.group(1));
-                }
-            }
-        }
-        return List.copyOf(names);
+        return CollectedFacts.countsOf(checks).losesNames();
     }
 
     /** What the probe of a component has found, after a colon: {@code ": connection refused"}; empty if no probe says it. */
@@ -492,7 +453,7 @@ public final class Rules {
                 Origin.DERIVED);
     }
 
-    private static String node(Object fact) {
+    static String node(Object fact) {
         if (fact instanceof Telemetry telemetry) {
             return telemetry.node();
         }
