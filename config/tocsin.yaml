@@ -15,8 +15,12 @@
 # With 2, Tocsin records readings, calls only for critical alerts, holds
 # warnings back from people between 22:00 and 07:00, and tells people about
 # their shifts. With 3, HTTP probes also follow redirects and wait up to ten
-# seconds. With 1, it does none of these. Keys that you set always win.
+# seconds, and time_zone applies to all hours. With 1, it does none of these.
+# Keys that you set always win.
 defaults: 3
+
+# Hours in files, commands and messages are in UTC until you name your zone.
+# time_zone: Europe/Vienna
 
 # To be notified in Slack, remove the # from these lines and put the address of
 # an incoming webhook into that file. docs/notifications.md has other services.

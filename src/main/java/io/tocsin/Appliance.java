@@ -463,7 +463,7 @@ public final class Appliance implements AutoCloseable {
         settings.mistakes().forEach(mistake -> LOG.error(LogFamily.FAILURE, "❌ {}", mistake));
         warnings.forEach(warning -> LOG.warn(LogFamily.ACTION, "⚠️ {}", warning));
         Set<String> unknown = new TreeSet<>(rules.routedReceivers());
-        unknown.removeIf(onCall.get()::knows);
+        unknown.removeIf(onCall.get()::covers);
         if (!unknown.isEmpty()) {
             LOG.warn(
                     LogFamily.ACTION,

@@ -86,16 +86,11 @@ final class ReportRoutes {
     }
 
     private Period period(RequestParameters parameters, String usualSince) {
-        String zone = parameters.text("time_zone");
+        ZoneId zone = parameters.zone("time_zone");
         try {
             return reports.period(
-                    Objects.requireNonNullElse(parameters.text("since"), usualSince),
-                    parameters.text("until"),
-                    zone == null ? null : ZoneId.of(zone));
-        } catch (DateTimeException unknown) {
-            throw HttpFault.invalid(
-                    "time_zone: found " + HttpFault.quoted(zone) + "; allowed: a zone such as Europe/Vienna");
-        } catch (IllegalArgumentException invalid) {
+                    Objects.requireNonNullElse(parameters.text("since"), usualSince), parameters.text("until"), zone);
+        } catch (DateTimeException | IllegalArgumentException invalid) {
             throw HttpFault.invalid(invalid.getMessage());
         }
     }

@@ -86,7 +86,7 @@ final class WhyRoutes {
                         .parameters("before"),
                 HttpRoute.get("/api/v1/recordings", Access.VIEWER, ctx -> Responses.send(ctx, replays.recordings())),
                 HttpRoute.get("/api/v1/routes/test", Access.VIEWER, this::testRoutes)
-                        .parameters("label", "at"));
+                        .parameters("label", "at", "time_zone"));
     }
 
     private void recipients(RoutingContext ctx) {
@@ -121,7 +121,10 @@ final class WhyRoutes {
 
     private void testRoutes(RoutingContext ctx) {
         RequestParameters parameters = RequestParameters.of(ctx);
-        Responses.send(ctx, simulations.ask(Query.routeTest(parameters.texts("label"), parameters.text("at"))));
+        Responses.send(
+                ctx,
+                simulations.ask(Query.routeTest(
+                        parameters.texts("label"), parameters.text("at"), parameters.zone("time_zone"))));
     }
 
     private void why(RoutingContext ctx) {

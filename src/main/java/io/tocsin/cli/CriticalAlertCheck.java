@@ -78,7 +78,7 @@ final class CriticalAlertCheck {
                 : warning(
                         config,
                         "a critical alert without labels would reach only the log",
-                        "give a receiver routed_like: pagerduty, or end a routing table with a row for all other alerts");
+                        "give a receiver alerts: critical, or end a routing table with a row for all other alerts");
     }
 
     private static RuleProblem warning(String file, String what, String hint) {

@@ -2,6 +2,7 @@ package io.tocsin.cli;
 
 import io.tocsin.evaluate.rules.ExternalReference;
 import io.tocsin.model.FileText;
+import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.stream.Collectors;
  * escalate to.
  */
 final class DefaultRoutes {
-    private static final Set<String> RECEIVERS = Set.of("slack", "pagerduty");
     private static final String RULES = "rules/";
 
     private DefaultRoutes() {}
@@ -24,7 +24,7 @@ final class DefaultRoutes {
     /** The receivers whose default rule is in a folder as it was shipped, apart from comments and layout. */
     static Set<String> uneditedIn(Path folder) {
         Set<String> files = uneditedFiles(folder, "routing");
-        return RECEIVERS.stream()
+        return DefaultRoute.NAMES.stream()
                 .filter(receiver -> files.contains(file(receiver)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }

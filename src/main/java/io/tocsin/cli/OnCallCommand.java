@@ -131,7 +131,7 @@ final class OnCallCommand extends RemoteCommand {
                 paramLabel = "TIME",
                 arity = "0..2",
                 description = "A duration such as 6h, or until and a time such as 18:00 or \"2026-12-28 09:00\"."
-                        + " A time of day alone is in the zone of the rota, any other in the server's time_zone.")
+                        + " Times are in the server's time_zone; see docs/reference/times.md.")
         private List<String> time = List.of();
 
         @Option(names = "--for", paramLabel = "DURATION", description = "The same as a duration in TIME.")

@@ -13,6 +13,7 @@ import io.tocsin.model.TargetName;
 import io.tocsin.model.Text;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.recover.RecoverySettings;
 import java.nio.file.Files;
@@ -110,6 +111,8 @@ final class ReferenceCheck {
                                     : recipients(loaded).knows(reference.name()));
             if (!there
                     && !DefaultRoutes.names(reference, optional)
+                    && !(DefaultRoutes.names(reference, DefaultRoute.NAMES)
+                            && recipients(loaded).covers(reference.name()))
                     && !(reference.kind() == Kind.ESCALATION && unusedEscalations.contains(reference.file()))
                     && !accompaniesItsRota(reference)
                     && (reference.kind() != Kind.FALLBACK || rulesEscalateTo(reference.name()))) {
@@ -225,12 +228,16 @@ final class ReferenceCheck {
             return List.of();
         }
         Set<String> names = new TreeSet<>(receivers(loaded));
+        Recipients recipients = recipients(loaded);
         List<String> named = references.stream()
                 .filter(reference -> reference.kind() != Kind.METRIC)
-                .map(ExternalReference::name)
+                .flatMap(reference -> reference.kind() == Kind.ROUTE
+                        ? Stream.concat(
+                                Stream.of(reference.name()), recipients.ofDefaultRule(reference.name()).stream())
+                        : Stream.of(reference.name()))
                 .toList();
         names.removeIf(name -> WayKind.isWay(name) || TargetName.of(name).isPresent());
-        names.removeAll(recipients(loaded).possibleReceivers(null, named));
+        names.removeAll(recipients.possibleReceivers(null, named));
         Set<String> routed = new TreeSet<>(named);
         routed.addAll(receivers(loaded));
         routed.removeIf(WayKind::isWay);
@@ -245,10 +252,19 @@ final class ReferenceCheck {
                                         loaded,
                                         "receivers." + name + ".",
                                         "no rule routes to receiver " + name + ", so it gets no notifications",
-                                        "name it in a table of routes, add new Route($a.id(), \"" + name
-                                                + "\") to a rule in routing/, or routed_like: slack to"
-                                                + " the receiver for the notifications of slack")))
+                                        unroutedHint(loaded.settings()
+                                                .onCall()
+                                                .defaultRoutes()
+                                                .get(name)))))
                 .toList();
+    }
+
+    /** @param route what the key {@code alerts} of the receiver asks for; null if it has none */
+    private static String unroutedHint(DefaultRoute route) {
+        return (route == null
+                        ? "give it alerts: critical or alerts: critical_and_warnings"
+                        : "its key alerts needs the default rule routing/" + route.nameInRules() + ".drl; restore that")
+                + ", or name the receiver in a routing table";
     }
 
     /** A receiver is routed like a name that no rule uses, so it is never notified. */

@@ -67,8 +67,7 @@ final class RouteCommand extends CommandGroup {
         @Option(
                 names = "--at",
                 paramLabel = "TIME",
-                description =
-                        "When it happens, in rules.zone: 03:00, \"sat 03:00\" or \"2026-03-01 03:00\". Default: now.")
+                description = "When it happens: 03:00, \"sat 03:00\" or \"2026-03-01 03:00\". Default: now.")
         private String at;
 
         @Option(

@@ -25,6 +25,7 @@ import io.tocsin.notify.log.LogSettings;
 import io.tocsin.notify.watchdog.WatchdogSettings;
 import io.tocsin.oncall.OnCallReader;
 import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.TimeZones;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.InitialValues;
 import io.tocsin.platform.settings.Key;
@@ -264,7 +265,9 @@ public final class ConfigLoader {
         Path data = overrides.data() == null ? Path.of("data") : overrides.data();
         int defaults = root.value(InitialValues.KEY);
         HttpSettings http = HttpReader.read(root, data);
-        RulesSettings rules = rules(root.section("rules"));
+        ConfigSection rulesSection = root.section("rules");
+        TimeZones zones = TimeZonesReader.read(root, rulesSection, defaults);
+        RulesSettings rules = rules(rulesSection);
         StoreSettings store =
                 StoreReader.read(root.section("store"), data, http.accounts().session());
         HazelcastSettings hazelcast = HazelcastReader.read(root.section("hazelcast"));
@@ -275,9 +278,10 @@ public final class ConfigLoader {
         List<WayServiceSettings> wayServices = Kinds.RECEIVERS.readWayServices(root, link);
         OnCallReader onCallReader = new OnCallReader(
                 receiversReader.routedLike(), receiversReader.names(), WayServiceSettings.ways(wayServices));
-        ZoneId readerZone = root.byDefault("time_zone", rules.zone()).value("time_zone");
+        ZoneId readerZone = zones.readers();
         OnCallSettings onCall = onCallReader.read(root, rules.zone(), readerZone);
-        List<ReceiverSettings> receivers = receiversReader.read(readerZone, onCallReader.receiverZones());
+        List<ReceiverSettings> receivers =
+                receiversReader.read(readerZone, onCallReader.receiverZones(), onCallReader.quietHours());
         new TreeMap<>(onCall.personSettings())
                 .forEach((name, person) ->
                         receivers.addAll(WayServiceSettings.settings(wayServices, name, person.zone())));
@@ -306,7 +310,7 @@ public final class ConfigLoader {
                 MaintenanceReader.read(root, rules.zone()),
                 root.entries("recovery", RecoveryReader::read),
                 SourcesReader.read(collect, ExportersReader.read(root, report), Kinds.DISCOVERIES),
-                onCall,
+                onCall.withRouting(receiversReader.defaultRoutes(), zones),
                 List.of(),
                 ConfigOrigin.NONE,
                 ReportSettings.read(

@@ -52,6 +52,7 @@ public final class AlertConclusions {
     private final Consumer<String> changed;
     private final Predicate<String> reaches;
     private final Predicate<Collection<String>> deserted;
+    private final Function<String, List<String>> ofDefaultRule;
 
     /**
      * Without conclusions.
@@ -59,12 +60,15 @@ public final class AlertConclusions {
      * @param changed gets the id of an alert when a conclusion about it begins or ends
      * @param reaches whether a name leads to a receiver at present
      * @param deserted whether names lead to people who cannot be reached, and to no one who can
+     * @param ofDefaultRule the names to which a default rule routes when it says a name
      */
     AlertConclusions(
             RuleMarks marks,
             Consumer<String> changed,
             Predicate<String> reaches,
-            Predicate<Collection<String>> deserted) {
+            Predicate<Collection<String>> deserted,
+            Function<String, List<String>> ofDefaultRule) {
+        this.ofDefaultRule = ofDefaultRule;
         this.deserted = deserted;
         this.marks = marks;
         this.changed = changed;
@@ -216,8 +220,14 @@ public final class AlertConclusions {
         RowRouting routing = rows.get(alertId);
         boolean shipped = routing == null || keepsShippedRoutes(routing);
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {
-            if (one.conclusion instanceof Route route && (shipped || !marks.isFallback(one.rule))) {
-                visitor.accept(route, one.rule);
+            if (one.conclusion instanceof Route route) {
+                if (!marks.isFallback(one.rule)) {
+                    visitor.accept(route, one.rule);
+                } else if (shipped) {
+                    for (String name : ofDefaultRule.apply(route.receiver())) {
+                        visitor.accept(new Route(alertId, name, route.grouping(), route.group()), one.rule);
+                    }
+                }
             }
         }
         if (routing != null) {

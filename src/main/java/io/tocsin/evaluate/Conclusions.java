@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     private AlertConclusions alerts;
     private Predicate<String> reaches = name -> true;
     private Predicate<Collection<String>> deserted = names -> false;
+    private Function<String, List<String>> defaultReceivers = List::of;
     private final LinkedHashSet<ClusterHealth> healths = new LinkedHashSet<>();
     private final Map<String, long[]> firingCounts = new HashMap<>();
     private Set<AlertKey> markedKeys = new LinkedHashSet<>();
@@ -67,7 +69,8 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         this.rules = rules;
         this.cluster = cluster;
         this.findings = new StandingFindings(rules, cluster, this::mark, countedNames);
-        this.alerts = new AlertConclusions(new RuleMarks(rules::written), this::mark, this::reaches, this::isDeserted);
+        this.alerts = new AlertConclusions(
+                new RuleMarks(rules::written), this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
     }
 
     /** Collects the conclusions of a new session from now on. */
@@ -105,6 +108,15 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     public void useReceivers(Predicate<String> other, Predicate<Collection<String>> onlyUnreachable) {
         reaches = other;
         deserted = onlyUnreachable;
+    }
+
+    /** Sets the names to which a default rule routes when it says a name. Without this, it is that name alone. */
+    public void useDefaultReceivers(Function<String, List<String>> names) {
+        defaultReceivers = names;
+    }
+
+    private List<String> ofDefaultRule(String name) {
+        return defaultReceivers.apply(name);
     }
 
     private boolean isDeserted(Collection<String> names) {
@@ -287,7 +299,8 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             markedAlerts.addAll(alerts.alerts());
         }
         findings = new StandingFindings(rules, cluster, this::mark, countedNames);
-        alerts = new AlertConclusions(new RuleMarks(rules::written), this::mark, this::reaches, this::isDeserted);
+        alerts = new AlertConclusions(
+                new RuleMarks(rules::written), this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
         healths.clear();
         staleMatches.reset();
         match = null;

@@ -20,7 +20,7 @@ import java.util.Map;
  */
 final class RouteRows {
     private final Conclusions conclusions;
-    private final ZoneId zone;
+    private ZoneId zone;
 
     /** The hours that were asked for since {@link #reapply}. */
     private final Map<RowHours, HoursState> hours = new HashMap<>();
@@ -41,6 +41,15 @@ final class RouteRows {
     /** Another table counts from the next {@link #reapply} on. */
     void use(RouteTable other) {
         table = other;
+    }
+
+    /** Another zone counts from the next {@link #reapply} on. */
+    void use(ZoneId other) {
+        zone = other;
+    }
+
+    ZoneId zone() {
+        return zone;
     }
 
     /** Concludes what the rows say about the latest revision of an alert; one that is pending or over has no rows. */

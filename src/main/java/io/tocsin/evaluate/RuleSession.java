@@ -14,6 +14,7 @@ import io.tocsin.model.Standing;
 import io.tocsin.model.Topology;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -355,6 +356,20 @@ public final class RuleSession implements AutoCloseable {
     /** Does what is due at an instant: readings turn stale, sources fall silent, and both are removed when they are too old. */
     public void expire(Instant at) {
         facts.expire(at.toEpochMilli());
+    }
+
+    /** The time zone of the hours in rules and routing tables. */
+    public ZoneId zone() {
+        return routeRows.zone();
+    }
+
+    /** Reads the hours of rules and routing tables in a zone from now on, for the open alerts too. */
+    public void useZone(ZoneId zone) {
+        if (!zone.equals(zone())) {
+            routeRows.use(zone);
+            routeRows.reapply(alerts, clock.getCurrentTime());
+            facts.timeOfDay().use(zone, clock.getCurrentTime());
+        }
     }
 
     /** When to {@link #applyRouteHours} next; null for never. */

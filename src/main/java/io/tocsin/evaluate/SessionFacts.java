@@ -597,6 +597,10 @@ final class SessionFacts {
         return recurrences;
     }
 
+    TimeOfDayFact timeOfDay() {
+        return timeOfDay;
+    }
+
     KieSession session() {
         return session;
     }

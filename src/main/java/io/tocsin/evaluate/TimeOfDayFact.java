@@ -15,12 +15,12 @@ final class TimeOfDayFact implements ExpiryWheel.Target {
     /** Every offset from UTC is a multiple of it, also in summer time. */
     private static final long STEP_MS = 15 * 60_000;
 
-    private final ZoneId zone;
     private final ExpiryWheel expiries;
+    private ZoneId zone;
     private boolean wanted;
 
-    /** Whether an entry waits in the expiry wheel. */
-    private boolean scheduled;
+    /** The instant of the latest entry in the expiry wheel, milliseconds since 1970. */
+    private long scheduled;
 
     private TimeOfDay fact;
     private FactHandle handle;
@@ -40,9 +40,7 @@ final class TimeOfDayFact implements ExpiryWheel.Target {
         wanted = rules.wants(TimeOfDay.class);
         if (wanted) {
             put(now);
-            if (!scheduled) {
-                schedule(now);
-            }
+            schedule(now);
         } else if (handle != null) {
             session.delete(handle);
             handle = null;
@@ -50,9 +48,14 @@ final class TimeOfDayFact implements ExpiryWheel.Target {
         }
     }
 
+    /** Follows the clock of another zone from now on. */
+    void use(ZoneId other, long now) {
+        zone = other;
+        expire(now);
+    }
+
     /** Updates the fact at the beginning of another hour. */
     void expire(long now) {
-        scheduled = false;
         if (wanted) {
             put(now);
             schedule(now);
@@ -80,8 +83,10 @@ final class TimeOfDayFact implements ExpiryWheel.Target {
         do {
             next = (next / STEP_MS + 1) * STEP_MS;
         } while (at(next).equals(at(now)));
-        expiries.push(next, this);
-        scheduled = true;
+        if (next != scheduled) {
+            expiries.push(next, this);
+            scheduled = next;
+        }
     }
 
     void refill() {

@@ -93,7 +93,7 @@ public final class AlertRegistry {
             ClusterSnapshot restored) {
         ConsequenceWait wait =
                 new ConsequenceWait(evidence, ended, settings.session().defaultTtl());
-        this.escalations = new EscalationPlanner(session, settings.session().zone(), recipients);
+        this.escalations = new EscalationPlanner(session, recipients);
         this.delays = new RowDelays(session, recipients);
         this.affected = new AffectedTeams(this, session, escalations, delays, recipients);
         this.notifications = new NotificationStages(this, session, delays, affected, settings, recipients, restored);

@@ -150,6 +150,8 @@ public final class ClusterMonitor implements AutoCloseable {
                     .useReceivers(
                             name -> recipients().leadsToReceiver(name, now()),
                             names -> recipients().leadOnlyToUnreachable(names, now()));
+            session.conclusions().useDefaultReceivers(name -> recipients().ofDefaultRule(name));
+            session.useZone(recipients.settings().rulesZone(session.zone()));
             this.late = new LateReadings(
                     session, settings.session().defaultTtl(), settings.session().staleAfter());
             this.evidence = new AlertEvidence(rules, session, settings, startedAt);
@@ -767,7 +769,9 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** Whether {@link #reconfigure} may change anything for open alerts; if not, {@link #useRecipients} will do. */
     public boolean differsFrom(Recipients others, OutputSettings changed) {
-        return !recipients.hasSameNames(others) || !outputs.equals(changed);
+        return !recipients.hasSameNames(others)
+                || !outputs.equals(changed)
+                || !others.settings().rulesZone(session.zone()).equals(session.zone());
     }
 
     /**
@@ -783,6 +787,7 @@ public final class ClusterMonitor implements AutoCloseable {
         recipients = others;
         outputs = changed;
         settings = settings.with(others, changed);
+        session.useZone(others.settings().rulesZone(session.zone()));
         alerts.notifications().useReceivers(changed);
         recoveries.useSettings(settings);
     }

@@ -15,7 +15,6 @@ import io.tocsin.monitor.alert.Signal;
 import io.tocsin.oncall.Recipients;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,7 +44,6 @@ final class EscalationPlanner {
     private static final String DESERTED = "Early, as those who were notified cannot be reached";
 
     private final RuleSession session;
-    private final ZoneId zone;
     private final Supplier<Recipients> recipients;
 
     /** The levels at which no one is on call, by route, in this step. The rules name the next level at the same instant. */
@@ -53,10 +51,8 @@ final class EscalationPlanner {
 
     private record Vacancy(Instant at, List<String> rowKeys) {}
 
-    /** @param zone that of the hours of rows */
-    EscalationPlanner(RuleSession session, ZoneId zone, Supplier<Recipients> recipients) {
+    EscalationPlanner(RuleSession session, Supplier<Recipients> recipients) {
         this.session = session;
-        this.zone = zone;
         this.recipients = recipients;
     }
 
@@ -181,7 +177,7 @@ final class EscalationPlanner {
     }
 
     private RowSchedules rowSchedules() {
-        return new RowSchedules(session.rules().routes(), zone);
+        return new RowSchedules(session.rules().routes(), session.zone());
     }
 
     /**

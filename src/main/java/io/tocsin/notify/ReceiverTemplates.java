@@ -38,7 +38,7 @@ public final class ReceiverTemplates {
         YamlNode.Entry named = keys.remove(LIKE);
         other.entries().forEach((key, entry) -> {
             String alternative = key.endsWith(FILE) ? key.substring(0, key.length() - FILE.length()) : key + FILE;
-            if (!key.equals("routed_like") && !keys.containsKey(alternative)) {
+            if (!key.equals("alerts") && !key.equals("routed_like") && !keys.containsKey(alternative)) {
                 keys.putIfAbsent(key, entry);
             }
         });

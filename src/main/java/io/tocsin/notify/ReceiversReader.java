@@ -2,12 +2,15 @@ package io.tocsin.notify;
 
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Loopback;
+import io.tocsin.oncall.DefaultRoute;
+import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.platform.settings.Addresses;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.KindKeys;
 import java.net.URI;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,12 +21,16 @@ import java.util.TreeMap;
 
 /** Reads {@code receivers}. The log is always one of them. */
 public final class ReceiversReader {
+    /** When warnings wait for a receiver that wants them only by day, unless {@code oncall.quiet_hours} has other hours. */
+    private static final QuietHours NIGHT = QuietHours.parse("22:00-07:00", ZoneOffset.UTC);
+
     private final ConfigSection root;
     private final Map<String, ConfigSection> entries;
     private final Map<String, ReceiverType<?>> types;
     private final ReceiverSettings log;
     private final String apiUrl;
     private final Map<String, String> routedLike = new TreeMap<>();
+    private final Map<String, DefaultRoute> defaultRoutes = new TreeMap<>();
 
     private final Duration answerLinks;
 
@@ -62,8 +69,9 @@ public final class ReceiversReader {
      *
      * @param zone the time zone of readers
      * @param zones by receiver, the zone of its person or rota, which comes first
+     * @param quietHours those of all people; null if there are none
      */
-    public List<ReceiverSettings> read(ZoneId zone, Map<String, ZoneId> zones) {
+    public List<ReceiverSettings> read(ZoneId zone, Map<String, ZoneId> zones, QuietHours quietHours) {
         List<ReceiverSettings> receivers = new ArrayList<>();
         if (!entries.containsKey(log.name())) {
             receivers.add(log);
@@ -72,6 +80,10 @@ public final class ReceiversReader {
             ReceiverSettings receiver = receiver(name, entry, zones.getOrDefault(name, zone));
             if (receiver != null) {
                 receivers.add(receiver);
+                readAlerts(
+                        entry,
+                        declares(entry, "time_zone") ? entry.value("time_zone") : zone,
+                        quietHours == null ? NIGHT : quietHours);
             }
         });
         if (!unanswerable.isEmpty()) {
@@ -87,6 +99,33 @@ public final class ReceiversReader {
     /** By receiver, the name whose notifications it gets too. */
     public Map<String, String> routedLike() {
         return routedLike;
+    }
+
+    /** By receiver, what its key {@code alerts} asks for, after {@link #read}. */
+    public Map<String, DefaultRoute> defaultRoutes() {
+        return defaultRoutes;
+    }
+
+    private void readAlerts(ConfigSection entry, ZoneId zone, QuietHours night) {
+        String alerts = entry.optional("alerts");
+        if (alerts == null) {
+            return;
+        }
+        if (entry.has("routed_like")) {
+            entry.problem("alerts", "set either alerts or routed_like, not both");
+        }
+        QuietHours quiet = alerts.equals("critical_and_daytime_warnings")
+                ? new QuietHours(night.from(), night.to(), zone, true)
+                : null;
+        if (quiet != null
+                && zone.normalized().equals(ZoneOffset.UTC)
+                && !root.has("time_zone")
+                && !(declares(entry, "time_zone") && entry.has("time_zone"))) {
+            entry.warning(
+                    "alerts",
+                    "holds warnings back during " + quiet.text() + " UTC; set time_zone to the zone you live in");
+        }
+        defaultRoutes.put(entry.name(), new DefaultRoute(!alerts.equals("critical"), quiet));
     }
 
     private void readRoutedLike(String name, ConfigSection entry) {

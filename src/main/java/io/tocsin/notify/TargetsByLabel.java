@@ -142,6 +142,7 @@ public final class TargetsByLabel {
             YamlNode.Mapping keys =
                     with(written, target, new YamlNode.Entry(pattern.key(), filled(pattern.value(), value)));
             // what is routed to the receiver reaches one of the derived ones
+            keys.entries().remove("alerts");
             keys.entries().remove("routed_like");
             keys.entries()
                     .putIfAbsent(

@@ -44,6 +44,7 @@ public final class OnCallReader {
     private final Map<String, PersonSettings> personSettings = new LinkedHashMap<>();
     private final Set<WayKind> ways;
     private final Map<String, ZoneId> receiverZones = new LinkedHashMap<>();
+    private PersonSettings.QuietHours quietHours;
 
     /**
      * For a configuration.
@@ -71,6 +72,7 @@ public final class OnCallReader {
         try (ConfigSection section = root.section("oncall")) {
             ZoneId zone = section.byDefault("zone", defaultZone).value("zone");
             Defaults defaults = defaults(section);
+            quietHours = defaults.quietHours();
             section.section("people")
                     .entries()
                     .forEach((name, entry) -> person(name, entry, section.has("zone") ? zone : readerZone, defaults));
@@ -116,6 +118,11 @@ public final class OnCallReader {
     /** By receiver, the time zone of its person, else that of a rota that notifies it; only zones that {@link #read} has found. */
     public Map<String, ZoneId> receiverZones() {
         return receiverZones;
+    }
+
+    /** The times of day in {@code oncall.quiet_hours}, after {@link #read}; null if there are none. */
+    public PersonSettings.QuietHours quietHours() {
+        return quietHours;
     }
 
     private void addReceiverZones(Rota rota) {

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
  * @param personSettings by name, what {@code oncall.people} says of a person
  * @param countryCodes how the numbers that people enter themselves may begin, such as {@code +43}; null for in any way
  * @param shiftNotices whether people are told of their shifts
+ * @param defaultRoutes by receiver, what it gets from the default routing: the key {@code alerts}
+ * @param zones in which hours are read; null where no configuration says so, as in a scenario
  */
 public record OnCallSettings(
         Map<String, String> routedLike,
@@ -42,7 +44,9 @@ public record OnCallSettings(
         Map<String, Rota> rotas,
         Map<String, PersonSettings> personSettings,
         List<String> countryCodes,
-        boolean shiftNotices) {
+        boolean shiftNotices,
+        Map<String, DefaultRoute> defaultRoutes,
+        TimeZones zones) {
     /** Rules name receivers only. */
     public static final OnCallSettings NONE = new OnCallSettings(Map.of(), Map.of(), Map.of());
 
@@ -52,6 +56,18 @@ public record OnCallSettings(
         rotas = new LinkedHashMap<>(rotas);
         personSettings = Map.copyOf(personSettings);
         countryCodes = countryCodes == null ? null : List.copyOf(countryCodes);
+        defaultRoutes = Map.copyOf(defaultRoutes);
+    }
+
+    /** Without time zones, and without receivers that have the key {@code alerts}. */
+    public OnCallSettings(
+            Map<String, String> routedLike,
+            Map<String, List<Contact>> people,
+            Map<String, Rota> rotas,
+            Map<String, PersonSettings> personSettings,
+            List<String> countryCodes,
+            boolean shiftNotices) {
+        this(routedLike, people, rotas, personSettings, countryCodes, shiftNotices, Map.of(), null);
     }
 
     /** People may enter any number, and are not told of their shifts. */
@@ -144,9 +160,21 @@ public record OnCallSettings(
         }
     }
 
+    /** The same with other {@link #defaultRoutes} and {@link #zones}. */
+    public OnCallSettings withRouting(Map<String, DefaultRoute> routes, TimeZones timeZones) {
+        return new OnCallSettings(
+                routedLike, people, rotas, personSettings, countryCodes, shiftNotices, routes, timeZones);
+    }
+
+    /** The zone of the hours in rules and routing tables; the given one if these settings have no {@link #zones}. */
+    public ZoneId rulesZone(ZoneId otherwise) {
+        return zones == null ? otherwise : zones.rules();
+    }
+
     /** The same with other rotas. */
     public OnCallSettings withRotas(Map<String, Rota> others) {
-        return new OnCallSettings(routedLike, people, others, personSettings, countryCodes, shiftNotices);
+        return new OnCallSettings(
+                routedLike, people, others, personSettings, countryCodes, shiftNotices, defaultRoutes, zones);
     }
 
     /**
@@ -164,7 +192,7 @@ public record OnCallSettings(
             working.put(name, ways.working());
             chosen.put(name, person.with(ways.quietHours()));
         });
-        return new OnCallSettings(routedLike, working, rotas, chosen, countryCodes, shiftNotices);
+        return new OnCallSettings(routedLike, working, rotas, chosen, countryCodes, shiftNotices, defaultRoutes, zones);
     }
 
     /**

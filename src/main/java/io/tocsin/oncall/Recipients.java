@@ -252,10 +252,34 @@ public final class Recipients {
         return this == others
                 || receivers.equals(others.receivers)
                         && alike.equals(others.alike)
+                        && settings.defaultRoutes().equals(others.settings.defaultRoutes())
                         && schedules.keySet().equals(others.schedules.keySet())
                         && settings.people()
                                 .keySet()
                                 .equals(others.settings.people().keySet());
+    }
+
+    /**
+     * The names to which a default rule routes when it says this name. These are the receivers whose key {@code alerts} asks for that
+     * rule's alerts, and the name itself if it leads somewhere and has no such key. If no receiver has the key, it is the name alone.
+     */
+    public List<String> ofDefaultRule(String name) {
+        Map<String, DefaultRoute> routes = settings.defaultRoutes();
+        if (routes.isEmpty() || !DefaultRoute.NAMES.contains(name)) {
+            return List.of(name);
+        }
+        List<String> names = new ArrayList<>(knows(name) && !routes.containsKey(name) ? List.of(name) : List.of());
+        routes.forEach((receiver, route) -> {
+            if (route.nameInRules().equals(name)) {
+                names.add(receiver);
+            }
+        });
+        return names;
+    }
+
+    /** Whether a name can lead to a receiver, or is one of the default rules that the key {@code alerts} has made unnecessary. */
+    public boolean covers(String name) {
+        return knows(name) || !ofDefaultRule(name).contains(name);
     }
 
     /** Whether a name can lead to a receiver. */
@@ -444,6 +468,20 @@ public final class Recipients {
                 .map(settings.personSettings()::get)
                 .map(PersonSettings::quietHours)
                 .orElse(null);
+    }
+
+    /**
+     * The quiet hours that hold for a receiver; null if none do. Its own always hold.
+     *
+     * @param named whether a route names the receiver itself. Others may then read it too, so its person's hours do not hold
+     */
+    public PersonSettings.QuietHours quietHours(String receiver, boolean named) {
+        DefaultRoute route = settings.defaultRoutes()
+                .get(TargetName.of(receiver).map(TargetName::receiver).orElse(receiver));
+        if (route != null && route.quietHours() != null) {
+            return route.quietHours();
+        }
+        return named ? null : quietHours(receiver);
     }
 
     /** All receivers that names can lead to at any time. */

@@ -6,7 +6,9 @@ import io.tocsin.model.Text;
 import io.tocsin.model.Wire;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -162,5 +164,20 @@ public final class RequestParameters {
             throw HttpFault.invalid(name + ": found " + HttpFault.quoted(text) + "; allowed: a duration above 0s");
         }
         return duration;
+    }
+
+    /**
+     * The time zone that a parameter names; null if it is absent.
+     *
+     * @throws HttpFault with status 400 if there is no such zone
+     */
+    public ZoneId zone(String name) {
+        String zone = text(name);
+        try {
+            return zone == null ? null : ZoneId.of(zone);
+        } catch (DateTimeException unknown) {
+            throw HttpFault.invalid(
+                    name + ": found " + HttpFault.quoted(zone) + "; allowed: a zone such as Europe/Vienna");
+        }
     }
 }

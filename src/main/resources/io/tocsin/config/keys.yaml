@@ -101,7 +101,7 @@ configuration:
   defaults:
     {type: number, default: 1, example: 3, min: 1, max: 3, skippable: true, reload: true, about: "which set of defaults
      applies; 2 changes those of telemetry.record, oncall.calls_for, oncall.quiet_hours and
-     oncall.shift_notices; 3, as in a new installation, also those of follow_redirects and timeout of HTTP probes"}
+     oncall.shift_notices; 3, as in a new installation, also that of rules.zone, and those of follow_redirects and timeout of HTTP probes"}
 
   http:
     about: The API and the web UI.
@@ -179,7 +179,9 @@ configuration:
       share:
         {type: flag, default: true, about: "an edit of the rules on one member goes into force on all, through their database; see
          docs/guides/share-rules.md"}
-      zone: {type: zone, default: UTC, skippable: true, about: time zone of TimeOfDay in rules}
+      zone:
+        {type: zone, default: UTC, skippable: true, reload: true, about: "of the hours in rules, routing tables, rotas and maintenance
+         windows; with defaults: 3, the default is time_zone"}
       stuck_after:
         {type: duration, default: 10s, min: 1s, skippable: true, about: a rule that has not returned for this long is
          quarantined and its thread replaced}
@@ -188,7 +190,8 @@ configuration:
     {type: flag, default: true, skippable: true, about: "has no effect; accepted so that older files still load"}
 
   time_zone:
-    {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in commands and messages;
+    {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in commands and messages, and
+     with defaults: 3 of all hours that name no zone, except the schedules of cron jobs;
      in a message, that of the receiver, its person or its rota comes first"}
 
   store:
@@ -437,15 +440,18 @@ configuration:
 
   receivers:
     about: Where notifications are sent; see docs/notifications.md. The routing rules refer to these names, and skip those that
-      are not configured here; log always exists. A receiver can have any name, and takes type, routed_like and like.
+      are not configured here; log always exists. A receiver can have any name, and takes type, alerts, routed_like and like.
     skippable: true
     reload: true
     entry: ops
     names: personal
     keys:
       type: {example: log, otherwise: the name, about: "{kinds or}"}
+      alerts:
+        {one_of: [critical, critical_and_warnings, critical_and_daytime_warnings], example: critical, about: "which alerts it gets,
+         unless a row of a routing table takes them; see docs/notifications.md#which-alerts-a-receiver-gets"}
       routed_like: {example: slack, about: "it also gets what rules route to this name, even without such a receiver"}
-      like: {example: mail, about: "takes the keys that are not set here from this receiver, except routed_like"}
+      like: {example: mail, about: "takes the keys that are not set here from this receiver, except alerts and routed_like"}
 
   oncall:
     about: Who is on call when; see docs/alerts.md. Rules name rotas and people as they name receivers; the default ones escalate

@@ -6,6 +6,7 @@
 import { html, nothing } from './lib/lit-html.js';
 import { capitalize, inLocalTime } from './format.js';
 import { iconLabel } from './icons.js';
+import { ZONE } from './planned-time.js';
 import { cachedGet, invalidate } from './query-cache.js';
 import { route, updateQuery } from './router.js';
 import { ruleLink } from './rule-text.js';
@@ -37,7 +38,7 @@ export function view() {
 function path(labels, severity, at) {
   const words = labels.match(/(?:"(?:[^"\\]|\\.)*"?|[^\s,"])+/g) ?? [];
   if (!words.some((word) => word.startsWith('severity='))) words.push(`severity=${severity}`);
-  const time = at.trim() === '' || at.trim() === 'now' ? [] : [['at', at]];
+  const time = at.trim() === '' || at.trim() === 'now' ? [] : [['at', at], ['time_zone', ZONE]];
   return `${PATH}?${new URLSearchParams([...words.map((word) => ['label', word]), ...time])}`;
 }
 
@@ -47,15 +48,15 @@ function submit(event) {
   updateQuery(Object.fromEntries(new FormData(event.target)));
 }
 
-function answer({ alert, dead_nodes: dead, zone, until, steps, rows, notes }) {
+function answer({ alert, dead_nodes: dead, until, steps, rows, notes }) {
   const varies = (field) => new Set(steps.map((one) => one[field])).size > 1;
   const name = (one) => `${dead.length || varies('alert') ? `${one.alert} ` : ''}${CHANGES[one.change]}${varies('severity') ? ` as ${one.severity}` : ''}`;
   const title = dead.length ? `If ${dead.join(', ')} ${dead.length === 1 ? 'dies' : 'die'} and no one acknowledges` : `If no one acknowledges this ${alert.severity} alert`;
   return html`<section class="panel pad" aria-labelledby="steps-title"><h2 id="steps-title">${title}
-        <span class="small">until ${time(until, zone)}; times in ${zone}</span></h2>
+        <span class="small">until ${time(until)}; times in ${ZONE}</span></h2>
       ${[alert.labels, ...alert.other_labels ?? []].map((labels) => html`<p class="small">${words(alert, labels)}</p>`)}
       ${notes.map((note) => html`<p class="tone-warn">${note}</p>`)}
-      <ol class="route-steps">${steps.map((one) => step(one, name(one), zone))}</ol>
+      <ol class="route-steps">${steps.map((one) => step(one, name(one)))}</ol>
       ${steps.some(({ again }) => again.length) ? html`<p class="small">Receivers that were notified before are also notified of each escalation.</p>` : nothing}</section>
     ${rows.length ? html`<section class="panel pad" aria-labelledby="rows-title"><h2 id="rows-title">Rows that fit</h2>
       <ul class="route-names">${rows.map(({ rule, why_not: whyNot }) => html`<li>
@@ -67,8 +68,8 @@ function words({ alert_type: type, node }, labels) {
   return Object.entries({ type, ...node ? { node } : {}, ...labels }).map(([name, value]) => `${name}=${value}`).join(' ');
 }
 
-function step({ at, after, every, last_at: lastAt, suppressed, to }, what, zone) {
-  return html`<li><h3>${time(at, zone)} <span class="small">${what}${after === '0s' ? '' : ` after ${after}`}${every ? `, then every ${every} until ${time(lastAt, zone)}` : ''}</span></h3>
+function step({ at, after, every, last_at: lastAt, suppressed, to }, what) {
+  return html`<li><h3>${time(at)} <span class="small">${what}${after === '0s' ? '' : ` after ${after}`}${every ? `, then every ${every} until ${time(lastAt)}` : ''}</span></h3>
     ${suppressed ? html`<p class="tone-warn">Nothing is sent: ${inLocalTime(suppressed)}</p>` : nothing}
     <ul class="route-names">${to.map((one) => html`<li><span>${recipient(one)}</span>${ruleLink(one.rule)}</li>`)}</ul></li>`;
 }
@@ -80,14 +81,9 @@ function recipient({ name, person, receivers, unreached, for: consequence }) {
     ${unreached ? html`<span class="tone-warn">${capitalize(unreached)}</span>` : nothing}`;
 }
 
-/** Weekday, date and time in the zone of the rules; in UTC if the browser does not know that zone. */
-function time(iso, zone) {
-  const format = { weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' };
-  try {
-    return new Date(iso).toLocaleString('en-GB', { ...format, timeZone: zone });
-  } catch {
-    return new Date(iso).toLocaleString('en-GB', { ...format, timeZone: 'UTC', timeZoneName: 'short' });
-  }
+/** Weekday, date and time in this device's time zone. */
+function time(iso) {
+  return new Date(iso).toLocaleString('en-GB', { weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
 }
 
 /** Keyboard shortcuts of this view. */

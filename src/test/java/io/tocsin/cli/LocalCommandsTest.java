@@ -233,7 +233,7 @@ class LocalCommandsTest {
         assertThat(result.out())
                 .startsWith(config + ":2:")
                 .contains(
-                        ": warning: no rule routes to receiver pagerduty, so it gets no notifications; name it in a table of routes, add new Route(");
+                        ": warning: no rule routes to receiver pagerduty, so it gets no notifications; give it alerts: critical");
         cli.rules = (folder, alone) -> new ProductServices.CheckResult(
                 List.of(),
                 1,

@@ -305,4 +305,24 @@ class RouteCommandTest {
         assertThat(result.code()).isEqualTo(2);
         assertThat(result.err()).contains("routing/teams.csv:2:8: the row has 1 column, it needs 2");
     }
+
+    @Test
+    void receiverWithAlertsIsNamedInPlaceOfTheDefaultsAndGivesWayToRows() throws IOException {
+        Files.copy(Path.of("rules/routing/pagerduty.drl"), project.resolve("rules/routing/pagerduty.drl"));
+        Files.writeString(project.resolve("rules/routing/teams.csv"), "labels,receivers\nenv=test,slack\n");
+        Files.writeString(project.resolve("tocsin.yaml"), """
+                defaults: 3
+                time_zone: Asia/Tokyo
+                oncall: {quiet_hours: "23:00-08:00"}
+                receivers:
+                  phone: {type: log, alerts: critical_and_daytime_warnings}
+                  slack: {type: log, alerts: critical}
+                  spare: {like: phone}
+                """);
+        assertThat(lines("severity=warning", "--at", "03:00"))
+                .anyMatch(line -> line.startsWith("phone | phone after 5h"))
+                .noneMatch(line -> line.startsWith("slack"));
+        assertThat(run("severity=critical", "-q").out().lines()).containsExactly("log", "phone", "slack");
+        assertThat(run("severity=critical", "env=test", "-q").out().lines()).containsExactly("log", "slack");
+    }
 }

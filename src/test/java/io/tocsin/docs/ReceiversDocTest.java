@@ -53,7 +53,7 @@ class ReceiversDocTest {
         try (ConfigSection root = new ConfigSection(KindKeys.root(List.of(kind.keys())), file, report)) {
             ReceiversReader reader =
                     new ReceiversReader(root, new ReceiverKinds(List.of(kind)), LogKind.DEFAULT, null, Duration.ZERO);
-            assertThat(reader.read(ZoneOffset.UTC, Map.of()))
+            assertThat(reader.read(ZoneOffset.UTC, Map.of(), null))
                     .containsExactly(
                             LogKind.DEFAULT,
                             new SmsSettings(

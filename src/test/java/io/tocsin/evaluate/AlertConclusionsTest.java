@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AlertConclusionsTest {
     private final List<String> changed = new ArrayList<>();
     private final AlertConclusions conclusions =
-            new AlertConclusions(new RuleMarks(rule -> null), changed::add, name -> true, names -> false);
+            new AlertConclusions(new RuleMarks(rule -> null), changed::add, name -> true, names -> false, List::of);
 
     @Test
     void conclusionStandsAsLongAsAnyOfItsMatchesInWhateverOrderTheyEnd() {

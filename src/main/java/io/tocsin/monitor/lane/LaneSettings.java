@@ -68,6 +68,12 @@ public record LaneSettings(
                 new ReceiverHold());
     }
 
+    /** The time zone of the rules at present, which a reload may have changed. */
+    @Override
+    public ZoneId zone() {
+        return recipients.get().settings().rulesZone(zone);
+    }
+
     /** The names of the configured receivers. */
     public Set<String> receivers() {
         return recipients.get().receivers();
@@ -96,7 +102,7 @@ public record LaneSettings(
                         telemetry.defaultTtl(),
                         staleAfter,
                         seriesLimit,
-                        zone,
+                        zone(),
                         telemetry.transientNodes()),
                 receivers.recipients(),
                 telemetry.timingWindow(),

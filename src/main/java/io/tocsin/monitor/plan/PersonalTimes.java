@@ -62,9 +62,8 @@ final class PersonalTimes {
         return quietUntil(receiver, now) != null;
     }
 
-    /** A receiver that a rule names itself has no quiet hours: others may read it too. */
     private Instant quietUntil(String receiver, Instant at) {
-        QuietHours hours = anyHour || names.contains(receiver) ? null : recipients.quietHours(receiver);
+        QuietHours hours = anyHour ? null : recipients.quietHours(receiver, names.contains(receiver));
         return hours == null || hours.passUnknownImpact() && severity == Severity.WARNING && UnknownImpact.of(alert)
                 ? null
                 : hours.endAfter(at);

@@ -5,6 +5,7 @@ import io.tocsin.model.LabelMatcher;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
@@ -122,9 +123,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
      *
      * @param labels words such as {@code team=db}
      * @param at when it fires, such as {@code sat 03:00}; null for now
+     * @param zone in which {@code at} is read; null for that of the rules
      */
-    public static Query<JsonObject> routeTest(List<String> labels, String at) {
+    public static Query<JsonObject> routeTest(List<String> labels, String at, ZoneId zone) {
         return of(JsonObject.class, "route-test")
+                .with("time_zone", zone == null ? null : zone.getId())
                 .with("labels", new JsonArray(labels))
                 .with("at", at);
     }

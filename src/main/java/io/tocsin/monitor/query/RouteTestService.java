@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -80,7 +81,8 @@ public final class RouteTestService {
                     ? found
                     : new ClusterSketch(found.cluster(), found.sources(), List.of());
             RoutePreview.Setup setup = setups.apply(cluster.cluster());
-            Instant at = AssumedAlert.time(query.getString("at"), now, setup.zone());
+            String zone = query.getString("time_zone");
+            Instant at = AssumedAlert.time(query.getString("at"), now, zone == null ? setup.zone() : ZoneId.of(zone));
             waiting++;
             return executor.<Object>submit(
                             rules, "route test", LIMIT, () -> RoutePreview.of(rules, setup, cluster, alert, at))

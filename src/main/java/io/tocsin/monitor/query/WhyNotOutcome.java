@@ -171,7 +171,7 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
     }
 
     private static List<JsonObject> suppressed(WhyNotRequest request, Route route) {
-        return request.recipients().knows(route.receiver())
+        return request.recipients().ofDefaultRule(route.receiver()).stream().anyMatch(request.recipients()::knows)
                 ? List.of()
                 : List.of(suppressed(
                         "receiver",

@@ -44,12 +44,18 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
         public boolean reachSomebody(Set<String> names) {
             return !logs.containsAll(recipients.possibleReceivers(null, names));
         }
+
+        private boolean areNamedIn(RuleSet rules) {
+            Set<String> names = new HashSet<>(rules.routedReceivers());
+            rules.receiversOfRules(true).forEach(name -> names.addAll(recipients.ofDefaultRule(name)));
+            return reachSomebody(names);
+        }
     }
 
     /** Whether somebody hears of a critical alert under some receivers, and nobody under others. */
     public boolean leavesNobody(RuleSet rules, Receivers before, Receivers after) {
         // the names in rules tell of the alerts that are not tried
-        if (before.reachSomebody(rules.routedReceivers()) && !after.reachSomebody(rules.routedReceivers())) {
+        if (before.areNamedIn(rules) && !after.areNamedIn(rules)) {
             return true;
         }
         return samples().anyMatch(sample -> !isHeard(sample, rules, after) && isHeard(sample, rules, before));

@@ -65,6 +65,7 @@ public final class ContactMethods {
         receivers.forEach(one -> byName.put(one.name(), one));
         Set<String> shared = new HashSet<>(OF_THE_TEAM);
         shared.addAll(onCall.settings().routedLike().keySet());
+        shared.addAll(onCall.settings().defaultRoutes().keySet());
         onCall.settings().personSettings().keySet().stream()
                 .flatMap(name -> onCall.ways(name).stream())
                 .forEach(person -> add(person, byName, shared));

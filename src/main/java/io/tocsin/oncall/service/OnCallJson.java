@@ -1,6 +1,7 @@
 package io.tocsin.oncall.service;
 
 import io.tocsin.model.Severity;
+import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Cadence;
 import io.tocsin.oncall.OnCallSettings.Contact;
@@ -11,6 +12,7 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Order;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.oncall.TimeZones;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.DayOfWeek;
@@ -42,16 +44,59 @@ public final class OnCallJson {
         new TreeMap<>(settings.personSettings()).forEach((name, person) -> {
             QuietHours hours = person.quietHours();
             if (hours != null) {
-                JsonObject json = JsonObject.of(
-                        "hours", hours.text(), "zone", hours.zone().getId());
-                quiet.put(name, hours.passUnknownImpact() ? json.put("pass_unknown_impact", true) : json);
+                quiet.put(name, write(hours));
             }
         });
+        JsonObject routes = new JsonObject();
+        new TreeMap<>(settings.defaultRoutes())
+                .forEach((name, route) -> routes.put(
+                        name,
+                        (route.quietHours() == null ? new JsonObject() : write(route.quietHours()))
+                                .put("warnings", route.warnings())));
         return new JsonObject()
+                .put("default_routes", routes)
+                .put("zones", settings.zones() == null ? null : write(settings.zones()))
                 .put("routed_like", routedLike)
                 .put("people", people)
                 .put("quiet_hours", quiet)
                 .put("rotas", array(settings.rotas().values(), OnCallJson::write));
+    }
+
+    private static JsonObject write(QuietHours hours) {
+        JsonObject json =
+                JsonObject.of("hours", hours.text(), "zone", hours.zone().getId());
+        return hours.passUnknownImpact() ? json.put("pass_unknown_impact", true) : json;
+    }
+
+    private static QuietHours quietHours(JsonObject json) {
+        QuietHours times = QuietHours.parse(json.getString("hours"), ZoneId.of(json.getString("zone")));
+        return new QuietHours(times.from(), times.to(), times.zone(), json.getBoolean("pass_unknown_impact", false));
+    }
+
+    private static JsonObject write(TimeZones zones) {
+        return JsonObject.of(
+                "rules", zones.rules().getId(), "readers", zones.readers().getId(), "unified", zones.unified());
+    }
+
+    private static TimeZones zones(JsonObject json) {
+        return json == null
+                ? null
+                : new TimeZones(
+                        ZoneId.of(json.getString("rules")),
+                        ZoneId.of(json.getString("readers")),
+                        json.getBoolean("unified"));
+    }
+
+    private static Map<String, DefaultRoute> defaultRoutes(JsonObject json) {
+        Map<String, DefaultRoute> routes = new LinkedHashMap<>();
+        for (String name : json.fieldNames()) {
+            JsonObject route = json.getJsonObject(name);
+            routes.put(
+                    name,
+                    new DefaultRoute(
+                            route.getBoolean("warnings"), route.containsKey("hours") ? quietHours(route) : null));
+        }
+        return routes;
     }
 
     /** The contacts of a person. */
@@ -141,18 +186,17 @@ public final class OnCallJson {
         Map<String, PersonSettings> personSettings = new LinkedHashMap<>();
         JsonObject quiet = json.getJsonObject("quiet_hours", new JsonObject());
         for (String name : quiet.fieldNames()) {
-            JsonObject written = quiet.getJsonObject(name);
-            ZoneId zone = ZoneId.of(written.getString("zone"));
-            QuietHours times = QuietHours.parse(written.getString("hours"), zone);
-            QuietHours hours =
-                    new QuietHours(times.from(), times.to(), zone, written.getBoolean("pass_unknown_impact", false));
-            personSettings.put(name, new PersonSettings(null, people.get(name), hours, zone, Set.of()));
+            QuietHours hours = quietHours(quiet.getJsonObject(name));
+            personSettings.put(name, new PersonSettings(null, people.get(name), hours, hours.zone(), Set.of()));
         }
         Map<String, Rota> rotas = new LinkedHashMap<>();
         for (Rota rota : objects(json.getJsonArray("rotas"), OnCallJson::rota)) {
             rotas.put(rota.name(), rota);
         }
-        return new OnCallSettings(routedLike, people, rotas, personSettings);
+        return new OnCallSettings(routedLike, people, rotas, personSettings)
+                .withRouting(
+                        defaultRoutes(json.getJsonObject("default_routes", new JsonObject())),
+                        zones(json.getJsonObject("zones")));
     }
 
     /** The rota that {@link #write(Rota)} has written. */

@@ -112,9 +112,10 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
         }
     }
 
-    /** A time of day alone is one of the rota's zone, in which its hand-overs are written too. */
+    /** Unless {@code time_zone} governs all hours, a time of day alone is one of the rota's zone, in which its hand-overs are written too. */
     private TimeParser parser(Object time, String rota) {
-        return TimeParser.isTimeOfDay(time.toString())
+        boolean unified = settings.zones() != null && settings.zones().unified();
+        return !unified && TimeParser.isTimeOfDay(time.toString())
                 ? new TimeParser(settings.rotas().get(rota).zone(), times.now())
                 : times;
     }
