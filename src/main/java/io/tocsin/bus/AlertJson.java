@@ -13,6 +13,7 @@ import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Symptom;
+import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Transition;
 import io.tocsin.model.Wire;
 import io.vertx.core.json.JsonArray;
@@ -171,14 +172,36 @@ public final class AlertJson {
     }
 
     private static JsonObject incident(Incident incident) {
-        return incident == null
-                ? null
-                : new JsonObject()
-                        .put("id", incident.id())
-                        .put("consequences", new JsonArray(new ArrayList<>(incident.consequences())))
-                        .put("more", incident.more())
-                        .put("continues", new JsonArray(new ArrayList<>(incident.continues())))
-                        .put("continued_by", incident.continuedBy());
+        if (incident == null) {
+            return null;
+        }
+        JsonObject json = new JsonObject()
+                .put("id", incident.id())
+                .put("consequences", new JsonArray(new ArrayList<>(incident.consequences())))
+                .put("more", incident.more())
+                .put("continues", new JsonArray(new ArrayList<>(incident.continues())))
+                .put("continued_by", incident.continuedBy());
+        if (incident.teamAcks().equals(TeamAcks.NONE)) {
+            return json;
+        }
+        JsonArray given = new JsonArray();
+        for (TeamAcks.Given one : incident.teamAcks().given()) {
+            JsonObject entry = JsonObject.of("acknowledged_for", new JsonArray(new ArrayList<>(one.names())));
+            ack(entry, one.ack());
+            given.add(entry);
+        }
+        return json.put("team_acks", given)
+                .put("escalation_paused", incident.teamAcks().pauseEscalation());
+    }
+
+    private static TeamAcks teamAcks(Fields incident) {
+        if (incident.get("team_acks") == null) {
+            return TeamAcks.NONE;
+        }
+        List<TeamAcks.Given> given = incident.objects("team_acks").stream()
+                .map(one -> new TeamAcks.Given(ack(one), one.names("acknowledged_for")))
+                .toList();
+        return new TeamAcks(given, incident.flag("escalation_paused"));
     }
 
     private static Incident incident(JsonObject json) {
@@ -193,7 +216,8 @@ public final class AlertJson {
                         json.getJsonArray("continues", new JsonArray()).stream()
                                 .map(String::valueOf)
                                 .toList(),
-                        json.getString("continued_by"));
+                        json.getString("continued_by"),
+                        teamAcks(Fields.stored("incident", json.getMap())));
     }
 
     /** Why receivers are not notified of an alert; null if they are. */

@@ -34,6 +34,7 @@ public enum Feature {
     QUERY_RESULTS(23, "collect.queries"),
     /** An earlier release runs the rules of its own folder. */
     SHARED_RULES(26, "shared rules"),
+    HAND_BACK(27, "withdrawing, changing or passing on an acknowledgement"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
     RULE_LANGUAGE(27, "the rules of this release");
 

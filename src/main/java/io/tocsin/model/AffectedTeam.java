@@ -1,9 +1,11 @@
 package io.tocsin.model;
 
-import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -59,6 +61,17 @@ public record AffectedTeam(
         return new AffectedTeam(key, route, true, 0, now, Schedule.from(now), null, Set.of());
     }
 
+    /** The names by which people know teams, sorted: their receivers without the log, or else the names in their steps. */
+    public static List<String> names(Collection<AffectedTeam> teams) {
+        Set<String> names = new TreeSet<>();
+        for (AffectedTeam team : teams) {
+            Set<String> own = new HashSet<>(team.route.receivers);
+            own.remove("log");
+            names.addAll(own.isEmpty() ? team.route.stepNames : own);
+        }
+        return List.copyOf(names);
+    }
+
     /** Whether it is running and no one has acknowledged. */
     public boolean waitsForAnswer() {
         return running && ack == null;
@@ -109,12 +122,7 @@ public record AffectedTeam(
 
     /** The same with the instants replaced from which something lasts, as after a jump of the clock. */
     public AffectedTeam moved(UnaryOperator<Instant> move) {
-        Ack same = ack;
-        if (ack != null && ack.expiresAt() != null) {
-            Instant at = move.apply(ack.at());
-            same = new Ack(
-                    at, ack.by(), ack.message(), at.plus(Duration.between(ack.at(), ack.expiresAt())), ack.auto());
-        }
+        Ack same = ack == null || ack.expiresAt() == null ? ack : ack.movedTo(move.apply(ack.at()));
         return new AffectedTeam(
                 key, route, running, level, move.apply(levelSince), schedule.moved(move), same, ackedFrom);
     }

@@ -238,6 +238,16 @@ public record Alert(
         return ack != null;
     }
 
+    /** The acknowledgements that the teams which it affects have given for themselves. */
+    public TeamAcks teamAcks() {
+        return incident == null ? TeamAcks.NONE : incident.teamAcks();
+    }
+
+    /** Whether its own route calls nobody, because the teams that it affects have acknowledged it. */
+    public boolean escalationPaused() {
+        return teamAcks().pauseEscalation();
+    }
+
     /** The same, marked as published while the store was unavailable. */
     public Alert asDegraded() {
         return with(key, node, symptom, true, nextEscalationAt, suppression, incident);
@@ -268,15 +278,7 @@ public record Alert(
      * given for.
      */
     public Alert notAfter(Instant latest) {
-        Ack given = ack == null || !ack.at().isAfter(latest)
-                ? ack
-                : new Ack(
-                        latest,
-                        ack.by(),
-                        ack.message(),
-                        ack.expiresAt() == null ? null : latest.plus(Duration.between(ack.at(), ack.expiresAt())),
-                        ack.auto(),
-                        ack.via());
+        Ack given = ack == null || !ack.at().isAfter(latest) ? ack : ack.movedTo(latest);
         return new Alert(
                 id,
                 key,

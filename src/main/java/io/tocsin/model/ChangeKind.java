@@ -14,7 +14,7 @@ public enum ChangeKind implements Wire {
     ESCALATED(true),
     /** Acknowledged by a person or an integration. */
     ACKNOWLEDGED(true),
-    /** The acknowledgement has expired; escalation resumes. */
+    /** The acknowledgement has expired or was withdrawn; escalation resumes. */
     ACK_EXPIRED(true),
     /** A rule change added a receiver. */
     ROUTED(true),

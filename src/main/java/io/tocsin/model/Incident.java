@@ -12,8 +12,10 @@ import java.util.stream.Stream;
  * @param more how many further ones there are
  * @param continues the ids of the consequences that were notified before this alert fired, and whose messages stand for it
  * @param continuedBy the id of the cause for which the messages about this alert stand; null if there is none
+ * @param teamAcks the acknowledgements of the teams that this alert affects
  */
-public record Incident(String id, List<String> consequences, int more, List<String> continues, String continuedBy) {
+public record Incident(
+        String id, List<String> consequences, int more, List<String> continues, String continuedBy, TeamAcks teamAcks) {
     /** The beginning of {@link Transition#detail} for {@link Reason#CONSEQUENCES}, which programs should ask for instead. */
     public static final String GREW = "now the cause of ";
 
@@ -38,6 +40,11 @@ public record Incident(String id, List<String> consequences, int more, List<Stri
                 && one.detail().endsWith(TAKEN);
     }
 
+    /** Of an alert that no team has acknowledged for itself. */
+    public Incident(String id, List<String> consequences, int more, List<String> continues, String continuedBy) {
+        this(id, consequences, more, continues, continuedBy, TeamAcks.NONE);
+    }
+
     /** Of an alert that continues no message of another one. */
     public Incident(String id, List<String> consequences, int more) {
         this(id, consequences, more, List.of(), null);
@@ -50,12 +57,12 @@ public record Incident(String id, List<String> consequences, int more, List<Stri
 
     /** The same with another {@link #id}. */
     public Incident withId(String other) {
-        return new Incident(other, consequences, more, continues, continuedBy);
+        return new Incident(other, consequences, more, continues, continuedBy, teamAcks);
     }
 
     /** The same with other consequences. */
     public Incident withConsequences(List<String> named, int further) {
-        return new Incident(id, named, further, continues, continuedBy);
+        return new Incident(id, named, further, continues, continuedBy, teamAcks);
     }
 
     /** The same, which continues the messages of one more alert. */
@@ -65,12 +72,18 @@ public record Incident(String id, List<String> consequences, int more, List<Stri
                 consequences,
                 more,
                 Stream.concat(continues.stream(), Stream.of(alertId)).toList(),
-                continuedBy);
+                continuedBy,
+                teamAcks);
     }
 
     /** The same, whose messages stand for a cause. */
     public Incident continuedBy(String causeId) {
-        return new Incident(id, consequences, more, continues, causeId);
+        return new Incident(id, consequences, more, continues, causeId, teamAcks);
+    }
+
+    /** The same with other acknowledgements of teams. */
+    public Incident with(TeamAcks others) {
+        return new Incident(id, consequences, more, continues, continuedBy, others);
     }
 
     /** Names an alert among the consequences of another one. */

@@ -1,7 +1,6 @@
 package io.tocsin.monitor;
 
 import io.tocsin.evaluate.RuleSession;
-import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
@@ -15,6 +14,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Route;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Suppression;
+import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.plan.TeamNotifications;
@@ -49,6 +49,7 @@ final class AffectedTeams {
     private final EscalationPlanner escalations;
     private final Supplier<Recipients> recipients;
     private final ConsequenceIndex index;
+    private final SharedCauses shared;
     private final Deadlines deadlines = new Deadlines();
 
     /** The ids of the alerts to look at, as consequences and as causes. */
@@ -65,6 +66,7 @@ final class AffectedTeams {
         this.escalations = escalations;
         this.recipients = recipients;
         this.index = new ConsequenceIndex(session, alerts::life, delays, recipients);
+        this.shared = new SharedCauses(session, index, delays, alerts::openLives, recipients);
     }
 
     /** Notes that an alert, or what the rules say of it, may have changed. */
@@ -109,7 +111,9 @@ final class AffectedTeams {
         }
         Set<String> ids = changed;
         changed = new TreeSet<>();
-        ids.addAll(index.update(ids));
+        Set<String> causes = index.update(ids);
+        ids.stream().map(this::pausedCause).filter(Objects::nonNull).forEach(causes::add);
+        ids.addAll(causes);
         for (String id : ids) {
             Life life = alerts.life(id);
             if (life != null
@@ -121,6 +125,15 @@ final class AffectedTeams {
             }
         }
         return true;
+    }
+
+    /** The id of an alert's cause if its escalation is paused, which any consequence without a team may end; otherwise null. */
+    private String pausedCause(String alertId) {
+        Life life = alerts.life(alertId);
+        Life cause = life != null && ConsequenceIndex.isConsequence(life.alert())
+                ? alerts.life(life.alert().suppression().id())
+                : null;
+        return cause != null && cause.alert().escalationPaused() ? cause.alert().id() : null;
     }
 
     /**
@@ -154,9 +167,8 @@ final class AffectedTeams {
 
     /** Stops the escalation of some teams of a firing cause; returns the acknowledgement that stands for them. */
     Ack acknowledge(Life cause, List<AffectedTeam> teams, Signal.Acknowledge signal, AnswerSource source, Instant now) {
-        Instant expiresAt = signal.expiresAfter() == null ? null : now.plus(signal.expiresAfter());
-        Ack ack = new Ack(now, signal.by(), signal.message(), expiresAt, false, signal.via());
-        String detail = signal.by() + (signal.message().isEmpty() ? "" : ": " + signal.message());
+        Ack ack = signal.at(now);
+        String detail = signal.detail();
         List<AffectedTeam> waiting =
                 teams.stream().filter(team -> !team.hasOwnAck()).toList();
         if (waiting.isEmpty()) {
@@ -169,20 +181,49 @@ final class AffectedTeams {
             update.teams.put(team.key(), team.acknowledged(ack, from));
             update.tell(team, ChangeKind.ACKNOWLEDGED, Set.of(), detail, null);
         }
-        update.details.add("acknowledged only for " + String.join(", ", names(waiting)) + " by " + detail);
+        update.details.add("acknowledged only for " + names(waiting) + " by " + detail);
         update.store(Cause.COMMAND);
         return ack;
     }
 
-    /** The names by which people know teams: their receivers, or else those in their steps. */
-    static List<String> names(Collection<AffectedTeam> teams) {
-        Set<String> names = new TreeSet<>();
-        for (AffectedTeam team : teams) {
-            Set<String> own = new HashSet<>(team.route().receivers());
-            own.remove(RowRouting.LOG);
-            names.addAll(own.isEmpty() ? team.route().stepNames() : own);
+    /** Gives another duration to those of some acknowledgements that teams of a cause have. */
+    void changeAcks(Life cause, Set<Ack> acks, Signal.ChangeAck signal, Instant now) {
+        Update update = new Update(cause, now);
+        List<AffectedTeam> covered = coveredBy(cause, acks);
+        for (AffectedTeam team : covered) {
+            update.teams.put(team.key(), team.acknowledged(signal.applyTo(team.ack(), now), team.ackedFrom()));
         }
-        return List.copyOf(names);
+        update.details.add(signal.detail() + " (for " + names(covered) + ")");
+        update.store(Cause.COMMAND);
+    }
+
+    /** Ends those of some acknowledgements that teams of a cause have. While its problem is gone, they end when it is back. */
+    void withdrawAcks(Life cause, Set<Ack> acks, Signal.Withdraw signal, Instant now) {
+        List<AffectedTeam> covered = coveredBy(cause, acks);
+        if (covered.isEmpty()) {
+            return;
+        }
+        Update update = new Update(cause, now);
+        for (AffectedTeam team : covered) {
+            if (cause.tracking().isNormal()) {
+                update.teams.put(team.key(), team.acknowledged(team.ack().until(now), team.ackedFrom()));
+            } else {
+                update.teams.put(team.key(), team.resumed(now));
+                update.tell(team, ChangeKind.ACK_EXPIRED, Set.of(), signal.detail(team.ack()), null);
+            }
+        }
+        update.details.add(signal.detail(covered.get(0).ack()) + " (for " + names(covered) + ")");
+        update.store(Cause.COMMAND);
+    }
+
+    private static List<AffectedTeam> coveredBy(Life cause, Set<Ack> acks) {
+        return cause.tracking().affected().stream()
+                .filter(team -> team.hasOwnAck() && acks.contains(team.ack()))
+                .toList();
+    }
+
+    private static String names(Collection<AffectedTeam> teams) {
+        return String.join(", ", AffectedTeam.names(teams));
     }
 
     /** Takes a team of a cause to a level that a person has asked for. */
@@ -192,10 +233,11 @@ final class AffectedTeams {
         update.store(Cause.COMMAND);
     }
 
-    /** The progress of a team of a cause; null if it does not escalate at present. */
+    /** The progress of a team of a cause, as if its acknowledgement ended now; null if it would not escalate even then. */
     EscalationPlanner.Progress progress(Life cause, String key, Instant now) {
         Update update = new Update(cause, now);
-        return update.teams.containsKey(key) ? update.progress(update.teams.get(key)) : null;
+        AffectedTeam team = update.teams.get(key);
+        return team == null ? null : update.progress(team.ack() == null ? team : team.resumed(now));
     }
 
     /** The progress of the team for which a consequence stands; null if it stands for none that waits for an answer. */
@@ -260,12 +302,14 @@ final class AffectedTeams {
         private final Set<String> ownLadder;
 
         private final Set<String> ownReceivers;
+        private boolean paused;
         private Instant next;
 
         Update(Life cause, Instant now) {
             this.cause = cause;
             this.alert = cause.alert();
             this.now = now;
+            this.paused = alert.escalationPaused();
             cause.tracking().affected().forEach(team -> teams.put(team.key(), team));
             ownReceivers = index.resolve(alert, alerts.routes(cause));
             if (cause.tracking().history().flapsAndIsClear()) {
@@ -319,16 +363,58 @@ final class AffectedTeams {
                 running.add(members.key);
                 teams.put(members.key, answered(team));
             }
-            teams.replaceAll((key, team) -> running.contains(key) ? team : team.stopped());
+            teams.replaceAll((key, team) -> running.contains(key) ? team : stopped(team));
             if (!begun.isEmpty()) {
-                details.add("its consequences affect " + String.join(", ", names(begun)));
+                details.add("its consequences affect " + names(begun));
             }
             for (String key : List.copyOf(teams.keySet())) {
                 if (running.contains(key)) {
                     teams.put(key, advance(teams.get(key)));
                 }
             }
+            if (announced) {
+                pauseOrResume();
+            }
             deadlines.set(alert.key(), next);
+        }
+
+        /** A team without consequences keeps its acknowledgement until that expires, and is not told then. */
+        private AffectedTeam stopped(AffectedTeam team) {
+            if (team.hasOwnAck() && team.ack().hasExpired(now)) {
+                details.add("acknowledgement by " + team.ack().by() + " expired for " + names(List.of(team)));
+                return team.stopped().resumed(now);
+            }
+            next = Deadlines.earliest(next, team.hasOwnAck() ? team.ack().expiresAt() : null);
+            return team.stopped();
+        }
+
+        /** Follows {@link SharedCauses}. A pause does not end while the problem of the cause is gone. */
+        private void pauseOrResume() {
+            SharedCauses.Turn turn = shared.turn(alert, teams);
+            if (paused == (turn == SharedCauses.Turn.NOBODY)
+                    || paused && cause.tracking().isNormal()) {
+                return;
+            }
+            paused = !paused;
+            if (alert.acknowledged()) {
+                return;
+            }
+            String detail = switch (turn) {
+                case NOBODY -> "escalation paused, as all paged teams have acknowledged";
+                case TEAM -> "escalation resumed, as an affected team has yet to acknowledge";
+                case OWN_ROUTE -> "escalation resumed, as the affected teams no longer cover all of the problem";
+            };
+            details.add(detail);
+            ChangeKind kind = paused ? ChangeKind.ACKNOWLEDGED : ChangeKind.ACK_EXPIRED;
+            Set<String> called = new HashSet<>();
+            if (turn == SharedCauses.Turn.OWN_ROUTE) {
+                called.addAll(alerts.routes(cause));
+                called.addAll(cause.tracking().escalatedTo());
+            }
+            alerts.step()
+                    .teamChanged(
+                            alert.id(),
+                            new TeamNotifications.Change(TeamNotifications.OWN_ROUTE, kind, called, detail, null));
         }
 
         private AffectedTeam.TeamRoute route(ConsequenceIndex.Team members, Alert sample, AffectedTeam stored) {
@@ -416,7 +502,7 @@ final class AffectedTeams {
             AffectedTeam.TeamRoute route = team.route();
             return cause.tracking().affected().stream()
                     .filter(other -> other.hasOwnAck()
-                            && !hasExpired(other.ack())
+                            && !other.ack().hasExpired(now)
                             && other.route().severity().compareTo(route.severity()) >= 0
                             && (other.equals(stored)
                                     || AnswerSource.leadTo(
@@ -426,15 +512,12 @@ final class AffectedTeams {
                     .orElse(team);
         }
 
-        private boolean hasExpired(Ack ack) {
-            return ack.expiresAt() != null && !ack.expiresAt().isAfter(now);
-        }
-
         /** Applies the acknowledgement of the whole cause, and the end of either kind. */
         private AffectedTeam answered(AffectedTeam team) {
-            if (team.hasOwnAck() && (!hasExpired(team.ack()) || cause.tracking().isNormal())) {
+            if (team.hasOwnAck()
+                    && (!team.ack().hasExpired(now) || cause.tracking().isNormal())) {
                 next = Deadlines.earliest(
-                        next, hasExpired(team.ack()) ? null : team.ack().expiresAt());
+                        next, team.ack().hasExpired(now) ? null : team.ack().expiresAt());
                 return team;
             }
             if (alert.acknowledged()) {
@@ -444,10 +527,10 @@ final class AffectedTeams {
                 return team;
             }
             String detail =
-                    "acknowledgement by " + team.ack().by() + (hasExpired(team.ack()) ? " expired" : " has ended");
+                    "acknowledgement by " + team.ack().by() + (team.ack().hasExpired(now) ? " expired" : " has ended");
             tell(team, ChangeKind.ACK_EXPIRED, Set.of(), detail, null);
             if (team.hasOwnAck()) {
-                details.add(detail + " for " + String.join(", ", names(List.of(team))));
+                details.add(detail + " for " + names(List.of(team)));
             }
             return team.resumed(now);
         }
@@ -541,9 +624,10 @@ final class AffectedTeams {
 
         void store(Cause trigger) {
             List<AffectedTeam> after = List.copyOf(teams.values());
-            if (!after.equals(cause.tracking().affected())) {
+            if (!after.equals(cause.tracking().affected())
+                    || !TeamAcks.of(after, paused).equals(alert.teamAcks())) {
                 String detail = details.isEmpty() ? null : Text.cut(String.join("; ", details), LONGEST_DETAIL);
-                alerts.teamsChanged(cause, new Signal.Teams(after, trigger, detail), now);
+                alerts.teamsChanged(cause, new Signal.Teams(after, paused, trigger, detail), now);
             }
         }
     }

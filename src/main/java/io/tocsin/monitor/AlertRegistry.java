@@ -1,7 +1,6 @@
 package io.tocsin.monitor;
 
 import io.tocsin.evaluate.RuleSession;
-import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
@@ -11,7 +10,6 @@ import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
-import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.SentLabels;
@@ -468,44 +466,6 @@ public final class AlertRegistry {
         apply(labels.label(null, lifecycle.open(key, predecessors, findings, now)), now);
     }
 
-    /**
-     * Acknowledges an alert, and the causes for which its messages stand, as people answer those messages. An answer that comes from
-     * affected teams only holds for them alone.
-     *
-     * @param source null for an answer that holds for everybody in any case
-     */
-    Answered acknowledge(Life life, Signal.Acknowledge signal, AnswerSource source, Instant now) {
-        return acknowledge(life, signal, source, null, now);
-    }
-
-    /**
-     * What an acknowledgement has done.
-     *
-     * @param teamAck the one that stands for the teams; null if the answer holds for everybody
-     * @param teams the names of these teams
-     */
-    record Answered(Decision decision, Ack teamAck, List<String> teams) {}
-
-    private Answered acknowledge(
-            Life life, Signal.Acknowledge signal, AnswerSource source, String consequenceId, Instant now) {
-        Alert alert = life.alert();
-        List<AffectedTeam> teams = source == null || alert.state() != AlertState.FIRING
-                ? List.of()
-                : affected.answeringTeams(life, source, consequenceId);
-        Answered answered;
-        if (teams.isEmpty()) {
-            answered = new Answered(command(life, signal, now), null, List.of());
-        } else {
-            Ack ack = affected.acknowledge(life, teams, signal, source, now);
-            answered = new Answered(new Decision.NothingToStore(life(alert.id())), ack, AffectedTeams.names(teams));
-        }
-        Life cause = life(Incident.of(alert).continuedBy());
-        if (cause != null && alert.state() == AlertState.FIRING && alert.suppression() != null) {
-            acknowledge(cause, signal, source, consequenceId == null ? alert.id() : consequenceId, now);
-        }
-        return answered;
-    }
-
     /** What decides on the levels of the alerts. */
     EscalationPlanner escalations() {
         return escalations;
@@ -515,6 +475,18 @@ public final class AlertRegistry {
     void reach(Life life, EscalationPlanner.Level level, Instant now) {
         step.escalated(life.alert().id(), level);
         apply(lifecycle.decide(life, level.signal(), now), now);
+    }
+
+    /** What a signal would make of an alert. Nothing is changed. */
+    Life preview(Life life, Signal signal, Instant now) {
+        return lifecycle.decide(life, signal, now) instanceof Decision.Changed changed ? changed.life() : life;
+    }
+
+    /** Passes a command to an alert whose change is only for the history, and notifies nobody. */
+    void commandQuietly(Life life, Signal signal, Instant now) {
+        if (command(life, signal, now) instanceof Decision.Changed changed) {
+            step.planned(changed.transitions(), List.of());
+        }
     }
 
     /** Passes a command to an alert; the decision is already applied. */
@@ -705,6 +677,7 @@ public final class AlertRegistry {
         }
         if (life == null
                 || life.alert().state() != AlertState.FIRING
+                || life.alert().escalationPaused()
                 || life.alert().suppression() != null) {
             return false;
         }

@@ -21,6 +21,7 @@ final class CommandExecutor {
     private final AlertEvidence evidence;
     private final RecoveryPlanner recoveries;
     private final SettleLoop settleLoop;
+    private final Acknowledgements acknowledgements;
     private final RequestedEscalations requested;
 
     CommandExecutor(ClusterMonitor monitor, AlertEvidence evidence, RecoveryPlanner recoveries, SettleLoop settleLoop) {
@@ -29,7 +30,9 @@ final class CommandExecutor {
         this.evidence = evidence;
         this.recoveries = recoveries;
         this.settleLoop = settleLoop;
-        this.requested = new RequestedEscalations(alerts, monitor.session(), settleLoop, monitor::recipients);
+        this.acknowledgements = new Acknowledgements(alerts);
+        this.requested =
+                new RequestedEscalations(alerts, acknowledgements, monitor.session(), settleLoop, monitor::recipients);
     }
 
     /** Runs a valid command. */
@@ -86,16 +89,22 @@ final class CommandExecutor {
         } else if (command instanceof Command.Resolve resolve) {
             return resolve(life, resolve, now);
         } else if (command instanceof Command.NextPerson next) {
-            String refusal = requested.escalate(life, name(next.by()), next.to() == null ? null : name(next.to()), now);
-            return refusal == null
-                    ? result(life, new Decision.NothingToStore(life), null)
-                    : CommandResult.refused(refusal);
+            return unlessRefused(
+                    life, requested.escalate(life, name(next.by()), next.to() == null ? null : name(next.to()), now));
+        } else if (command instanceof Command.Withdraw withdraw) {
+            Signal.Withdraw signal = new Signal.Withdraw(name(withdraw.by()), message(withdraw.message()));
+            AnswerSource source = new AnswerSource(signal.by(), null, monitor.recipients(), now);
+            return unlessRefused(life, acknowledgements.withdraw(life, signal, source, now));
         } else if (command instanceof Command.HandsOff off
                 && life.tracking().recovery().handsOff() == null) {
             recoveries.handsOff(id, name(off.by()), message(off.reason()), now);
             settleLoop.settle(Cause.COMMAND, now);
         }
         return CommandResult.done(alerts.life(id).alert());
+    }
+
+    private CommandResult unlessRefused(Life life, String refusal) {
+        return refusal == null ? result(life, new Decision.NothingToStore(life), null) : CommandResult.refused(refusal);
     }
 
     private boolean answersForTeam(Life life, Command.Acknowledge ack, Instant now) {
@@ -110,7 +119,11 @@ final class CommandExecutor {
         Signal.Acknowledge signal =
                 new Signal.Acknowledge(name(ack.by()), message(ack.message()), ack.lasts(), ack.auto(), via);
         AnswerSource source = ack.auto() ? null : new AnswerSource(signal.by(), ack.via(), monitor.recipients(), now);
-        AlertRegistry.Answered answered = alerts.acknowledge(life, signal, source, now);
+        if (ack.setsDuration() && source != null) {
+            acknowledgements.change(
+                    life, new Signal.ChangeAck(signal.by(), signal.message(), ack.lasts()), source, now);
+        }
+        Acknowledgements.Answered answered = acknowledgements.give(alerts.life(ack.alertId()), signal, source, now);
         CommandResult result = result(life, answered.decision(), ack.answeredAt());
         return answered.teamAck() == null
                 ? result

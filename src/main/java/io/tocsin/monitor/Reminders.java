@@ -105,8 +105,11 @@ final class Reminders {
 
     /** The reminders of an alert, without those that people no longer want. */
     private List<Planned> wanted(Life life, Recipients recipients, Instant now) {
-        Set<String> names = new HashSet<>(routes.apply(life));
-        names.addAll(life.tracking().escalatedTo());
+        Set<String> names = new HashSet<>();
+        if (!life.alert().escalationPaused()) {
+            names.addAll(routes.apply(life));
+            names.addAll(life.tracking().escalatedTo());
+        }
         life.tracking().affected().stream()
                 .filter(AffectedTeam::waitsForAnswer)
                 .forEach(team -> names.addAll(team.calledNames()));

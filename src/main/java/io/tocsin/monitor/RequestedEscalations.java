@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -11,6 +12,7 @@ import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.EscalationPlanner.Level;
 import io.tocsin.monitor.EscalationPlanner.Progress;
+import io.tocsin.monitor.alert.Signal;
 import io.tocsin.oncall.Recipients;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +29,8 @@ import java.util.function.Supplier;
  * Escalates an alert before its time, as a person asks for it. It goes to the first of these that exists: the next level that
  * reaches someone new, the next person of a rota that it has gone to, the next level that reaches anyone but the person who asks.
  * All of that is decided before anything is changed, so a refusal changes nothing.
+ *
+ * <p>An acknowledgement that stands in the way is withdrawn, so that the colleague is called until somebody acknowledges again.
  */
 final class RequestedEscalations {
     /** The most levels that one request climbs. */
@@ -38,6 +42,7 @@ final class RequestedEscalations {
     private static final int REMEMBERED = 10_000;
 
     private final AlertRegistry alerts;
+    private final Acknowledgements acknowledgements;
     private final RuleSession session;
     private final SettleLoop settleLoop;
     private final Supplier<Recipients> recipients;
@@ -49,8 +54,13 @@ final class RequestedEscalations {
     private record Done(Instant at, String by, String to, Set<String> reached) {}
 
     RequestedEscalations(
-            AlertRegistry alerts, RuleSession session, SettleLoop settleLoop, Supplier<Recipients> recipients) {
+            AlertRegistry alerts,
+            Acknowledgements acknowledgements,
+            RuleSession session,
+            SettleLoop settleLoop,
+            Supplier<Recipients> recipients) {
         this.alerts = alerts;
+        this.acknowledgements = acknowledgements;
         this.session = session;
         this.settleLoop = settleLoop;
         this.recipients = recipients;
@@ -64,21 +74,19 @@ final class RequestedEscalations {
      */
     String escalate(Life life, String by, String to, Instant now) {
         Alert alert = life.alert();
-        if (alert.ack() != null) {
-            return alert.ack().by() + " has acknowledged the alert";
-        }
-        if (alert.state() != AlertState.FIRING
+        if (alert.state() == AlertState.PENDING
                 || alert.suppression() != null
                 || life.tracking().isNormal()) {
             return "the alert calls for no one at present";
         }
         List<AffectedTeam> teams =
-                alerts.affected().answeringTeams(life, new AnswerSource(by, null, recipients.get(), now), null);
+                acknowledgements.teamsOf(life, by, new AnswerSource(by, null, recipients.get(), now), null);
+        Set<Ack> acks = Acknowledgements.standing(alert, teams);
         List<Request> requests = new ArrayList<>();
-        teams.forEach(team -> requests.add(new Request(alert.id(), team.key(), by, now)));
+        teams.forEach(team -> requests.add(new Request(alert.id(), team.key(), by, acks, now)));
         requests.removeIf(request -> request.progress() == null);
         if (teams.isEmpty() || requests.isEmpty() && to != null) {
-            requests.add(new Request(alert.id(), null, by, now));
+            requests.add(new Request(alert.id(), null, by, acks, now));
         }
         if (to != null) {
             return requests.get(0).toName(to);
@@ -97,14 +105,19 @@ final class RequestedEscalations {
         private final String alertId;
 
         /** The key of the affected team; null for the alert's own route. */
-        private final String team;
+        private String team;
 
         private final String by;
+
+        /** Those that are withdrawn if the request is carried out. */
+        private final Set<Ack> acks;
+
         private final Instant now;
         private final Recipients present = recipients.get();
         private final Set<String> heard;
 
-        Request(String alertId, String team, String by, Instant now) {
+        Request(String alertId, String team, String by, Set<Ack> acks, Instant now) {
+            this.acks = acks;
             this.alertId = alertId;
             this.team = team;
             this.by = by;
@@ -112,12 +125,12 @@ final class RequestedEscalations {
             this.heard = alerts.life(alertId).tracking().heard();
         }
 
-        /** Null if the route does not escalate at present. */
+        /** Where the route stands without the acknowledgements; null if it does not escalate even then. */
         Progress progress() {
-            Life life = alerts.life(alertId);
-            if (life == null) {
+            if (alerts.life(alertId) == null) {
                 return null;
             }
+            Life life = alerts.preview(alerts.life(alertId), new Signal.Withdraw(by, ""), now);
             return team == null
                     ? alerts.escalations().of(life)
                     : alerts.affected().progress(life, team, now);
@@ -148,7 +161,7 @@ final class RequestedEscalations {
             Done done = last.get(progress().alert().id());
             String twice = done != null && done.to.equals(present.text(List.of(name), now)) ? justDone() : null;
             if (twice == null) {
-                reach(alerts.escalations().inserted(progress(), List.of(name), by, now));
+                reach(name);
             }
             return twice;
         }
@@ -169,7 +182,7 @@ final class RequestedEscalations {
             names.addAll(route.escalatedTo());
             for (String person : present.nextPeople(names, now)) {
                 if (!heard.containsAll(others(route, List.of(person)))) {
-                    reach(alerts.escalations().inserted(route, List.of(person), by, now));
+                    reach(person);
                     return true;
                 }
             }
@@ -186,6 +199,11 @@ final class RequestedEscalations {
             List<Set<String>> levels = new ArrayList<>();
             try {
                 Progress route = start;
+                if (alerts.life(start.alert().id()).alert().acknowledged()) {
+                    // the rules name no level for an acknowledged alert
+                    session.put(start.alert().atLevel(alerts.escalations().levelForRules(route)));
+                    session.fire();
+                }
                 Level level = alerts.escalations().askedFor(route, by, now);
                 while (level != null) {
                     levels.add(others(start, level.names()));
@@ -201,7 +219,7 @@ final class RequestedEscalations {
             } catch (RuleFault fault) {
                 settleLoop.quarantine(fault);
             }
-            alerts.showRules(start.alert());
+            alerts.showRules(alerts.life(start.alert().id()).alert());
             settleLoop.settle(Cause.COMMAND, now);
             return levels;
         }
@@ -214,15 +232,35 @@ final class RequestedEscalations {
         }
 
         private boolean climb(int levels) {
+            withdrawAcks();
             for (int i = 0; i < levels; i++) {
                 Progress route = progress();
                 Level level = route == null ? null : alerts.escalations().askedFor(route, by, now);
                 if (level == null) {
-                    return i > 0;
+                    return i > 0 || !acks.isEmpty();
                 }
                 reach(level);
             }
             return true;
+        }
+
+        private void withdrawAcks() {
+            if (!acks.isEmpty()) {
+                acknowledgements.withdraw(alerts.life(alertId), acks, new Signal.Withdraw(by, ""), now);
+                settleLoop.settle(Cause.COMMAND, now);
+            }
+        }
+
+        private void reach(String name) {
+            withdrawAcks();
+            if (progress() == null) {
+                // without the acknowledgement, the alert's own route does all that the team did
+                team = null;
+            }
+            // a rule may end an alert that is no longer acknowledged
+            if (progress() != null) {
+                reach(alerts.escalations().inserted(progress(), List.of(name), by, now));
+            }
         }
 
         private void reach(Level level) {

@@ -43,6 +43,9 @@ public record AlertSummary(
             if (alert.ack() != null && !alert.ack().auto()) {
                 return alert.ack().by();
             }
+            if (!alert.teamAcks().given().isEmpty()) {
+                return alert.teamAcks().given().get(0).ack().by();
+            }
             if (alert.resolution() != null && alert.resolution().by() != null) {
                 return alert.resolution().by();
             }

@@ -11,6 +11,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.SeenSource;
+import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Transition;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.tocsin.store.outbox.DeliveryPriority;
@@ -152,7 +153,10 @@ final class CoalescedWriter {
     private void alert(StatementBatch batch, Life life, byte[] bytes, Map<Alert, String> documents)
             throws SQLException {
         Alert alert = life.alert();
-        Ack ack = alert.ack();
+        Ack ack = alert.teamAcks().given().stream()
+                .map(TeamAcks.Given::ack)
+                .findFirst()
+                .orElse(alert.ack());
         AlertSummary.Handling handling = AlertSummary.Handling.of(alert);
         batch.add(
                 alert.id(),

@@ -17,6 +17,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.StateHistory;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Symptom;
+import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Tracking;
 import io.tocsin.model.Transition;
 import java.time.Instant;
@@ -142,9 +143,25 @@ final class AlertUpdate {
         return this;
     }
 
-    void setAffected(List<AffectedTeam> teams) {
+    /** Sets the affected teams, and whether their acknowledgements stop the alert's own escalation. */
+    void setAffected(List<AffectedTeam> teams, boolean paused) {
         affected = teams;
         trackingChanged = true;
+        TeamAcks acks = TeamAcks.of(teams, paused);
+        if (!acks.equals(before.alert().teamAcks())) {
+            incident = Incident.of(before.alert()).with(acks);
+        }
+        if (paused) {
+            nextEscalationAt = null;
+        } else if (before.alert().escalationPaused()) {
+            resumeEscalation();
+        }
+    }
+
+    /** Has the next level and the next step of each row count from now. */
+    void resumeEscalation() {
+        levelSince = now;
+        schedule = schedule.resumed(now);
     }
 
     /** Begins the escalation again, at level 0. */

@@ -42,6 +42,8 @@ import java.util.Set;
  * <tr><td>firing, acknowledged</td><td>an affected team is added, escalates or acknowledges for itself</td><td>unchanged (to that team alone)</td></tr>
  * <tr><td>firing</td><td>a user acknowledges</td><td>acknowledged (acknowledged)</td></tr>
  * <tr><td>acknowledged</td><td>a user acknowledges again</td><td>unchanged</td></tr>
+ * <tr><td>acknowledged</td><td>a user changes the duration</td><td>acknowledged, with another end</td></tr>
+ * <tr><td>acknowledged</td><td>a user withdraws the acknowledgement</td><td>as if it expired</td></tr>
  * <tr><td>acknowledged</td><td>the acknowledgement expires</td><td>firing; the level restarts (acknowledgement expired)</td></tr>
  * <tr><td>acknowledged</td><td>the service at which it was given takes the acknowledgement back</td><td>as if it expired</td></tr>
  * <tr><td>firing, acknowledged</td><td>the severity rises</td><td>firing, level 0, not acknowledged (raised)</td></tr>
@@ -158,6 +160,10 @@ public final class Lifecycle {
             return acknowledge(alert, update, acknowledge, now);
         } else if (signal instanceof Signal.Unacknowledge withdrawn) {
             return unacknowledge(life, update, withdrawn.via(), now);
+        } else if (signal instanceof Signal.ChangeAck change) {
+            return changeAck(update, change, now);
+        } else if (signal instanceof Signal.Withdraw withdraw) {
+            return withdraw(update, withdraw, now);
         } else if (signal instanceof Signal.CheckAckExpiry) {
             expireAck(update, now);
             return update.decision();
@@ -166,7 +172,7 @@ public final class Lifecycle {
         } else if (signal instanceof Signal.Reschedule rows) {
             return update.reschedule(rows.schedule()).decision();
         } else if (signal instanceof Signal.Teams teams) {
-            update.setAffected(teams.teams());
+            update.setAffected(teams.teams(), teams.paused());
             return teams.detail() == null
                     ? update.decision()
                     : update.transition(ChangeKind.ROUTED, teams.cause(), teams.detail())
@@ -309,7 +315,7 @@ public final class Lifecycle {
             // the acknowledgement was given for the flapping, and this is another outage
             String ended = "the acknowledgement by " + update.ack.by() + " has ended: readings were normal for "
                     + Text.duration(Duration.ofSeconds(recovered.toSeconds()));
-            endAck(update, cause, ended, now);
+            endAck(update, cause, ended);
             update.setHistory(update.history.steady());
             update.transition(ChangeKind.FIRED, cause, update.symptom.message() + " (" + ended + ")");
             return severity;
@@ -386,12 +392,29 @@ public final class Lifecycle {
         if (update.state == AlertState.ACKNOWLEDGED) {
             return update.decision();
         }
-        Instant expiresAt = signal.expiresAfter() == null ? null : now.plus(signal.expiresAfter());
         update.state = AlertState.ACKNOWLEDGED;
-        update.ack = new Ack(now, signal.by(), signal.message(), expiresAt, signal.auto(), signal.via());
-        String detail = signal.by() + (signal.message().isEmpty() ? "" : ": " + signal.message());
-        return update.transition(ChangeKind.ACKNOWLEDGED, Cause.COMMAND, detail, signal.by(), List.of())
+        update.ack = signal.at(now);
+        return update.transition(ChangeKind.ACKNOWLEDGED, Cause.COMMAND, signal.detail(), signal.by(), List.of())
                 .decision();
+    }
+
+    private static Decision changeAck(AlertUpdate update, Signal.ChangeAck signal, Instant now) {
+        if (update.ack != null && !signal.applyTo(update.ack, now).equals(update.ack)) {
+            update.ack = signal.applyTo(update.ack, now);
+            update.transition(ChangeKind.ROUTED, Cause.COMMAND, signal.detail());
+        }
+        return update.decision();
+    }
+
+    /** Nobody is called for a problem that is gone, so the acknowledgement of such an alert ends when the problem is back. */
+    private static Decision withdraw(AlertUpdate update, Signal.Withdraw signal, Instant now) {
+        if (update.ack != null && update.isNormal()) {
+            update.ack = update.ack.until(now);
+            update.transition(ChangeKind.ROUTED, Cause.COMMAND, signal.detail(update.ack));
+        } else if (update.ack != null) {
+            endAck(update, Cause.COMMAND, signal.detail(update.ack));
+        }
+        return update.decision();
     }
 
     /** The acknowledgement of a team, and that of an alert whose problem is gone, only gets its end: it expires as any other. */
@@ -405,12 +428,12 @@ public final class Lifecycle {
         if (!own && teams.equals(life.tracking().affected())) {
             return update.decision();
         }
-        update.setAffected(teams);
+        update.setAffected(teams, life.alert().escalationPaused());
         if (own && update.isNormal()) {
             update.ack = update.ack.until(now);
         } else if (own) {
             String detail = Ack.withdrawnAt(via) + "the acknowledgement by " + update.ack.by() + " has ended";
-            endAck(update, Cause.COMMAND, detail, now);
+            endAck(update, Cause.COMMAND, detail);
         }
         return update.decision();
     }
@@ -420,17 +443,15 @@ public final class Lifecycle {
     }
 
     private static void expireAck(AlertUpdate update, Instant now) {
-        Instant expiresAt = update.ack == null ? null : update.ack.expiresAt();
-        if (expiresAt != null && !expiresAt.isAfter(now) && !update.isNormal()) {
-            endAck(update, Cause.DEADLINE, "acknowledgement by " + update.ack.by() + " expired", now);
+        if (update.ack != null && update.ack.hasExpired(now) && !update.isNormal()) {
+            endAck(update, Cause.DEADLINE, "acknowledgement by " + update.ack.by() + " expired");
         }
     }
 
-    private static void endAck(AlertUpdate update, Cause cause, String detail, Instant now) {
+    private static void endAck(AlertUpdate update, Cause cause, String detail) {
         update.state = AlertState.FIRING;
         update.ack = null;
-        update.levelSince = now;
-        update.schedule = update.schedule.resumed(now);
+        update.resumeEscalation();
         update.transition(ChangeKind.ACK_EXPIRED, cause, detail);
     }
 

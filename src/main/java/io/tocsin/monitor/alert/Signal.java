@@ -1,5 +1,6 @@
 package io.tocsin.monitor.alert;
 
+import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
@@ -9,6 +10,7 @@ import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
+import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,6 +90,54 @@ public sealed interface Signal {
         public Acknowledge(String by, String message, Duration expiresAfter, boolean auto) {
             this(by, message, expiresAfter, auto, null);
         }
+
+        /** The acknowledgement, if it is given now. */
+        public Ack at(Instant now) {
+            return new Ack(now, by, message, expiresAfter == null ? null : now.plus(expiresAfter), auto, via);
+        }
+
+        /** One line for the history. */
+        public String detail() {
+            return withNote(by, message);
+        }
+    }
+
+    /**
+     * A user gives an acknowledgement another duration. It stays that of the person who gave it.
+     *
+     * @param message replaces its note, unless it is empty
+     * @param lasts from now on; null for no limit
+     */
+    record ChangeAck(String by, String message, Duration lasts) implements Signal {
+        /** The acknowledgement after the change. */
+        public Ack applyTo(Ack ack, Instant now) {
+            String note = message.isEmpty() ? ack.message() : message;
+            return new Ack(ack.at(), ack.by(), note, lasts == null ? null : now.plus(lasts), ack.auto(), ack.via());
+        }
+
+        /** One line for the history. */
+        public String detail() {
+            String end = lasts == null ? "does not expire" : "expires in " + Text.duration(lasts);
+            return withNote("acknowledgement changed by " + by + ", it " + end, message);
+        }
+    }
+
+    /**
+     * A user withdraws an acknowledgement, whoever gave it.
+     *
+     * @param message a note; empty if there is none
+     */
+    record Withdraw(String by, String message) implements Signal {
+        /** One line for the history and for notifications. */
+        public String detail(Ack ack) {
+            return withNote(
+                    "acknowledgement" + (ack.by().equals(by) ? "" : " of " + ack.by()) + " withdrawn by " + by,
+                    message);
+        }
+    }
+
+    private static String withNote(String text, String note) {
+        return note.isEmpty() ? text : text + ": " + note;
     }
 
     /**
@@ -147,10 +197,11 @@ public sealed interface Signal {
      * The teams that the alert affects have changed.
      *
      * @param teams all of them, from now on
+     * @param paused whether their acknowledgements stop the escalation of the alert itself
      * @param cause what made this known
      * @param detail one line for the history; null if the change is not worth one
      */
-    record Teams(List<AffectedTeam> teams, Cause cause, String detail) implements Signal {}
+    record Teams(List<AffectedTeam> teams, boolean paused, Cause cause, String detail) implements Signal {}
 
     /**
      * A firing alert is due to be repeated.

@@ -2,9 +2,12 @@ package io.tocsin.monitor.owner;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
+import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
+import io.tocsin.membership.Feature;
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.Ack;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.lane.ClusterDirectory;
@@ -13,13 +16,16 @@ import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.store.OlderMembers;
 import io.tocsin.store.Store;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -102,7 +108,31 @@ final class CommandRouter {
                 .compose(supported -> vertx.eventBus()
                         .<JsonObject>request(
                                 Address.MEMBER_COMMAND + owner, command.json().put("cluster", cluster), TIMEOUT))
-                .map(Message::body);
+                .map(Message::body)
+                .transform(
+                        reply -> older.requireAt(owner, metAcknowledgement(command, reply) ? Feature.HAND_BACK : null)
+                                .compose(supported -> reply.failed()
+                                        ? Future.failedFuture(reply.cause())
+                                        : Future.succeededFuture(reply.result())));
+    }
+
+    /**
+     * Whether the reply shows that the alert was acknowledged before. An older owner does these commands only for a firing alert, and
+     * reports success for a duration that it has ignored.
+     */
+    private static boolean metAcknowledgement(Command command, AsyncResult<JsonObject> reply) {
+        if (reply.failed()) {
+            return command instanceof Command.NextPerson
+                    && String.valueOf(reply.cause().getMessage()).endsWith(" has acknowledged the alert");
+        }
+        if (command instanceof Command.Acknowledge asked && asked.setsDuration()) {
+            Ack ack = AlertJson.decode(reply.result()).ack();
+            return ack != null
+                    && !Objects.equals(
+                            asked.lasts(),
+                            ack.expiresAt() == null ? null : Duration.between(ack.at(), ack.expiresAt()));
+        }
+        return false;
     }
 
     private static boolean ownerMayHaveChanged(Throwable failure) {

@@ -32,7 +32,9 @@ record Audience(Set<String> names, Severity severity, AffectedTeam team) {
         Set<String> own = new TreeSet<>(routes);
         own.addAll(life.tracking().escalatedTo());
         List<Audience> all = new ArrayList<>();
-        all.add(new Audience(own, life.alert().severity(), null));
+        if (!life.alert().escalationPaused()) {
+            all.add(new Audience(own, life.alert().severity(), null));
+        }
         life.tracking().affected().stream()
                 .filter(AffectedTeam::waitsForAnswer)
                 .forEach(team -> all.add(new Audience(

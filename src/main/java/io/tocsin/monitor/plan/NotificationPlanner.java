@@ -247,7 +247,8 @@ public final class NotificationPlanner {
     /** The receivers that the transition concerns. */
     private Set<String> receivers(Set<String> updatingReceivers) {
         Set<String> heard = life.tracking().heard();
-        boolean firing = life.alert().state() == AlertState.FIRING;
+        boolean firing =
+                life.alert().state() == AlertState.FIRING && !life.alert().escalationPaused();
         if (isGrowth(main)) {
             Set<String> receivers = new TreeSet<>(firing ? heard : Set.of());
             receivers.retainAll(updatingReceivers);

@@ -175,6 +175,7 @@ public final class SharedIncidents {
     /** Whether receivers notify people of an alert that has fired; of one that is over, whether they did until then. */
     private static boolean pages(Alert alert) {
         return !alert.acknowledged()
+                && !alert.escalationPaused()
                 && (alert.suppression() == null || alert.suppression().kind() == Suppression.Kind.FLAPPING);
     }
 

@@ -1,7 +1,9 @@
 package io.tocsin.monitor.plan;
 
+import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
@@ -33,6 +35,9 @@ import java.util.function.BiFunction;
  * the team's consequences.
  */
 public final class TeamNotifications {
+    /** Stands for the team in a {@link Change} by which the escalation of the cause itself pauses or resumes. */
+    public static final String OWN_ROUTE = "";
+
     private static final String LOG = "log";
     private static final String WHY = "you are notified because it causes alerts that are routed to you";
 
@@ -52,6 +57,9 @@ public final class TeamNotifications {
     /** The receivers that the cause itself is routed or escalated to. */
     private final Set<String> own;
 
+    /** The cause's own route, for what it is told like a team. */
+    private final AffectedTeam ownRoute;
+
     private final Map<String, Notification> planned = new LinkedHashMap<>();
     private final Set<String> heard;
     private Map<String, Instant> reminders;
@@ -61,7 +69,7 @@ public final class TeamNotifications {
      *
      * @param team its key
      * @param kind {@code FIRED} if it is affected from now on, {@code ESCALATED}, {@code ACKNOWLEDGED} or {@code ACK_EXPIRED}
-     * @param names those that it escalates to; otherwise empty
+     * @param names those that it escalates to, or that are called when the own route resumes; otherwise empty
      * @param detail one line for people; null for {@code FIRED}
      * @param by the person who has asked for the escalation; null if none has
      */
@@ -95,6 +103,8 @@ public final class TeamNotifications {
                 .toList();
         Set<String> names = new HashSet<>(routes);
         names.addAll(life.tracking().escalatedTo());
+        this.ownRoute = AffectedTeam.begin(
+                OWN_ROUTE, new AffectedTeam.TeamRoute(alert.id(), alert.severity(), names, Set.of()), now);
         this.own = new HashSet<>(recipients.of(alert, names, now).keySet());
         if (life.tracking().history().flapsAndIsClear()) {
             own.retainAll(life.tracking().heard());
@@ -135,8 +145,8 @@ public final class TeamNotifications {
                 }
             }
         }
-        for (AffectedTeam team : alert.open() ? teams : List.<AffectedTeam>of()) {
-            changes.stream().filter(one -> one.team.equals(team.key())).forEach(one -> tell(team, one));
+        if (alert.open()) {
+            tell(changes);
         }
         Tracking old = life.tracking();
         Life after = heard.equals(old.heard()) && reminders.equals(old.reminders())
@@ -209,9 +219,16 @@ public final class TeamNotifications {
         PersonalTimes times = times(team, team.route().receivers());
         Set<String> receivers = new TreeSet<>(life.tracking().paging().relieved());
         receivers.retainAll(times.addressed());
-        receivers.removeAll(own);
+        // a lesser consequence is no news for the channel of a team that is working on the cause
         teams.stream()
-                .filter(other -> other != team && other.waitsForAnswer())
+                .filter(other -> other.hasOwnAck()
+                        && other.route().severity().compareTo(team.route().severity()) > 0)
+                .forEach(other -> receivers.removeIf(
+                        one -> !pages(one) && other.calledNames().contains(one)));
+        teams.stream()
+                .filter(other -> other != team
+                        && other.waitsForAnswer()
+                        && other.route().severity().compareTo(team.route().severity()) >= 0)
                 .forEach(other -> receivers.removeAll(
                         recipients.of(alert, other.calledNames(), now).keySet()));
         send(team, receivers, ChangeKind.FIRED, null, firstDetail(), times);
@@ -252,7 +269,70 @@ public final class TeamNotifications {
         send(team, receivers, ChangeKind.FIRED, null, firstDetail(), critical);
     }
 
-    private void tell(AffectedTeam team, Change change) {
+    /** An escalation comes before the end of the acknowledgement that it brings, and whoever asks for it is not called. */
+    private void tell(List<Change> changes) {
+        String asker = changes.stream()
+                .map(Change::by)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        for (boolean requested : List.of(true, false)) {
+            for (AffectedTeam team : teams) {
+                changes.stream()
+                        .filter(one -> one.team.equals(team.key()) && requested == (one.by != null))
+                        .forEach(one -> tell(team, one, asker));
+            }
+        }
+        changes.stream()
+                .filter(one -> one.team.equals(OWN_ROUTE) && alert.state() == AlertState.FIRING)
+                .reduce((earlier, later) -> later)
+                .ifPresent(this::tellOwnRoute);
+    }
+
+    /**
+     * A pause is an acknowledgement for all who know the cause. At its end the channels are told. People and pagers are left to the next
+     * level, unless the change or a waiting team names them.
+     */
+    private void tellOwnRoute(Change change) {
+        PersonalTimes times = times(ownRoute, ownRoute.calledNames());
+        if (change.kind == ChangeKind.ACKNOWLEDGED) {
+            Set<String> receivers = new TreeSet<>(heard);
+            receivers.retainAll(recipients.receivers());
+            receivers.removeAll(life.tracking().paging().relieved());
+            receivers.removeAll(awaited(alert.severity()));
+            reminders = new HashMap<>(reminders);
+            reminders.keySet().removeAll(receivers);
+            Ack ack = new Ack(now, alert.teamAcks().people(), change.detail, null, false);
+            send(ownRoute.acknowledged(ack, Set.of()), receivers, change.kind, null, change.detail, times);
+        } else if (alert.suppression() == null) {
+            Set<String> called = awaited(alert.severity());
+            called.addAll(recipients.of(alert, change.names, now).keySet());
+            Set<String> receivers = new TreeSet<>(own);
+            receivers.removeIf(one -> !called.contains(one) && (pages(one) || isStep(one)));
+            send(ownRoute, receivers, change.kind, null, change.detail, times);
+        }
+    }
+
+    private boolean pages(String receiver) {
+        return recipients.isPersonal(receiver) || incidentReceivers.contains(receiver);
+    }
+
+    private boolean isStep(String receiver) {
+        return recipients.of(alert, life.tracking().escalatedTo(), now).containsKey(receiver);
+    }
+
+    /** The receivers from which teams still need an answer. Of teams below a severity, the channels do not count. */
+    private Set<String> awaited(Severity severity) {
+        Set<String> receivers = new HashSet<>();
+        teams.stream()
+                .filter(AffectedTeam::waitsForAnswer)
+                .forEach(team -> recipients.of(alert, team.calledNames(), now).keySet().stream()
+                        .filter(one -> pages(one) || team.route().severity().compareTo(severity) >= 0)
+                        .forEach(receivers::add));
+        return receivers;
+    }
+
+    private void tell(AffectedTeam team, Change change, String asker) {
         if (change.kind == ChangeKind.ACKNOWLEDGED && team.ack() != null) {
             Set<String> receivers = receiversOnlyOf(team);
             reminders = new HashMap<>(reminders);
@@ -263,8 +343,7 @@ public final class TeamNotifications {
             Set<String> names = step ? change.names : team.calledNames();
             PersonalTimes times = step && change.by != null ? times(team, names).atAnyHour() : times(team, names);
             Set<String> receivers = new TreeSet<>(times.addressed());
-            receivers.removeIf(
-                    one -> step ? change.by != null && recipients.belongsTo(one, change.by) : own.contains(one));
+            receivers.removeIf(one -> asker != null && recipients.belongsTo(one, asker) || !step && own.contains(one));
             send(team, receivers, step ? change.kind : ChangeKind.ACK_EXPIRED, null, change.detail, times);
             rememberRotas(names);
         }
@@ -278,10 +357,7 @@ public final class TeamNotifications {
         receivers.addAll(recipients.of(alert, names, now).keySet());
         receivers.retainAll(heard);
         receivers.removeAll(own);
-        teams.stream()
-                .filter(AffectedTeam::waitsForAnswer)
-                .forEach(other -> receivers.removeAll(
-                        recipients.of(alert, other.calledNames(), now).keySet()));
+        receivers.removeAll(awaited(team.route().severity()));
         return receivers;
     }
 

@@ -34,14 +34,34 @@ public sealed interface Command {
      * Acknowledges an alert.
      *
      * @param message what the person says about it; may be empty
-     * @param lasts when the acknowledgement ends; null for never
+     * @param lasts when the acknowledgement ends; null for the configured default, or with {@code setsDuration} for never
      * @param answeredAt the receiver that need not be notified, as the answer was given there; null for none
      * @param auto whether an application answers by itself, and no person
      * @param via the receiver in whose message the answer was given, which tells the team that answers; null if it is unknown
+     * @param setsDuration whether {@code lasts} also replaces the duration of an acknowledgement that stands already
      */
     record Acknowledge(
-            String alertId, String by, String message, Duration lasts, String answeredAt, boolean auto, String via)
+            String alertId,
+            String by,
+            String message,
+            Duration lasts,
+            String answeredAt,
+            boolean auto,
+            String via,
+            boolean setsDuration)
             implements Command {
+        /** One that leaves an acknowledged alert as it is. */
+        public Acknowledge(
+                String alertId,
+                String by,
+                String message,
+                Duration lasts,
+                String answeredAt,
+                boolean auto,
+                String via) {
+            this(alertId, by, message, lasts, answeredAt, auto, via, false);
+        }
+
         /** Given at {@code answeredAt}, if that is known. */
         public Acknowledge(String alertId, String by, String message, Duration lasts, String answeredAt, boolean auto) {
             this(alertId, by, message, lasts, answeredAt, auto, answeredAt);
@@ -69,7 +89,27 @@ public sealed interface Command {
                     "auto_ack",
                     auto ? true : null,
                     "via",
-                    via == null || via.equals(answeredAt) ? null : via);
+                    via == null || via.equals(answeredAt) ? null : via,
+                    "sets_duration",
+                    setsDuration ? true : null);
+        }
+
+        /** The same with a duration that a person has chosen; null for no limit. */
+        public Acknowledge lasting(Duration chosen) {
+            return new Acknowledge(alertId, by, message, chosen, answeredAt, auto, via, true);
+        }
+    }
+
+    /**
+     * Withdraws an acknowledgement for a person, whoever gave it and where, so that the escalation resumes. Refused with
+     * {@link io.tocsin.bus.Failure#CONFLICT} if there is none.
+     *
+     * @param message what the person says about it; null for nothing
+     */
+    record Withdraw(String alertId, String by, String message) implements Command {
+        @Override
+        public JsonObject json() {
+            return encode("withdraw_ack", "alert_id", alertId, "requested_by", by, "message", message);
         }
     }
 
@@ -114,7 +154,7 @@ public sealed interface Command {
     }
 
     /**
-     * Escalates a firing alert at once, to the next level that reaches someone new, else to the next person of the rota. The person
+     * Escalates an alert at once, which ends its acknowledgement, to the next level that reaches someone new, else to the next person of the rota. The person
      * who asks is not notified of that. Refused with {@link io.tocsin.bus.Failure#CONFLICT} and a reason for that person if there is no
      * one; nothing changes then.
      *
@@ -274,6 +314,9 @@ public sealed interface Command {
         }
         if (this instanceof AcknowledgeForTeam) {
             return Feature.TEAM_ANSWERS;
+        }
+        if (this instanceof Withdraw) {
+            return Feature.HAND_BACK;
         }
         if (this instanceof Unacknowledge) {
             return Feature.UNACKNOWLEDGE;

@@ -41,6 +41,7 @@ public final class CommandReader {
             case "ack" -> acknowledgement();
             case "team_ack" -> new Command.AcknowledgeForTeam(acknowledgement());
             case "unack" -> new Command.Unacknowledge(alertId(), name("via"));
+            case "withdraw_ack" -> new Command.Withdraw(alertId(), name("requested_by"), optional("message"));
             case "resolve" -> new Command.Resolve(alertId(), name("resolved_by"), text("answered_at"));
             case "next_person" -> new Command.NextPerson(name("alert_id"), name("requested_by"));
             case "escalate_to" -> new Command.NextPerson(name("alert_id"), name("requested_by"), name("to"));
@@ -75,7 +76,15 @@ public final class CommandReader {
         String message = optional("ack_message");
         boolean auto = Boolean.TRUE.equals(body.getValue("auto_ack"));
         String via = text("via") == null ? text("answered_at") : text("via");
-        return new Command.Acknowledge(id, by, message == null ? "" : message, lasts, text("answered_at"), auto, via);
+        return new Command.Acknowledge(
+                id,
+                by,
+                message == null ? "" : message,
+                lasts,
+                text("answered_at"),
+                auto,
+                via,
+                Boolean.TRUE.equals(body.getValue("sets_duration")));
     }
 
     private Command recovered(String cluster) {

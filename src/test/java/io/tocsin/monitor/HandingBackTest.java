@@ -1,0 +1,109 @@
+package io.tocsin.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.bus.Failure;
+import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.monitor.port.Command;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** People withdraw an acknowledgement, change its duration, or pass the alert on. */
+class HandingBackTest extends SchedulesFixture {
+    private String id;
+
+    @BeforeEach
+    void annHasAcknowledged() {
+        start("labels,receivers,escalate\nteam=db,db ann,\nteam=solo,ann,never\n", "db");
+        put(0, "disk", "db-1", "db", CRITICAL);
+        id = ack(1, "disk", "ann", "db", null).alert().id();
+        sent(1);
+    }
+
+    private CommandResult run(double minute, Command command) {
+        return fixture.command(at(minute), command.json());
+    }
+
+    private Command lasting(Duration duration) {
+        return new Command.Acknowledge(id, "bob", "", null, null).lasting(duration);
+    }
+
+    @Test
+    void withdrawalTellsTheRouteWhyAndTheEscalationGoesOn() {
+        run(30, new Command.Withdraw(id, "bob", "she is on a train"));
+        assertThat(fixture.notifications)
+                .map(one -> one.detail())
+                .containsOnly("acknowledgement of ann withdrawn by bob: she is on a train");
+        assertThat(sent(35))
+                .startsWith("30 ann-phone ACK_EXPIRED disk", "30 db ACK_EXPIRED disk")
+                .contains("35 oncall ESCALATED disk");
+    }
+
+    @Test
+    void commandsOfOneInstantCountInTheirOrder() {
+        assertThat(ack(2, "disk", "bob", null, null).alert().ack().by()).isEqualTo("ann");
+        assertThat(run(2, new Command.Withdraw(id, "ann", null)).alert().state())
+                .isEqualTo(AlertState.FIRING);
+        CommandResult second = run(2, new Command.Withdraw(id, "bob", null));
+        assertThat(second.code()).isEqualTo(Failure.CONFLICT);
+        assertThat(second.reason()).isEqualTo("alert " + id + " is not acknowledged");
+        assertThat(ack(2, "disk", "bob", null, null).alert().ack().by()).isEqualTo("bob");
+        assertThat(sent(60))
+                .filteredOn(one -> one.contains(" db "))
+                .containsExactly("2 db ACK_EXPIRED disk", "2 db ACKNOWLEDGED disk");
+    }
+
+    @Test
+    void newDurationCountsFromNowNotifiesNobodyAndOutlastsARestart() {
+        assertThat(run(10, lasting(Duration.ofMinutes(30))).alert().ack().by()).isEqualTo("ann");
+        fixture.restart(at(11));
+        assertThat(sent(40)).containsExactly("40 ann-phone ACK_EXPIRED disk", "40 db ACK_EXPIRED disk");
+    }
+
+    @Test
+    void limitCanBeLifted() {
+        run(10, lasting(Duration.ofMinutes(30)));
+        run(11, lasting(null));
+        assertThat(sent(600)).isEmpty();
+    }
+
+    @Test
+    void colleagueIsCalledAndTheAlertNeedsAnAcknowledgementAgain() {
+        assertThat(run(10, new Command.NextPerson(id, "ann", "bob")).alert().state())
+                .isEqualTo(AlertState.FIRING);
+        assertThat(sent(10)).containsExactly("10 bob-phone ESCALATED disk", "10 db ESCALATED disk");
+        assertThat(sent(15)).contains("15 oncall ESCALATED disk");
+    }
+
+    @Test
+    void withoutANameTheNextLevelOfTheRulesIsReached() {
+        run(10, new Command.NextPerson(id, "ann"));
+        assertThat(sent(10)).containsExactly("10 db ESCALATED disk", "10 oncall ESCALATED disk");
+    }
+
+    @Test
+    void refusedEscalationKeepsTheAcknowledgement() {
+        put(2, "fan", "solo-1", "solo", CRITICAL);
+        Alert before = ack(3, "fan", "ann", null, null).alert();
+        sent(3);
+        assertThat(run(4, new Command.NextPerson(before.id(), "ann")).reason()).contains("no one else");
+        assertThat(run(4, new Command.NextPerson(before.id(), "ann", "bbo")).reason())
+                .contains("no rota or person bbo");
+        assertThat(sent(60)).isEmpty();
+        assertThat(fixture.alert("fan")).isEqualTo(before);
+    }
+
+    @Test
+    void jumpOfTheClockKeepsWhereATeamHasAcknowledged() {
+        put(2, "switch", "sw1", "solo", CRITICAL);
+        put(3, "server", "db-2", "db", CRITICAL);
+        String cause =
+                ack(4, "switch", "stranger", "db", Duration.ofHours(1)).alert().id();
+        AffectedTeam team =
+                fixture.monitor().registry().life(cause).tracking().affected().get(0);
+        assertThat(team.moved(at -> at.minusSeconds(600)).ack().via()).isEqualTo("db");
+    }
+}

@@ -1,0 +1,151 @@
+package io.tocsin.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.bus.AlertJson;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.monitor.port.Command;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A switch that no row names takes servers of two teams with it. */
+class SharedCausesTest extends SchedulesFixture {
+    private static final String TABLE = """
+            labels,severity,receivers,escalate
+            team=shop,critical,shop ann,ann after 20m every 20m
+            team=shop,,shop,never
+            team=db,critical,db bob,bob after 20m every 20m
+            team=db,,db,never
+            team=web,,web,never
+            team=test,,nobody,never
+            """;
+
+    @BeforeEach
+    void switchFails() {
+        start(TABLE, "shop", "db", "web");
+        put(0, "switch", "sw1", "none", CRITICAL);
+        put(1, "server", "shop-1", "shop", CRITICAL);
+        put(1, "app", "shop-1", "shop", WARNING);
+        put(1, "server", "db-1", "db", CRITICAL);
+        sent(1);
+    }
+
+    private void bothAcknowledge(double minute) {
+        ack(minute, "switch", "ann", null, null);
+        ack(minute, "switch", "bob", null, null);
+        sent(minute);
+    }
+
+    private CommandResult withdraw(double minute, String by) {
+        return fixture.command(
+                at(minute), new Command.Withdraw(fixture.alert("switch").id(), by, null).json());
+    }
+
+    @Test
+    void escalationPausesWithTheLastTeamAndEveryChannelIsToldOnce() {
+        ack(2, "switch", "ann", null, null);
+        assertThat(sent(5))
+                .containsExactly(
+                        "2 ann-phone ACKNOWLEDGED switch",
+                        "2 shop ACKNOWLEDGED switch",
+                        "5 oncall ESCALATED switch",
+                        "5 slack ESCALATED switch");
+        ack(6, "switch", "bob", null, null);
+        fixture.restart(at(7));
+        put(8, "app", "db-1", "db", WARNING);
+        assertThat(sent(120))
+                .map(one -> one.replace(" ACKNOWLEDGED switch", ""))
+                .containsExactly("6 bob-phone", "6 db", "6 oncall", "6 slack");
+        Alert cause = AlertJson.decode(AlertJson.encode(fixture.alert("switch")));
+        assertThat(cause.state()).isEqualTo(AlertState.FIRING);
+        assertThat(cause.escalationPaused()).isTrue();
+        assertThat(cause.nextEscalationAt()).isNull();
+        assertThat(cause.teamAcks().people()).isEqualTo("ann, bob");
+    }
+
+    @Test
+    void thirdTeamIsPagedAndTheManagerOnlyIfItDoesNotRespond() {
+        bothAcknowledge(16);
+        put(60, "server", "web-1", "web", CRITICAL);
+        assertThat(sent(74)).containsExactly("60 web FIRED switch", "60 slack ACK_EXPIRED switch");
+        assertThat(sent(75)).contains("75 manager ESCALATED switch");
+        ack(76, "switch", "web", null, null);
+        assertThat(sent(200)).allMatch(one -> one.contains("ACKNOWLEDGED"));
+    }
+
+    @Test
+    void withdrawalResumesItAndLeavesTheOtherTeamAlone() {
+        bothAcknowledge(2);
+        withdraw(30, "bob");
+        assertThat(sent(50))
+                .startsWith("30 bob-phone ACK_EXPIRED switch", "30 db ACK_EXPIRED switch")
+                .contains("35 oncall ESCALATED switch", "45 manager ESCALATED switch", "50 bob-phone ESCALATED switch")
+                .noneMatch(one -> one.contains("ann") || one.contains("shop"));
+        assertThat(withdraw(51, "bob").reason()).endsWith("is not acknowledged for your team, only by ann for theirs");
+    }
+
+    @Test
+    void somebodyOfNoTeamWithdrawsForAll() {
+        bothAcknowledge(2);
+        withdraw(3, "stranger");
+        assertThat(sent(3)).contains("3 ann-phone ACK_EXPIRED switch", "3 bob-phone ACK_EXPIRED switch");
+    }
+
+    @Test
+    void teamChangesItsDurationAndTheExpiryResumesIt() {
+        bothAcknowledge(2);
+        Command.Acknowledge again =
+                new Command.Acknowledge(fixture.alert("switch").id(), "bob", "", null, null);
+        fixture.command(at(10), again.lasting(Duration.ofMinutes(30)).json());
+        assertThat(sent(39)).isEmpty();
+        assertThat(sent(45))
+                .contains("40 bob-phone ACK_EXPIRED switch", "45 oncall ESCALATED switch")
+                .noneMatch(one -> one.contains("ann"));
+    }
+
+    @Test
+    void teamPassesItOnWithoutCallingWhoAsks() {
+        bothAcknowledge(16);
+        fixture.command(at(20), new Command.NextPerson(fixture.alert("switch").id(), "bob", "ann").json());
+        assertThat(sent(20))
+                .containsExactly(
+                        "20 ann-phone ESCALATED switch", "20 db ACK_EXPIRED switch", "20 slack ACK_EXPIRED switch");
+    }
+
+    @Test
+    void criticalConsequenceWithoutATeamCallsTheDefaultRouteAtOnce() {
+        bothAcknowledge(6);
+        put(30, "server", "lone-1", "none", CRITICAL);
+        fixture.restart(at(31));
+        assertThat(sent(40)).contains("30 oncall ACK_EXPIRED switch", "40 manager ESCALATED switch");
+    }
+
+    @Test
+    void testSystemAndWarningInAChannelNeedNoAcknowledgement() {
+        put(2, "server", "test-1", "test", CRITICAL);
+        put(2, "server", "web-1", "web", WARNING);
+        bothAcknowledge(3);
+        assertThat(sent(120)).isEmpty();
+    }
+
+    @Test
+    void pauseOutlastsTheConsequencesButNotTheAcknowledgements() {
+        ack(2, "switch", "ann", null, Duration.ofMinutes(58));
+        ack(2, "switch", "bob", null, Duration.ofMinutes(28));
+        sent(2);
+        put(10, "app", "shop-1", "shop", 0);
+        put(10, "server", "shop-1", "shop", 0);
+        put(10, "server", "db-1", "db", 0);
+        assertThat(sent(59)).isEmpty();
+        assertThat(sent(65)).contains("60 slack ACK_EXPIRED switch", "65 oncall ESCALATED switch");
+    }
+
+    @Test
+    void causeThatGetsARowEscalatesByIt() {
+        bothAcknowledge(2);
+        fixture.restart(at(10), with(TABLE + "team=none,,web,boss after 30m\n"));
+        assertThat(sent(60)).anyMatch(one -> one.startsWith("10 web")).anyMatch(one -> one.contains("boss ESCALATED"));
+    }
+}
