@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.UncaughtExceptions.Scope;
 import io.tocsin.monitor.lane.ClusterDirectory;
-import io.tocsin.monitor.query.ChartLimit;
 import java.net.ConnectException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -105,7 +105,7 @@ class UnexpectedExceptionsTest {
     }
 
     private boolean dividesByZeroLanes() {
-        return ChartLimit.ofHeap(1, 0) != null;
+        return new ClusterDirectory(0, Set.of()).laneOf("main") >= 0;
     }
 
     private Thread dying() {

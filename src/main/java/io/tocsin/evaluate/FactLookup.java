@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The present state of the facts of a session: readings, and the series and sources that earlier facts were about. */
 public final class FactLookup {
@@ -56,30 +57,45 @@ public final class FactLookup {
     /** The newest reading of a series; null if there is none. */
     public Reading reading(String key) {
         Series one = series(key);
-        return one == null ? null : one.reading;
+        return one == null ? null : one.newest();
     }
 
-    /** Visits the newest reading of every series, in the order of their first appearance. */
-    public void each(Consumer<Reading> visitor) {
-        facts.series().all().forEach(one -> visitor.accept(one.reading));
-    }
-
-    /**
-     * Visits the readings that came in during a round or later.
-     *
-     * @param round an earlier value of {@link RuleSession#round}
-     */
-    public void since(long round, Consumer<Reading> visitor) {
+    /** Visits the newest reading of every series, in the order of their first appearance, except for the metrics that no rule reads. */
+    public void eachRead(Consumer<Reading> visitor) {
         for (Series one : facts.series().all()) {
-            if (one.round >= round) {
+            if (!one.unread) {
                 visitor.accept(one.reading);
             }
         }
     }
 
+    /** Visits a reading of each series that {@link #eachRead} leaves out. Its value and times may be outdated, so this allocates nothing. */
+    public void eachUnread(Consumer<Reading> visitor) {
+        for (Series one : facts.series().all()) {
+            if (one.unread) {
+                visitor.accept(one.reading);
+            }
+        }
+    }
+
+    /**
+     * The newest readings that came in during a round or later, in the order in which their series appeared.
+     *
+     * @param round an earlier value of {@link RuleSession#round}; 0 for all
+     * @param node null for any
+     * @param type null for any
+     */
+    public Stream<Reading> since(long round, String node, String type) {
+        return facts.series().all().stream()
+                .filter(one -> one.round >= round)
+                .filter(one -> node == null || node.equals(one.reading.node()))
+                .filter(one -> type == null || type.equals(one.reading.type()))
+                .map(Series::newest);
+    }
+
     /** The newest reading of each series that a node reports. */
     public List<Reading> readingsOf(String node) {
-        return facts.sources().seriesOf(node).stream().map(one -> one.reading).toList();
+        return facts.sources().seriesOf(node).stream().map(Series::newest).toList();
     }
 
     /** Whether the series of a fact has {@linkplain Reading#ended ended} by now, or all series of a total. */
@@ -217,7 +233,7 @@ public final class FactLookup {
     public List<Reading> hearingNothing(String node) {
         return facts.sources().seriesOf(node).stream()
                 .filter(one -> one.fresh && one.evidence.compareTo(Series.Evidence.ANSWERS) <= 0)
-                .map(one -> one.reading)
+                .map(Series::newest)
                 .toList();
     }
 

@@ -159,16 +159,22 @@ public final class RuleSession implements AutoCloseable {
             facts.renew(series, reading);
         }
         series.round = round;
-        facts.windows().add(series);
-        if (rules.wantsTrends()
-                && rules.wantsTrend(reading.metric())
-                && facts.trends().add(series, reading)) {
-            evidence.trendUpdated(reading.key());
+        if (!series.unread) {
+            addToWindowsAndTrend(series);
         }
         if (!evidence.isEmpty()) {
             evidence.reported(reading);
         }
         return PutResult.TAKEN;
+    }
+
+    private void addToWindowsAndTrend(Series series) {
+        facts.windows().add(series);
+        if (rules.wantsTrends()
+                && rules.wantsTrend(series.reading.metric())
+                && facts.trends().add(series, series.reading)) {
+            evidence.trendUpdated(series.key);
+        }
     }
 
     private PutResult end(Series series, ExternalAlert alert) {
@@ -292,7 +298,7 @@ public final class RuleSession implements AutoCloseable {
         facts.forget(distinguished);
         Map<String, Reading> newest = new LinkedHashMap<>();
         for (Series one : distinguished) {
-            Reading reading = varyingLabels().without(one.reading);
+            Reading reading = varyingLabels().without(one.newest());
             newest.merge(reading.key(), reading, (a, b) -> a.receivedAt().isAfter(b.receivedAt()) ? a : b);
         }
         return newest.values();
@@ -303,7 +309,7 @@ public final class RuleSession implements AutoCloseable {
         facts.sources().labels().restoredGone(node, gone);
         facts.windows().forgetRestored(node, gone);
         facts.forget(facts.sources().seriesOf(node).stream()
-                .filter(one -> gone.test(one.reading))
+                .filter(one -> gone.test(one.newest()))
                 .toList());
     }
 
@@ -628,7 +634,7 @@ public final class RuleSession implements AutoCloseable {
 
     /** The newest reading of every series, in the order of their first appearance. */
     public List<Reading> readings() {
-        return facts.series().all().stream().map(one -> one.reading).toList();
+        return facts.series().all().stream().map(Series::newest).toList();
     }
 
     /** The names of the nodes that have reported. */
@@ -642,7 +648,7 @@ public final class RuleSession implements AutoCloseable {
     /** The same, followed by the nodes that only results of queries name. Looks at every series. */
     public List<String> nodesWithReadings() {
         Set<String> nodes = new LinkedHashSet<>(nodes());
-        lookup.each(reading -> {
+        facts.series().all().stream().map(one -> one.reading).forEach(reading -> {
             if (reading.head().isQueried() && reading.node() != null) {
                 nodes.add(reading.node());
             }

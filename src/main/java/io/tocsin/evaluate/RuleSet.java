@@ -12,6 +12,7 @@ import io.tocsin.evaluate.rules.DrlText;
 import io.tocsin.evaluate.rules.EndedPatterns;
 import io.tocsin.evaluate.rules.LimitDrl;
 import io.tocsin.evaluate.rules.LimitGroup;
+import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.evaluate.rules.RightSide;
 import io.tocsin.evaluate.rules.RouteFiles;
 import io.tocsin.evaluate.rules.RuleAttributes;
@@ -77,6 +78,7 @@ public final class RuleSet implements AutoCloseable {
     /** By the names of the rules that name windows or totals. */
     private final Map<String, List<WindowNeeds>> windows;
 
+    private final ReadMetrics readMetrics;
     private final List<LimitGroup> limits;
 
     /** By the names of the rows of limit tables. */
@@ -119,6 +121,7 @@ public final class RuleSet implements AutoCloseable {
         this.trends = Set.copyOf(files.trends());
         this.everyTrend = trends.contains("*");
         this.windows = files.windows();
+        this.readMetrics = ReadMetrics.of(files);
         this.limits = files.limits();
         limits.forEach(group -> group.rules().forEach(row -> groups.put(row, group)));
         this.reviewProblems = files.reviewProblemsWhileRunning();
@@ -142,6 +145,7 @@ public final class RuleSet implements AutoCloseable {
         this.trends = other.trends;
         this.everyTrend = other.everyTrend;
         this.windows = other.windows;
+        this.readMetrics = other.readMetrics;
         this.limits = other.limits;
         this.groups.putAll(other.groups);
         this.reviewProblems = other.reviewProblems;
@@ -415,6 +419,11 @@ public final class RuleSet implements AutoCloseable {
     RuleRef ref(Match match) {
         String name = match.getRule().getName();
         return limits.isEmpty() ? ref(name) : LimitGroup.rule(match).orElseGet(() -> ref(name));
+    }
+
+    /** The metrics that the rules read. */
+    public ReadMetrics readMetrics() {
+        return readMetrics;
     }
 
     boolean wantsTrends() {

@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.ReadingFact;
+import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.model.CertificateMetrics;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /** What a session keeps of one series. */
 final class Series extends ReadingFact implements ExpiryWheel.Target {
@@ -117,13 +119,48 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
     /** The series that reported after this one the last time. */
     Series successor;
 
+    /** What is newer than {@link #reading} in a series that is {@link #unread}; null if nothing is. */
+    private LatestSample latest;
+
     Series(String key) {
         this.key = key;
     }
 
-    void take(Reading newest, Duration defaultTtl) {
+    /** Notes which rules read it. If it is a fact already, it has to go into a new session afterwards. */
+    void use(ReadMetrics read) {
+        unread = reading instanceof Metric metric && !read.contains(metric.name());
+        ofTable = read.isOfTable(reading);
+        if (!unread) {
+            keep(newest());
+        }
+    }
+
+    /** Its newest reading, also if no rule reads it. */
+    Reading newest() {
+        return latest == null ? reading : latest.toReading((Metric) reading);
+    }
+
+    /** Changes the head of its newest reading. */
+    void changeHead(UnaryOperator<Head> change) {
+        Reading newest = newest();
+        keep(newest.with(change.apply(newest.head())));
+    }
+
+    private void keep(Reading newest) {
         reading = newest;
-        evidence = Evidence.of(newest);
+        latest = null;
+    }
+
+    void take(Reading newest, Duration defaultTtl) {
+        if (unread && LatestSample.canHold(newest.head(), reading.head())) {
+            if (latest == null) {
+                latest = new LatestSample();
+            }
+            latest.set((Metric) newest);
+        } else {
+            keep(newest);
+            evidence = Evidence.of(newest);
+        }
         Instant order = newest.head().order();
         orderSecond = order.getEpochSecond();
         orderNano = order.getNano();

@@ -67,7 +67,7 @@ public final class SeriesMap {
         drained.forEach(one -> one.changed = false);
         return drained.stream()
                 .filter(one -> !one.isRemoved())
-                .map(one -> one.reading)
+                .map(Series::newest)
                 .toList();
     }
 
@@ -92,7 +92,7 @@ public final class SeriesMap {
     /** Adds the newest reading of each series to a list, and to a second one if the series has a warm and fresh trend. */
     public void listReadings(List<Reading> all, List<Reading> withTrend) {
         for (Series one : series.values()) {
-            all.add(one.reading);
+            all.add(one.newest());
             if (one.trend != null && one.trend.isFresh()) {
                 withTrend.add(one.reading);
             }

@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.AlphaFilter;
 import io.tocsin.evaluate.rules.ExpectedMetric;
+import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.FailedNode;
@@ -62,6 +63,7 @@ final class SessionFacts {
     /** Whether a rule may notice by its trend that a series has vanished. */
     private boolean keepsEndedTrends;
 
+    private ReadMetrics read;
     private KieSession session;
     private AlphaFilter.SessionReadings readings;
 
@@ -110,6 +112,8 @@ final class SessionFacts {
 
     /** Provides the facts that the rules of a set ask for. */
     void use(RuleSet rules, Instant now) {
+        read = rules.readMetrics();
+        series.all().forEach(one -> one.use(read));
         exceptions.use(rules.exceptions());
         trends.dropUnwanted(rules, series.all());
         keepsEndedTrends = rules.asksForStaleTrends();
@@ -160,7 +164,9 @@ final class SessionFacts {
         recurrences.copyInto(other);
         sources.copyInto(other);
         for (Series one : series.all()) {
-            other.insert(one.reading);
+            if (!one.unread) {
+                other.insert(one.reading);
+            }
             trends.copyInto(one, other);
         }
     }
@@ -201,6 +207,7 @@ final class SessionFacts {
         Series added = new Series(reading.key());
         endedUnknown.remove(added.key);
         added.take(reading, settings.defaultTtl());
+        added.use(read);
         added.takeLabels();
         added.repeated = added.lastReport < begin;
         series.markChanged(added);
@@ -229,7 +236,7 @@ final class SessionFacts {
                 .filter(one -> one != null && (!one.fresh || one.lastReport < begin))
                 .toList();
         if (!former.isEmpty()) {
-            continued.put(first.key(), former.stream().map(one -> one.reading).toList());
+            continued.put(first.key(), former.stream().map(Series::newest).toList());
             former.forEach(one -> remove(one, renamed));
         }
     }
@@ -386,7 +393,7 @@ final class SessionFacts {
             one.expiry = expiries.push(one.expiresAt, one);
         } else if (one.fresh) {
             one.fresh = false;
-            one.reading = one.reading.with(one.reading.head().fresh(false));
+            one.changeHead(head -> head.fresh(false));
             readings.update(one);
             trends.stale(one);
             windows.stale(one);
@@ -413,7 +420,7 @@ final class SessionFacts {
         if (one == null) {
             endedUnknown.add(key);
         } else {
-            one.reading = one.reading.with(one.reading.head().asEnded());
+            one.changeHead(Head::asEnded);
             series.markChanged(one);
             if (one.fresh) {
                 // before it turns stale, which a total would take for missing data

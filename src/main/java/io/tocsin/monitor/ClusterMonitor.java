@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -85,6 +86,9 @@ public final class ClusterMonitor implements AutoCloseable {
     private final HealthReports healthReports;
     private final NodeFailures nodeFailures;
     private final NodeResolver nodeResolver;
+    /** A field, because the method reference would be a new object for each reading. */
+    private final Consumer<String> separateNode = this::separate;
+
     private final ClusterCounters counters = new ClusterCounters();
     private Recipients recipients;
 
@@ -353,7 +357,7 @@ public final class ClusterMonitor implements AutoCloseable {
             alerts.step().diagnostic(reading);
         }
         Reading present =
-                late.present(session.varyingLabels().without(nodeResolver.resolve(reading, now, this::separate)));
+                late.present(session.varyingLabels().without(nodeResolver.resolve(reading, now, separateNode)));
         if (present instanceof ExternalAlert alert) {
             session.sources().labels().checkIn(alert);
         }
@@ -488,7 +492,7 @@ public final class ClusterMonitor implements AutoCloseable {
         for (Percentile statistic : Percentile.values()) {
             Reading latency = new LatencyMetric(idle.head(), operation, 0, statistic, null);
             String key = session.varyingLabels()
-                    .without(nodeResolver.resolve(latency, now, this::separate))
+                    .without(nodeResolver.resolve(latency, now, separateNode))
                     .key();
             Reading last = session.lookup().reading(key);
             if (last != null && !last.timestamp().isAfter(late.sentAt(idle, key)) && session.isEvidence(key)) {

@@ -35,7 +35,9 @@ public final class MetricsMapper {
     private final SeriesPlaces places;
     private final MeterRegistry registry;
     private final ZfsPools pools = new ZfsPools();
-    private final SharedTexts texts = new SharedTexts();
+    private final SharedValues<String> texts = new SharedValues<>();
+    private final SharedValues<Set<String>> labelNames = new SharedValues<>();
+    private final SharedValues<Origin> origins = new SharedValues<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Exporters exporters;
 
@@ -128,7 +130,7 @@ public final class MetricsMapper {
     private ScrapeSign sign(String name, MetricType type, Map<String, String> labels) {
         ScrapeSign.Kind kind = exporters.names().of(name).sign();
         boolean gauge = type == MetricType.GAUGE || type == MetricType.UNKNOWN;
-        return kind == null || !gauge ? null : new ScrapeSign(kind, name, Map.copyOf(labels));
+        return kind == null || !gauge ? null : new ScrapeSign(kind, texts.shared(name), Map.copyOf(labels));
     }
 
     /**
@@ -336,7 +338,7 @@ public final class MetricsMapper {
         if (others.remove(Head.RELAYED) != null) {
             info.add(Head.RELAYED);
         }
-        return new Origin(cluster, node, Map.copyOf(others), Set.copyOf(info));
+        return origins.shared(new Origin(cluster, node, Map.copyOf(others), labelNames.shared(Set.copyOf(info))));
     }
 
     private static Map<String, String> distinguishing(Origin origin) {

@@ -109,13 +109,22 @@ public final class AlphaFilter {
 
         /** Inserts the first reading of a series, or the newest one into a new session. */
         public void insert(ReadingFact fact) {
-            fact.tests = testsOf(fact.reading, resolver);
+            if (fact.unread) {
+                // those of an earlier session would keep it in memory
+                fact.tests = null;
+                fact.handle = null;
+                return;
+            }
+            fact.tests = fact.ofTable ? ALWAYS : testsOf(fact.reading, resolver);
             fact.passed = passes(fact);
             fact.handle = session.insert(fact.reading);
         }
 
         /** Updates the fact to the newest reading, unless that cannot change a match. */
         public void update(ReadingFact fact) {
+            if (fact.unread) {
+                return;
+            }
             boolean passedBefore = fact.passed;
             fact.passed = passes(fact);
             if (passedBefore || fact.passed) {
@@ -125,7 +134,9 @@ public final class AlphaFilter {
 
         /** Deletes the fact of a series. */
         public void delete(ReadingFact fact) {
-            session.delete(fact.handle);
+            if (!fact.unread) {
+                session.delete(fact.handle);
+            }
         }
 
         private boolean passes(ReadingFact fact) {
@@ -190,7 +201,10 @@ public final class AlphaFilter {
         FactHandle handle = new DefaultFactHandle(0, reading);
         List<AlphaNode> nodes = new ArrayList<>();
         for (ObjectTypeNode type : types) {
-            if (type.getObjectType().isAssignableFrom(reading.getClass())
+            // only the rules of limit tables match readings of any type, and their rows say which ones they need
+            boolean ofTables = type.getObjectType().isAssignableFrom(Reading.class);
+            if (!ofTables
+                    && type.getObjectType().isAssignableFrom(reading.getClass())
                     && !collect(type.getObjectSinkPropagator().getSinks(), handle, field, session, nodes)) {
                 return ALWAYS;
             }

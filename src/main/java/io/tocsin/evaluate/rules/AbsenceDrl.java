@@ -44,7 +44,7 @@ final class AbsenceDrl {
             rule "%4$s"
             when
                 $e : ExpectedMetric($n : node)
-                not Reading(MetricFilter.passes(this, "%5$s"), fresh, node == $n, $e.isMetBy(this))
+                not Reading(metric != null, fresh, node == $n, $e.isMetBy(this))
             then
                 insertLogical($e.finding());
             end
@@ -67,13 +67,7 @@ final class AbsenceDrl {
 
     /** The rules that evaluate all such rows; empty if there are none. */
     static String rules(List<LimitGroup> groups) {
-        List<String> metrics = groups.stream()
-                .filter(LimitGroup::absence)
-                .flatMap(group -> ExpectedMetric.readingNames(group.metric()).stream())
-                .toList();
-        return metrics.isEmpty()
-                ? ""
-                : RULES.formatted(NAMES.get(0), NAMES.get(1), NAMES.get(2), NAMES.get(3), MetricFilter.of(metrics));
+        return groups.stream().anyMatch(LimitGroup::absence) ? RULES.formatted(NAMES.toArray()) : "";
     }
 
     /**

@@ -34,7 +34,6 @@ public final class LimitDrl {
             import io.tocsin.model.*;
             import io.tocsin.evaluate.rules.ExpectedMetric;
             import io.tocsin.evaluate.rules.LimitGroup;
-            import io.tocsin.evaluate.rules.MetricFilter;
             """;
 
     private static final String RULES = """
@@ -110,11 +109,7 @@ public final class LimitDrl {
 
     /** The rules that evaluate the rows of all tables. */
     static String rules(List<LimitGroup> groups) {
-        String filter = MetricFilter.of(groups.stream()
-                .filter(group -> !group.windowed() && !group.absence())
-                .map(LimitGroup::metric)
-                .collect(Collectors.toSet()));
-        String readings = "Reading(MetricFilter.passes(this, \"" + filter + "\"), " + EndedPatterns.NOT_ENDED + ", ";
+        String readings = "Reading(metric != null, " + EndedPatterns.NOT_ENDED + ", ";
         // a pattern of the type Window would match only those without a where
         return HEADER
                 + RULES.formatted(OF_READINGS.get(0), OF_READINGS.get(1), false, readings)

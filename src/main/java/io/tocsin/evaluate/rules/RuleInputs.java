@@ -123,7 +123,8 @@ public final class RuleInputs {
         return List.copyOf(distinct.values());
     }
 
-    private static Stream<RuleInput> of(RuleOutline rule, FactPattern pattern, int position) {
+    /** The alternatives of one pattern, with the {@code position} as their {@link RuleInput#pattern}. */
+    static Stream<RuleInput> of(RuleOutline rule, FactPattern pattern, int position) {
         Class<?> fact = pattern.type();
         // rules derive the health of a cluster, also if none is received
         boolean reading = fact != null && Reading.class.isAssignableFrom(fact) && fact != ClusterHealth.class;

@@ -9,6 +9,7 @@ import io.tocsin.evaluate.StuckWorkDetector;
 import io.tocsin.evaluate.WorkTracker;
 import io.tocsin.membership.Ownership;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.query.ChartLimit;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -47,6 +48,7 @@ public final class LaneSupervisor extends VerticleBase {
 
     private final LaneSettings settings;
     private final LaneVerticle.Services services;
+    private final ChartLimit charts = ChartLimit.ofHeap(Runtime.getRuntime().maxMemory());
     private final Duration stuckAfter;
     private final LongSupplier nanoClock;
     private final SupervisorLog log;
@@ -108,7 +110,7 @@ public final class LaneSupervisor extends VerticleBase {
     private void startWorker(LaneSlot slot, RuleSet rules, StuckRules stuckRules) {
         LaneWorker worker = new LaneWorker(slot.lane, new WorkTracker(nanoClock), stuckRules, slot.worker == null);
         slot.seriesLimit = settings.seriesLimit().share();
-        LaneVerticle verticle = new LaneVerticle(worker, settings.forLane(rules, slot.seriesLimit), services);
+        LaneVerticle verticle = new LaneVerticle(worker, settings.forLane(rules, slot.seriesLimit), services, charts);
         Promise<String> deployment = Promise.promise();
         slot.verticle = verticle;
         slot.deployment = deployment;

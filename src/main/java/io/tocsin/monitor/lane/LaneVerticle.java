@@ -66,6 +66,7 @@ public final class LaneVerticle extends VerticleBase {
     private final LaneWorker worker;
     private final LaneClient client;
     private final LaneClock clock;
+    private final ChartLimit charts;
     private ClusterMonitors monitors;
     private ClusterAssignment assignment;
     private Publisher publisher;
@@ -101,7 +102,8 @@ public final class LaneVerticle extends VerticleBase {
             Recorder recorder,
             Supplier<SilenceIndex> silences) {}
 
-    LaneVerticle(LaneWorker worker, LaneSettings settings, Services services) {
+    LaneVerticle(LaneWorker worker, LaneSettings settings, Services services, ChartLimit charts) {
+        this.charts = charts;
         this.lane = worker.lane();
         this.worker = worker;
         this.settings = settings;
@@ -147,9 +149,8 @@ public final class LaneVerticle extends VerticleBase {
         whyNot = new WhyNotService(vertx, registry);
         ruleInputs = new RuleInputService(vertx, now());
         routeTests = new RouteTestService(vertx, settings.mapping());
-        ChartLimit charts = ChartLimit.ofHeap(
-                Runtime.getRuntime().maxMemory(), services.directory().lanes().size());
-        history = new RecentHistory(vertx, lane, charts, registry);
+
+        history = new RecentHistory(vertx, lane, charts.forLane(lane), registry);
     }
 
     private void startTimers() {

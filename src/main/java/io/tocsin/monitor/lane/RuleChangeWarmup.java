@@ -47,7 +47,7 @@ final class RuleChangeWarmup {
                 monitor.registry().openLives().stream().limit(MAX_SIZE).toList();
         this.snapshot = ClusterSnapshot.of(monitor.epoch(), open);
         this.readings = new ArrayList<>(Math.min(MAX_SIZE, monitor.session().size()));
-        monitor.session().lookup().each(this::add);
+        monitor.session().lookup().eachRead(this::add);
         this.now = monitor.now();
     }
 

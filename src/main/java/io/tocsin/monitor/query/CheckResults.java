@@ -25,7 +25,7 @@ final class CheckResults {
     /** @param node null for all */
     static JsonObject of(ClusterMonitor monitor, String node) {
         JsonArray checks = new JsonArray();
-        monitor.session().lookup().each(reading -> {
+        monitor.session().lookup().eachRead(reading -> {
             JsonObject check = node == null || node.equals(reading.node()) ? json(reading) : null;
             if (check != null) {
                 checks.add(check);

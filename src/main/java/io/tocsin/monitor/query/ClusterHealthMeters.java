@@ -66,7 +66,7 @@ final class ClusterHealthMeters {
                 omitted[0]++;
             }
             if (monitor.session().size() <= MAX_SERIES) {
-                monitor.session().lookup().each(reading -> omitted[0] += add(reading, figures) ? 0 : 1);
+                monitor.session().lookup().eachRead(reading -> omitted[0] += add(reading, figures) ? 0 : 1);
             } else {
                 omitted[0] += monitor.session().size();
             }

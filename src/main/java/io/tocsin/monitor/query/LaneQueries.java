@@ -216,9 +216,9 @@ public final class LaneQueries {
 
     private static JsonArray readings(ClusterMonitor monitor, String node, String type) {
         JsonArray readings = new JsonArray();
-        monitor.session().readings().stream()
-                .filter(reading ->
-                        (node == null || node.equals(reading.node())) && (type == null || type.equals(reading.type())))
+        monitor.session()
+                .lookup()
+                .since(0, node, type)
                 .limit(MAX_READINGS)
                 .forEach(reading -> readings.add(json(reading)));
         return readings;
@@ -294,14 +294,8 @@ public final class LaneQueries {
         private static final int MAX_CHANGED = 5_000;
 
         private final JsonArray readings = new JsonArray();
-        private final String node;
-        private final String type;
-        private int omitted;
 
-        private ChangedReadings(String node, String type) {
-            this.node = node;
-            this.type = type;
-        }
+        private int omitted;
 
         /**
          * Answers a query for changes.
@@ -310,10 +304,13 @@ public final class LaneQueries {
          *     owner, the answer has no readings but a mark to begin with
          */
         static JsonObject of(ClusterMonitor monitor, JsonObject query) {
-            ChangedReadings changed = new ChangedReadings(query.getString("node"), query.getString("type"));
+            ChangedReadings changed = new ChangedReadings();
             String[] mark = query.getString("mark", "").split(":");
             if (mark.length == 2 && mark[0].equals(Long.toString(monitor.epoch()))) {
-                monitor.session().lookup().since(Long.parseLong(mark[1]), changed::add);
+                monitor.session()
+                        .lookup()
+                        .since(Long.parseLong(mark[1]), query.getString("node"), query.getString("type"))
+                        .forEach(changed::add);
             }
             return new JsonObject()
                     .put("mark", monitor.epoch() + ":" + monitor.session().round())
@@ -322,9 +319,7 @@ public final class LaneQueries {
         }
 
         private void add(Reading reading) {
-            if (node != null && !node.equals(reading.node()) || type != null && !type.equals(reading.type())) {
-                return;
-            }
+
             if (readings.size() < MAX_CHANGED) {
                 readings.add(json(reading));
             } else {

@@ -69,7 +69,7 @@ final class NodeMatrix {
             matrix.health.unhealthyNodes().forEach(matrix::node);
             matrix.health.degradedNodes().forEach(matrix::node);
         }
-        monitor.session().lookup().each(matrix::add);
+        monitor.session().lookup().eachRead(matrix::add);
         JsonArray nodes = new JsonArray();
         new TreeMap<>(matrix.nodes).forEach((name, node) -> {
             if (only == null || only.equals(name)) {

@@ -33,7 +33,7 @@ public final class RecentHistory {
         private final SeriesCharts charts;
         private final HealthTimeline health = new HealthTimeline();
 
-        private ClusterHistory(ChartLimit limit) {
+        private ClusterHistory(ChartLimit.Share limit) {
             charts = new SeriesCharts(limit);
         }
     }
@@ -42,12 +42,12 @@ public final class RecentHistory {
     private final String lane;
     private final LabelledGauge seriesWithoutChart;
     private final WorkerExecutor encoder;
-    private final ChartLimit limit;
+    private final ChartLimit.Share limit;
     private final ClusterHealthMeters meters;
     private final MeterRegistry registry;
     private int waiting;
 
-    public RecentHistory(Vertx vertx, int lane, ChartLimit limit, MeterRegistry registry) {
+    public RecentHistory(Vertx vertx, int lane, ChartLimit.Share limit, MeterRegistry registry) {
         this.encoder = vertx.createSharedWorkerExecutor("charts", 1);
         this.limit = limit;
         this.meters = new ClusterHealthMeters(registry, lane);

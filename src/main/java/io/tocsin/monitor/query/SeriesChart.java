@@ -11,6 +11,7 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Standing;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.model.Wire;
+import io.tocsin.monitor.query.ChartLimit.Rank;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HexFormat;
@@ -36,9 +37,15 @@ final class SeriesChart {
     private final String keyHash;
     private Reading latest;
     private long latestSample;
+    /** The first sample at which its last alert is more than an hour ago. */
+    private long alertShownUntil;
+
+    /** The rank under which the budget counts it. */
+    Rank rank;
 
     /** Begins a chart with its first reading. */
-    SeriesChart(Reading first, int slots, long sample) {
+    SeriesChart(Reading first, int slots, long sample, Rank rank) {
+        this.rank = rank;
         this.keyHash = hash(first.key());
         this.figures = new ChartFigures(slots, (int) (sample % slots), first.figure());
         this.latest = first;
@@ -110,7 +117,13 @@ final class SeriesChart {
         }
     }
 
-    void addAlert(AlertKey key) {
+    /** Whether an alert was about the series at one of the samples that the chart shows. */
+    boolean showsAlert(long sample) {
+        return sample < alertShownUntil;
+    }
+
+    void addAlert(AlertKey key, long sample) {
+        alertShownUntil = sample + figures.slots();
         if (!alerts.contains(key)) {
             alerts = Stream.concat(alerts.stream().skip(alerts.size() < MAX_ALERTS ? 0 : 1), Stream.of(key))
                     .toList();

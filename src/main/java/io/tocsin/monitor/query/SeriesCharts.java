@@ -1,12 +1,16 @@
 package io.tocsin.monitor.query;
 
 import io.tocsin.evaluate.FactLookup;
+import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.model.Alert;
 import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
+import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Trend;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.monitor.query.ChartLimit.Rank;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -17,11 +21,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * The charts of one cluster. They are sampled from the newest readings at intervals, so an incoming reading costs
- * nothing. Series get a chart first come, first served; a series that has not reported for an hour loses it.
+ * nothing. Series get a chart by their {@link Rank}; a series that has not reported for an hour loses it.
  */
 final class SeriesCharts {
     /** Samples in a chart: one hour. */
@@ -34,13 +40,16 @@ final class SeriesCharts {
 
     private final Map<String, SeriesChart> charts = new HashMap<>();
     private final long[] sampleTimes = new long[SLOTS];
-    private final ChartLimit limit;
+    private final ChartLimit.Share limit;
     private final WindowCharts windows;
     private String ruleHash = "";
+    /** As of the last sample; null before the first. */
+    private ReadMetrics read;
+
     private long sample = -1;
     private long seriesWithoutChart;
 
-    SeriesCharts(ChartLimit limit) {
+    SeriesCharts(ChartLimit.Share limit) {
         this.limit = limit;
         this.windows = new WindowCharts(limit);
     }
@@ -53,21 +62,54 @@ final class SeriesCharts {
         sample++;
         sampleTimes[(int) (sample % SLOTS)] = now.toEpochMilli();
         FactLookup lookup = monitor.session().lookup();
-        for (Iterator<Map.Entry<String, SeriesChart>> all = charts.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<String, SeriesChart> chart = all.next();
-            Reading newest = lookup.reading(chart.getKey());
-            chart.getValue().sample(newest != null && SeriesChart.hasFigure(newest) ? newest : null, sample);
-            if (chart.getValue().isEmpty(sample)) {
-                all.remove();
-                limit.release(1);
-            }
-        }
+        read = monitor.session().rules().readMetrics();
+        charts.forEach((key, chart) -> {
+            Reading newest = lookup.reading(key);
+            chart.sample(newest != null && SeriesChart.hasFigure(newest) ? newest : null, sample);
+        });
+        removeIf(chart -> chart.isEmpty(sample));
         windows.sample(monitor, sample);
         if (sample % SCAN_EVERY == 0 || monitor.session().size() <= SMALL_CLUSTER) {
             seriesWithoutChart = 0;
-            lookup.each(this::addChart);
+            Consumer<Reading> add = one -> seriesWithoutChart += addChart(one, rank(one), lookup) ? 0 : 1;
+            lookup.eachRead(add);
+            lookup.eachUnread(add);
         }
         addLimits(monitor);
+        charts.values().forEach(this::updateRank);
+        seriesWithoutChart += removeIf(chart -> limit.isExceeded(chart.rank));
+    }
+
+    /** The rank of a series without an alert. Whatever is scraped has the label {@code job}. */
+    private Rank rank(Reading reading) {
+        if (reading instanceof Metric metric
+                && !read.contains(metric.name())
+                && metric.labels().containsKey("job")
+                && !metric.head().isQueried()) {
+            return Rank.RAW;
+        }
+        return reading instanceof ResourceUsage ? Rank.USAGE : Rank.READ;
+    }
+
+    private void updateRank(SeriesChart chart) {
+        Rank rank = chart.showsAlert(sample) ? Rank.ALERT : rank(chart.latest());
+        if (rank != chart.rank) {
+            limit.move(chart.rank, rank);
+            chart.rank = rank;
+        }
+    }
+
+    /** Removes charts and frees their places, one by one. Returns how many. */
+    private int removeIf(Predicate<SeriesChart> unwanted) {
+        int before = charts.size();
+        for (Iterator<SeriesChart> all = charts.values().iterator(); all.hasNext(); ) {
+            SeriesChart chart = all.next();
+            if (unwanted.test(chart)) {
+                all.remove();
+                limit.release(chart.rank, 1);
+            }
+        }
+        return before - charts.size();
     }
 
     /** Gives the slots before the first sample their times, for readings that arrive late. */
@@ -85,8 +127,8 @@ final class SeriesCharts {
             long slot = SeriesChart.hasFigure(reading) ? sampleAfter(reading.timestamp()) : -1;
             if (slot >= 0) {
                 SeriesChart chart = charts.get(reading.key());
-                if (chart == null && limit.reserve()) {
-                    charts.put(reading.key(), new SeriesChart(reading, SLOTS, slot));
+                if (chart == null && limit.reserve(rank(reading))) {
+                    charts.put(reading.key(), new SeriesChart(reading, SLOTS, slot, rank(reading)));
                 } else if (chart != null) {
                     chart.addPast(reading, slot);
                 }
@@ -113,16 +155,17 @@ final class SeriesCharts {
         return first;
     }
 
-    private void addChart(Reading reading) {
+    /** Begins the chart of a series if it needs one; false if there is no room for it. */
+    private boolean addChart(Reading any, Rank rank, FactLookup lookup) {
         // a reading that is not fresh was restored, and its time of arrival is uncertain
-        if (!SeriesChart.hasFigure(reading) || !reading.fresh() || charts.containsKey(reading.key())) {
-            return;
+        if (!SeriesChart.hasFigure(any) || !any.fresh() || charts.containsKey(any.key())) {
+            return true;
         }
-        if (limit.reserve()) {
-            charts.put(reading.key(), new SeriesChart(reading, SLOTS, sample));
-        } else {
-            seriesWithoutChart++;
+        boolean fits = limit.reserve(rank);
+        if (fits) {
+            charts.put(any.key(), new SeriesChart(lookup.reading(any.key()), SLOTS, sample, rank));
         }
+        return fits;
     }
 
     private void addLimits(ClusterMonitor monitor) {
@@ -133,15 +176,21 @@ final class SeriesCharts {
         }
         for (Alert alert : monitor.openAlerts()) {
             for (Standing standing : monitor.session().findings(alert.key())) {
+                seriesOf(standing)
+                        .forEach(key -> addAlert(key, alert, monitor.session().lookup()));
                 if (standing.finding().limit() != null && standing.finding().value() != null) {
                     standing.facts().forEach(fact -> addLimit(standing, fact));
                 }
-                for (String key : seriesOf(standing)) {
-                    if (charts.containsKey(key)) {
-                        charts.get(key).addAlert(alert.key());
-                    }
-                }
             }
+        }
+    }
+
+    private void addAlert(String series, Alert alert, FactLookup lookup) {
+        if (lookup.contains(series)) {
+            addChart(lookup.reading(series), Rank.ALERT, lookup);
+        }
+        if (charts.containsKey(series)) {
+            charts.get(series).addAlert(alert.key(), sample);
         }
     }
 
@@ -188,8 +237,7 @@ final class SeriesCharts {
     }
 
     void close() {
-        limit.release(charts.size());
-        charts.clear();
+        removeIf(any -> true);
         windows.close();
         seriesWithoutChart = 0;
     }

@@ -13,6 +13,7 @@ import io.tocsin.model.Standing;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;
 import io.tocsin.monitor.ClusterMonitor;
+import io.tocsin.monitor.query.ChartLimit.Rank;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ final class WindowCharts {
 
     private final Map<String, OfAlert> ofAlerts = new HashMap<>();
 
-    private final ChartLimit limit;
+    private final ChartLimit.Share limit;
 
     /**
      * Identifies a chart.
@@ -72,7 +73,7 @@ final class WindowCharts {
         private long lastFound;
     }
 
-    WindowCharts(ChartLimit limit) {
+    WindowCharts(ChartLimit.Share limit) {
         this.limit = limit;
     }
 
@@ -96,7 +97,7 @@ final class WindowCharts {
         }
         int before = charts.size();
         charts.values().removeIf(chart -> sample - chart.lastWanted >= SeriesCharts.SLOTS);
-        limit.release(before - charts.size());
+        limit.release(Rank.ALERT, before - charts.size());
         ofAlerts.values().removeIf(shown -> sample - shown.lastFound >= SeriesCharts.SLOTS);
         ofAlerts.values().forEach(shown -> shown.limits.keySet().retainAll(charts.keySet()));
         charts.forEach((key, chart) -> {
@@ -167,7 +168,7 @@ final class WindowCharts {
 
     /** Keeps or begins a chart; false if there is no room for it. */
     private boolean want(Key key, Statistics fact, String name, long sample) {
-        Chart chart = charts.computeIfAbsent(key, any -> limit.reserve() ? new Chart(fact, name) : null);
+        Chart chart = charts.computeIfAbsent(key, any -> limit.reserve(Rank.ALERT) ? new Chart(fact, name) : null);
         if (chart != null) {
             chart.lastWanted = sample;
         }
@@ -199,7 +200,7 @@ final class WindowCharts {
     }
 
     void close() {
-        limit.release(charts.size());
+        limit.release(Rank.ALERT, charts.size());
         charts.clear();
         ofAlerts.clear();
     }

@@ -7,6 +7,7 @@ import io.tocsin.evaluate.WorkTracker;
 import io.tocsin.membership.Ownership;
 import io.tocsin.monitor.OutputSettings;
 import io.tocsin.monitor.TelemetrySettings;
+import io.tocsin.monitor.query.ChartLimit;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.Store;
@@ -65,7 +66,7 @@ final class TestLanes {
                 .setThreadingModel(ThreadingModel.WORKER)
                 .setWorkerPoolName("lane-" + lane)
                 .setWorkerPoolSize(1);
-        LaneVerticle verticle = new LaneVerticle(worker, settings, services);
+        LaneVerticle verticle = new LaneVerticle(worker, settings, services, ChartLimit.ofHeap(1L << 30));
         // as the supervisor does
         vertx.setPeriodic(LaneTicks.CHECK_MS, timer -> verticle.wakeIfDue());
         return vertx.deployVerticle(verticle, options);

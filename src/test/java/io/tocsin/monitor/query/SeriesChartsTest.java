@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Head;
+import io.tocsin.model.Metric;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.SharedRulesFixture;
 import io.vertx.core.json.JsonArray;
@@ -26,7 +27,7 @@ class SeriesChartsTest extends SharedRulesFixture {
 
     @BeforeEach
     void emptyCharts() {
-        charts = new SeriesCharts(new ChartLimit(1000));
+        charts = new SeriesCharts(new ChartLimit(1000).forLane(0));
     }
 
     @Test
@@ -86,6 +87,54 @@ class SeriesChartsTest extends SharedRulesFixture {
                         .add(MonitorFixture.at(-300).toEpochMilli())
                         .add(45.0));
         assertThat(points.getJsonArray(points.size() - 1).getDouble(1)).isEqualTo(10);
+    }
+
+    @Test
+    void rawMetricsGiveWayToWhatRulesReadThenToUsagesThenToAlerts() {
+        charts = new SeriesCharts(new ChartLimit(4).forLane(0));
+        fixture.put(0, scraped("n0", "raw_a"), scraped("n0", "raw_b"));
+        assertThat(chartedNodes(charts, 1)).containsExactly("n0");
+
+        List.of("r1", "r2", "r3", "r4").forEach(node -> fixture.put(2, scraped(node, "pg_up")));
+        assertThat(chartedNodes(charts, 3)).containsExactly("r1", "r2", "r3", "r4");
+
+        List.of("u1", "u2", "u3", "u4").forEach(node -> fixture.put(4, memory(node, 4, 20)));
+        assertThat(chartedNodes(charts, 5)).containsExactly("u1", "u2", "u3", "u4");
+        assertThat(charts.seriesWithoutChart()).isEqualTo(6);
+
+        fixture.put(6, memory("full", 6, 97));
+        assertThat(chartedNodes(charts, 7)).hasSize(4).contains("full");
+    }
+
+    @Test
+    void lanesShareOneBudgetAndAReplacedLaneFreesItsPart() {
+        ChartLimit limit = new ChartLimit(3);
+        SeriesCharts first = new SeriesCharts(limit.forLane(0));
+        SeriesCharts second = new SeriesCharts(limit.forLane(1));
+        fixture.put(0, memory("n1", 0, 20), memory("n2", 0, 20));
+        assertThat(chartedNodes(first, 1)).hasSize(2);
+        assertThat(chartedNodes(second, 1)).hasSize(1);
+
+        SeriesCharts successor = new SeriesCharts(limit.forLane(0));
+        assertThat(chartedNodes(second, 2)).hasSize(2);
+        first.close();
+        assertThat(chartedNodes(successor, 2)).hasSize(1);
+    }
+
+    private static Metric scraped(String node, String name) {
+        return new Metric(
+                Head.of("default", node, MonitorFixture.at(0), null).labelled(Map.of("job", "node")), name, 1);
+    }
+
+    private List<String> chartedNodes(SeriesCharts of, int second) {
+        of.sample(fixture.monitor(), MonitorFixture.at(second));
+        return of
+                .page(JsonObject.of("since_ms", 60_000L, "limit", 100), MonitorFixture.at(second))
+                .get()
+                .getJsonArray("series")
+                .stream()
+                .map(one -> ((JsonObject) one).getString("node"))
+                .toList();
     }
 
     private JsonObject page(String after) {

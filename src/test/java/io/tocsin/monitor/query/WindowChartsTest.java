@@ -38,7 +38,7 @@ class WindowChartsTest extends SharedRulesFixture {
 
     @BeforeEach
     void emptyCharts() {
-        charts = new SeriesCharts(new ChartLimit(10));
+        charts = new SeriesCharts(new ChartLimit(10).forLane(0));
         second = 0;
     }
 

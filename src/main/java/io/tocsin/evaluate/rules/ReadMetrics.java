@@ -1,0 +1,99 @@
+package io.tocsin.evaluate.rules;
+
+import io.tocsin.model.CounterRate;
+import io.tocsin.model.Metric;
+import io.tocsin.model.Reading;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.drools.drl.ast.descr.AccumulateDescr;
+import org.drools.drl.ast.descr.BaseDescr;
+import org.drools.drl.ast.descr.ConditionalElementDescr;
+import org.drools.drl.ast.descr.ForallDescr;
+import org.drools.drl.ast.descr.PatternDescr;
+
+/**
+ * The metrics that the rules of a set read, in a pattern, a window, a total, a trend or a row of a limit table. No conclusion depends
+ * on a {@link Metric} with another name. A pattern without a literal name reads all metrics.
+ *
+ * @param all whether every metric is read, whatever its name
+ * @param names the names that are read, as readings have them: a counter by the name of its rate
+ * @param ofTables those of the names whose newest readings the rules of {@link LimitDrl} judge
+ */
+public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables) {
+    private static final Set<String> NAME_FIELDS = Set.of("name", "metric");
+
+    public ReadMetrics {
+        names = Set.copyOf(names);
+        ofTables = Set.copyOf(ofTables);
+    }
+
+    /** Finds what files without errors read. The patterns of disabled rules count too, because {@code why-not} explains them. */
+    public static ReadMetrics of(RuleFiles files) {
+        Set<String> ofTables = new HashSet<>();
+        for (LimitGroup group : files.limits()) {
+            if (group.absence()) {
+                ofTables.addAll(ExpectedMetric.readingNames(group.metric()));
+            } else if (!group.windowed()) {
+                ofTables.add(group.metric());
+            }
+        }
+        Set<String> names = new HashSet<>(files.trends());
+        boolean all = names.remove("*");
+        names.addAll(ofTables);
+        files.windows().values().stream()
+                .flatMap(List::stream)
+                .map(needs -> needs.spec().metric())
+                .forEach(metric -> names.addAll(List.of(metric, CounterRate.nameOf(metric))));
+        for (RuleOutline rule : files.outlines()) {
+            for (FactPattern pattern : rule.patterns()) {
+                if (pattern.type() == Metric.class) {
+                    List<List<String>> alternatives = RuleInputs.of(rule, pattern, -1)
+                            .map(ReadMetrics::literalNames)
+                            .toList();
+                    alternatives.forEach(names::addAll);
+                    all |= alternatives.contains(List.of())
+                            || isWholeForall(pattern, rule.tree().getLhs());
+                }
+            }
+        }
+        return new ReadMetrics(all, names, ofTables);
+    }
+
+    /** Empty if the input accepts any name, or has one with an escape that only the compiler decodes. */
+    private static List<String> literalNames(RuleInput input) {
+        return input.selectors().stream()
+                .filter(one -> NAME_FIELDS.contains(one.field()) && one.operator() == InputSelector.Operator.EQUALS)
+                .map(InputSelector::values)
+                .filter(values -> values.stream().noneMatch(name -> name.contains("\\")))
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** A {@code forall} with a single pattern fails on any fact that does not fit, so it also reads other names. */
+    private static boolean isWholeForall(FactPattern pattern, BaseDescr element) {
+        if (element instanceof ForallDescr forall) {
+            return forall.getDescrs().size() == 1 && forall.getDescrs().get(0) == pattern.tree();
+        }
+        if (element instanceof PatternDescr result && result.getSource() instanceof AccumulateDescr accumulate) {
+            return isWholeForall(pattern, accumulate.getInput());
+        }
+        return element instanceof ConditionalElementDescr group
+                && group.getDescrs().stream().anyMatch(child -> isWholeForall(pattern, child));
+    }
+
+    /** Whether a rule reads the {@link Metric}s of a name. */
+    public boolean contains(String name) {
+        return all || names.contains(name);
+    }
+
+    /** Whether these rules read all that others do. */
+    public boolean containsAll(ReadMetrics others) {
+        return all || !others.all && names.containsAll(others.names);
+    }
+
+    /** Whether a row of a limit table may judge a reading, or miss it. */
+    public boolean isOfTable(Reading reading) {
+        return reading.metric() != null && ofTables.contains(reading.metric());
+    }
+}
