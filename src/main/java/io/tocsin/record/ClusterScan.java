@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Reads the entries of one cluster from successive files, up to an instant. What it passes on is a sequence of unbroken spans. Each
@@ -23,6 +24,7 @@ public final class ClusterScan {
     private final Instant until;
     private final Consumer<RecordingEntry> consumer;
     private final Runnable afterFrame;
+    private Predicate<String> isRead = name -> true;
     private RecordingHeader header;
     private boolean lastFileComplete;
 
@@ -45,6 +47,15 @@ public final class ClusterScan {
         this.until = until;
         this.consumer = consumer;
         this.afterFrame = afterFrame;
+    }
+
+    /**
+     * Leaves out nearly all series of exporters that no rule reads. Enough remain for nodes to keep their labels and signs of life.
+     *
+     * @param isRead whether a rule reads the metric of a name
+     */
+    public void skipUnread(Predicate<String> isRead) {
+        this.isRead = isRead;
     }
 
     /** Reads files, oldest first, as far as needed. */
@@ -74,6 +85,7 @@ public final class ClusterScan {
 
     private void read(Path file) {
         try (RecordingFileReader reader = new RecordingFileReader(file)) {
+            reader.skipUnread(isRead);
             begin(reader.header());
             for (List<RecordingEntry> entries = reader.next(); entries != null; entries = done ? null : reader.next()) {
                 for (int i = 0; i < entries.size() && !done; i++) {

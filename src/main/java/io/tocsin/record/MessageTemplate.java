@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -87,6 +88,18 @@ record MessageTemplate(
         }
         return new MessageTemplate(
                 kind, head.cluster(), head.node(), head.labels(), head.infoLabels(), head.ttl(), name, part);
+    }
+
+    /** Whether it equals {@link #of} a metric, which this finds out without making another template. */
+    boolean isOf(Metric metric) {
+        Head head = metric.head();
+        return kind == MessageKind.METRIC
+                && name.equals(metric.name())
+                && cluster.equals(head.cluster())
+                && Objects.equals(node, head.node())
+                && labels.equals(head.labels())
+                && infoLabels.equals(head.infoLabels())
+                && Objects.equals(ttl, head.ttl());
     }
 
     void write(BinaryWriter out, StringTable strings) {

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
@@ -127,6 +128,11 @@ public final class RecordingFileReader implements AutoCloseable {
     /** Whether the file was closed properly. */
     public boolean complete() {
         return complete;
+    }
+
+    /** Leaves out the {@link SkippedSeries}, given the names of the metrics that rules read. Call it before {@link #next}. */
+    void skipUnread(Predicate<String> isRead) {
+        entries.telemetry.skipUnread(isRead);
     }
 
     /** The entries of the next frame; null at the end. */
@@ -274,12 +280,19 @@ public final class RecordingFileReader implements AutoCloseable {
 
         private RecordingEntry put(int lane, Instant at) {
             String cluster = strings.read(in);
+            return new RecordingEntry.Put(lane, at, cluster, messages(at));
+        }
+
+        private List<Telemetry> messages(Instant at) {
             int size = in.readCount();
-            List<Telemetry> batch = new ArrayList<>(size);
+            List<Telemetry> messages = new ArrayList<>(size);
             for (int i = 0; i < size; i++) {
-                batch.add(telemetry.read(at));
+                Telemetry one = telemetry.read(at);
+                if (one != null) {
+                    messages.add(one);
+                }
             }
-            return new RecordingEntry.Put(lane, at, cluster, batch);
+            return messages;
         }
 
         private RecordingEntry opened(int lane, Instant at) {
@@ -298,10 +311,8 @@ public final class RecordingFileReader implements AutoCloseable {
         private RecordingEntry.Detail detail(Instant at) {
             RecordedSettings inForce = settings.read(in.readText());
             JsonObject written = new JsonObject(in.readText());
-            List<Reading> readings = new ArrayList<>();
-            for (int left = in.readCount(); left > 0; left--) {
-                readings.add((Reading) telemetry.read(at));
-            }
+            List<Reading> readings =
+                    messages(at).stream().map(Reading.class::cast).toList();
             return json.readDetail(written, inForce, readings);
         }
 

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Decodes the messages that {@link TelemetryWriter} encoded. */
 final class TelemetryReader {
@@ -48,9 +49,13 @@ final class TelemetryReader {
     private static final class Series {
         private final MessageTemplate template;
         private final Enum<?> constant;
+        /** Null if all its messages are wanted. */
+        private final SkippedSeries.Unread unread;
+
         private String key;
 
-        private Series(MessageTemplate template) {
+        private Series(MessageTemplate template, SkippedSeries.Unread unread) {
+            this.unread = unread;
             this.template = template;
             this.constant = switch (template.kind()) {
                 case RESOURCE_USAGE -> constant(RESOURCE_TYPES, template.name());
@@ -65,6 +70,8 @@ final class TelemetryReader {
     private final StringTable strings;
     private final List<Series> series = new ArrayList<>();
     private Instant lastReceivedAt;
+    /** Null if all messages are wanted. */
+    private SkippedSeries skipped;
 
     TelemetryReader(BinaryReader in, StringTable strings) {
         this.in = in;
@@ -87,18 +94,30 @@ final class TelemetryReader {
         return constant;
     }
 
-    /** The next message of a batch that was evaluated at this instant. */
+    /** As {@link RecordingFileReader#skipUnread}. */
+    void skipUnread(Predicate<String> isRead) {
+        skipped = new SkippedSeries(isRead);
+    }
+
+    /** The next message of a batch that was evaluated at this instant; null if it is {@linkplain #skipUnread skipped}. */
     Telemetry read(Instant batchAt) {
         long number = in.readVarint();
         if (number > series.size() || number < 0) {
             throw new IllegalStateException("a series is used before it is written");
         }
         if (number == 0) {
-            series.add(new Series(MessageTemplate.read(in, strings)));
+            MessageTemplate template = MessageTemplate.read(in, strings);
+            series.add(new Series(template, skipped == null ? null : skipped.follow(template)));
         }
         Series one = series.get(number == 0 ? series.size() - 1 : (int) number - 1);
         int flags = in.readByte();
-        Telemetry telemetry = readMessage(one, readHead(one, flags, batchAt));
+        Instant receivedAt = readReceipt(flags, batchAt);
+        Instant timestamp = readTimestamp(flags, receivedAt);
+        if (one.unread != null && one.unread.skips(receivedAt)) {
+            skipMetric(flags);
+            return null;
+        }
+        Telemetry telemetry = readMessage(one, head(one, flags, timestamp, receivedAt));
         if ((flags & TelemetryWriter.COUNTER) != 0) {
             telemetry = readCounter(telemetry);
         }
@@ -118,14 +137,29 @@ final class TelemetryReader {
         return new Metric(metric.head(), metric.name(), metric.value(), counter);
     }
 
-    private Head readHead(Series one, int flags, Instant batchAt) {
-        Instant receivedAt = (flags & TelemetryWriter.RECEIVED_WITH_BATCH) != 0
+    private void skipMetric(int flags) {
+        in.readDouble();
+        if ((flags & TelemetryWriter.COUNTER) != 0) {
+            in.readByte();
+            in.readDouble();
+            in.readDouble();
+        }
+    }
+
+    private Instant readReceipt(int flags, Instant batchAt) {
+        lastReceivedAt = (flags & TelemetryWriter.RECEIVED_WITH_BATCH) != 0
                 ? batchAt
                 : (flags & TelemetryWriter.RECEIVED_WITH_PREVIOUS) != 0 ? lastReceivedAt : in.readDeltaInstant();
-        lastReceivedAt = receivedAt;
-        Instant timestamp = (flags & TelemetryWriter.TIMESTAMP_IS_RECEIPT) != 0
+        return lastReceivedAt;
+    }
+
+    private Instant readTimestamp(int flags, Instant receivedAt) {
+        return (flags & TelemetryWriter.TIMESTAMP_IS_RECEIPT) != 0
                 ? receivedAt
                 : (flags & TelemetryWriter.NO_TIMESTAMP) != 0 ? null : in.readDeltaInstant();
+    }
+
+    private static Head head(Series one, int flags, Instant timestamp, Instant receivedAt) {
         MessageTemplate template = one.template;
         return new Head(
                 template.cluster(),

@@ -57,7 +57,7 @@ final class TelemetryWriter {
     }
 
     void write(Telemetry telemetry, Instant batchAt) {
-        MessageTemplate template = MessageTemplate.of(telemetry);
+        MessageTemplate template = templates.of(telemetry);
         int number = recording ? templates.use(template) : TemplateTable.NEW;
         out.writeVarint(number);
         if (number == TemplateTable.NEW) {

@@ -1,5 +1,7 @@
 package io.tocsin.record;
 
+import io.tocsin.model.Metric;
+import io.tocsin.model.Telemetry;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -30,6 +32,14 @@ final class TemplateTable {
 
     int size() {
         return templates.size();
+    }
+
+    /** The template of a message. A metric that comes in its usual place needs no new object. */
+    MessageTemplate of(Telemetry message) {
+        Numbered expected = previous.successor;
+        return expected != null && message instanceof Metric metric && expected.template.isOf(metric)
+                ? expected.template
+                : MessageTemplate.of(message);
     }
 
     /** The number of a template. At its first use it is given the next number, and the result is {@link #NEW}. */

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class Responses {
     private static final Logger log = LoggerFactory.getLogger(Responses.class);
     private static final Set<Integer> FORWARDED =
-            Set.of(Failure.INVALID, Failure.NOT_FOUND, Failure.CONFLICT, Failure.BUSY);
+            Set.of(Failure.INVALID, Failure.NOT_FOUND, Failure.CONFLICT, Failure.UNPROCESSABLE, Failure.BUSY);
 
     private static final String WARNINGS = "tocsin.warnings";
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.bus.Failure;
+import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -32,6 +34,8 @@ class RoutesTest {
         Routes routes = new Routes(vertx);
         routes.add(List.of(
                 HttpRoute.post("/whole", Access.OPEN, RoutesTest::echo),
+                HttpRoute.post(
+                        "/replay", Access.OPEN, ctx -> ctx.fail(Refusals.of(Failure.UNPROCESSABLE, "raise -Xmx"))),
                 HttpRoute.post("/end", Access.OPEN, RoutesTest::echo).body(BodyLimit.last(4)),
                 HttpRoute.post("/foreign", Access.OPEN, RoutesTest::echo)
                         .body(BodyLimit.of(2))
@@ -75,6 +79,11 @@ class RoutesTest {
             }
             return new String(socket.getInputStream().readAllBytes(), US_ASCII);
         }
+    }
+
+    @Test
+    void refusalOfTooMuchWorkReachesTheClient() throws IOException {
+        assertThat(answer("/replay", "")).startsWith("HTTP/1.1 422").endsWith("{\"error\":\"raise -Xmx\"}");
     }
 
     @Test

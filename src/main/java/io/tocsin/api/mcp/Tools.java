@@ -62,12 +62,15 @@ final class Tools {
             new Tool(
                     "why_not",
                     "Why a rule does not fire",
-                    "Explains why a rule raises no alert now: which condition fails on the present readings and by how much,"
+                    "Explains why a rule raises no alert, now or in the past: which condition fails and by how much,"
                             + " or which reading is missing.",
                     List.of(
                             text("rule", "A name from list_rules, a unique part of it, or the type of its alert.")
                                     .needed(),
                             text("node", "The node to explain it for."),
+                            text(
+                                    "at",
+                                    "A past time, such as 03:10 or 2026-03-01T03:10:00Z, to replay from the recording. Default: now."),
                             text("cluster", "The monitored cluster, if there are several.")),
                     get("/rules/{rule}/why-not"),
                     without()),

@@ -2,6 +2,7 @@ package io.tocsin.monitor.replay;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.ReadMetrics;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Limit;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,9 @@ final class PastWhyNot implements AutoCloseable {
     private final ZoneId zone;
     private final Limits limits;
     private final Map<String, RuleSet> compiled = new HashMap<>();
+    /** What the rules in force read, and each rule set of the recording that reads more. */
+    private final List<ReadMetrics> read = new ArrayList<>();
+
     private ReplayEngine engine;
     private ClusterScan scan;
 
@@ -110,8 +115,7 @@ final class PastWhyNot implements AutoCloseable {
                             : off != null ? off : "nothing is recorded yet");
         }
         int first = Math.min(covering, RecordingFolder.covering(files, question.at.minus(RUN_UP)));
-        scan = new ClusterScan(question.cluster, question.at, this::take, this::checkLimits);
-        scan.read(files.subList(Math.max(0, Math.max(first, covering - 1)), files.size()));
+        replay(files.subList(Math.max(0, Math.max(first, covering - 1)), files.size()));
         if (begin == null) {
             return missing(gap(recording));
         }
@@ -127,6 +131,20 @@ final class PastWhyNot implements AutoCloseable {
         }
         monitor.advance(until);
         return JsonObject.of("answer", explain(monitor, files.get(covering)), "epoch", monitor.epoch());
+    }
+
+    /** Replays what the rules read. If the rules of that time turn out to read more, it starts again with those series too. */
+    private void replay(List<Path> files) {
+        read.add(inForce.readMetrics());
+        int known;
+        do {
+            known = read.size();
+            begin = null;
+            gapSince = null;
+            scan = new ClusterScan(question.cluster, question.at, this::take, this::checkLimits);
+            scan.skipUnread(name -> read.stream().anyMatch(rules -> rules.contains(name)));
+            scan.read(files);
+        } while (read.size() > known);
     }
 
     private void take(RecordingEntry entry) {
@@ -158,6 +176,15 @@ final class PastWhyNot implements AutoCloseable {
         if (settings.ruleHash().equals(inForce.hash())) {
             return inForce;
         }
+        RuleSet rules = compile(settings);
+        if (read.stream().noneMatch(known -> known.containsAll(rules.readMetrics()))) {
+            read.add(rules.readMetrics());
+            scan.stop();
+        }
+        return rules;
+    }
+
+    private RuleSet compile(RecordedSettings settings) {
         return compiled.computeIfAbsent(settings.ruleHash(), hash -> {
             try {
                 return RuleSet.of(settings.ruleFiles());
@@ -183,7 +210,10 @@ final class PastWhyNot implements AutoCloseable {
                     Failure.UNPROCESSABLE,
                     "cluster " + Text.clean(question.cluster) + " had more than " + limits.maxSeries
                             + " series, trends and windows, which is the most that a replay may hold in this heap;"
-                            + " raise -Xmx");
+                            + " raise -Xmx"
+                            + (read.stream().anyMatch(ReadMetrics::all)
+                                    ? ". All series count, because a rule has a Metric or Trend without a literal name"
+                                    : ""));
         }
     }
 

@@ -7,6 +7,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.CheckResult;
+import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LabelMatcher;
@@ -339,6 +340,67 @@ class PastWhyNotTest {
         assertThat(answer.getJsonArray("notes"))
                 .containsExactly("the rules have changed since; this is the rule as it was then");
         assertThatThrownBy(() -> ask(question, settings(), rules, 0)).hasMessageContaining("had more than 0 series");
+    }
+
+    /** The node n2 has only series that no rule reads. Half of them end at 02:55, and the others at 03:04. */
+    @Test
+    void seriesThatNoRuleReadsAreSkippedButStayASignOfLife() throws Exception {
+        List<Said> live = new ArrayList<>();
+        String silent = rules.rules().stream()
+                .filter(rule -> rule.ref().file().equals("absence/node_silent.drl"))
+                .findFirst()
+                .orElseThrow()
+                .ref()
+                .name();
+        try (Store store = TestStores.sqlite(folder.resolve("data"));
+                RecordedCluster cluster = new RecordedCluster(settings(), store, null)) {
+            cluster.start(rules, BEGIN);
+            for (int second = 15; second < 1020; second += 15) {
+                Instant now = BEGIN.plusSeconds(second);
+                cluster.tick(now);
+                List<Telemetry> batch = page("n1", 0, now);
+                batch.add(new Metric(scraped("n1", now), "backup_gb", second));
+                batch.addAll(second < 840 ? page("n2", second < 300 ? 0 : 100, now) : List.of());
+                cluster.put(batch, now);
+                if (second % 195 == 0) {
+                    Map.of("a backup is large", "n1", silent, "n2")
+                            .forEach((rule, node) -> live.add(new Said(
+                                    new PastWhyNot.Question(rule, node, RecordedCluster.NAME, now),
+                                    WhyNotService.explain(rule, node, cluster.monitor()))));
+                }
+            }
+            cluster.stop(BEGIN.plusSeconds(1020));
+        }
+
+        assertThat(live)
+                .filteredOn(said -> said.question.node().equals("n2"))
+                .extracting(said -> said.answer.getBoolean("holds"))
+                .containsExactly(false, false, false, false, true);
+        for (Said said : live) {
+            JsonObject past = ask(said.question, settings(), rules, 10).getJsonObject("answer");
+            assertThat(past.getString("says")).isEqualTo(said.answer.getString("says"));
+        }
+        try (RuleSet today = RuleSet.of(Map.of("memory.drl", rules.texts().get("threshold/memory.drl")))) {
+            var question =
+                    new PastWhyNot.Question("a backup is large", "n1", RecordedCluster.NAME, BEGIN.plusSeconds(45));
+            assertThat(ask(question, settings(), today, 10)
+                            .getJsonObject("answer")
+                            .getString("says"))
+                    .as("a metric that only the rules of that time read")
+                    .contains("is 45, 5 short");
+        }
+    }
+
+    private static Head scraped(String node, Instant now) {
+        return Head.of(RecordedCluster.NAME, node, now, Duration.ofSeconds(55)).labelled(Map.of("job", "node"));
+    }
+
+    private static List<Telemetry> page(String node, int firstSeries, Instant now) {
+        List<Telemetry> page = new ArrayList<>();
+        for (int i = firstSeries; i < 200; i++) {
+            page.add(new Metric(scraped(node, now), "raw_" + i, i, i % 2 == 0 ? null : CounterStep.delta(i)));
+        }
+        return page;
     }
 
     /** The values are those of the release's own replay.json. */
