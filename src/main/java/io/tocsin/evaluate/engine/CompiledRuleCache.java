@@ -22,12 +22,7 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.drools.compiler.compiler.io.memory.MemoryFileSystem;
-import org.drools.compiler.kie.builder.impl.KieBuilderImpl;
-import org.drools.compiler.kie.builder.impl.MemoryKieModule;
 import org.drools.modelcompiler.CanonicalKieModule;
-import org.kie.api.KieServices;
-import org.kie.api.builder.ReleaseId;
-import org.kie.api.builder.model.KieModuleModel;
 
 /**
  * Spares a start the seconds that compiling takes: looks for the same texts, to the letter, among the modules that were compiled
@@ -126,10 +121,7 @@ public final class CompiledRuleCache {
 
     /** Loads a module under the version that it was compiled under. */
     private static RuleCompiler.Result load(String version, byte[] module) {
-        ReleaseId id = RuleCompiler.id(version);
-        KieModuleModel model = KieServices.get().newKieModuleModel();
-        KieBuilderImpl.setDefaultsforEmptyKieModule(model);
-        return RuleCompiler.Result.of(new CanonicalKieModule(new MemoryKieModule(id, model, unpack(module))));
+        return RuleCompiler.Result.of(RuleCompiler.id(version), unpack(module));
     }
 
     /** Drools' own {@code readFromJar} inflates byte by byte, a million native calls for the shipped rules. */

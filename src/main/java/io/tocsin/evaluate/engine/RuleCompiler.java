@@ -15,8 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.drools.compiler.compiler.io.memory.MemoryFileSystem;
+import org.drools.compiler.kie.builder.impl.KieBuilderImpl;
 import org.drools.compiler.kie.builder.impl.KieContainerImpl;
 import org.drools.compiler.kie.builder.impl.KieModuleKieProject;
+import org.drools.compiler.kie.builder.impl.MemoryKieModule;
 import org.drools.compiler.kproject.models.KieBaseModelImpl;
 import org.drools.model.Model;
 import org.drools.model.Rule;
@@ -28,6 +31,7 @@ import org.kie.api.builder.KieBuilder;
 import org.kie.api.builder.KieFileSystem;
 import org.kie.api.builder.Message;
 import org.kie.api.builder.ReleaseId;
+import org.kie.api.builder.model.KieModuleModel;
 import org.kie.api.runtime.KieContainer;
 
 /**
@@ -56,9 +60,13 @@ public final class RuleCompiler {
      */
     public record Result(KieContainer container, CanonicalKieModule module, List<Error> errors) {
         /**
-         * Loads a module into classes of its own. The engine's repository holds no module, so the same can be loaded several times.
+         * Loads the files of a module into classes of its own. The engine's repository holds no module, so the same can be loaded
+         * several times.
          */
-        static Result of(CanonicalKieModule module) {
+        static Result of(ReleaseId id, MemoryFileSystem files) {
+            KieModuleModel model = KieServices.get().newKieModuleModel();
+            KieBuilderImpl.setDefaultsforEmptyKieModule(model);
+            CanonicalKieModule module = new CanonicalKieModule(new MemoryKieModule(id, model, files));
             KieModuleKieProject project = new KieModuleKieProject(module, RuleCompiler.class.getClassLoader());
             project.init();
             KieContainer container =
@@ -115,9 +123,12 @@ public final class RuleCompiler {
         } finally {
             services.getRepository().removeKieModule(id);
         }
-        return errors.isEmpty()
-                ? Result.of((CanonicalKieModule) builder.getKieModule())
-                : new Result(null, null, errors);
+        if (!errors.isEmpty()) {
+            return new Result(null, null, errors);
+        }
+        // the builder's own module would keep the syntax trees of all generated Java
+        MemoryKieModule built = (MemoryKieModule) ((CanonicalKieModule) builder.getKieModule()).getInternalKieModule();
+        return Result.of(id, built.getMemoryFileSystem());
     }
 
     /**

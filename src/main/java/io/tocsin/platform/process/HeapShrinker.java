@@ -2,15 +2,23 @@ package io.tocsin.platform.process;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
+import javax.management.ObjectName;
+import org.slf4j.LoggerFactory;
 
 /**
- * Returns to the system the heap that the start or a storm has needed, once the process is idle. G1 shrinks its heap only
+ * Returns to the system the memory that the start, a compilation or a storm has needed, once the process is idle. G1 shrinks its heap only
  * after it has marked all objects, and an idle process gives it no reason to. Its own periodic collection does not help:
  * with a long interval it never runs, as scrapes cause a young collection first, and with a short one it costs a percent
  * of a core for ever.
+ *
+ * <p>Marking frees only the regions that hold nothing but garbage. The others are compacted by the next ordinary collections, so the
+ * heap is shrunk a second time after those.
  */
 public final class HeapShrinker {
     static final Duration CHECK_EVERY = Duration.ofSeconds(20);
@@ -18,8 +26,11 @@ public final class HeapShrinker {
     /** A heap that keeps growing back is needed, so it is not shrunk again and again. */
     static final Duration AT_MOST_EVERY = Duration.ofMinutes(10);
 
-    /** A process that uses less than this share of one core is idle. */
-    private static final double IDLE = 0.15;
+    /** A process that uses less than this share of one core is idle. Scraping a few thousand servers stays below it. */
+    private static final double IDLE = 0.45;
+
+    /** After marking, G1 needs one collection to prepare the compaction, and a few to do it. */
+    static final int COLLECTIONS_TO_COMPACT = 4;
 
     /** How much a heap must have grown before another collection is worth its time. */
     private static final double GROWN = 1.2;
@@ -31,12 +42,17 @@ public final class HeapShrinker {
     private static final String MIN_FREE = "MinHeapFreeRatio";
 
     private final LongSupplier heapBytes;
+    private final LongSupplier collections;
     private final Runnable shrink;
     private Duration cpuBefore = Duration.ZERO;
     private Duration sinceShrunk = AT_MOST_EVERY;
     private long shrunkBytes;
 
-    HeapShrinker(LongSupplier heapBytes, Runnable shrink) {
+    /** The number of collections at which the heap is shrunk for the second time. */
+    private long compactedAt = Long.MAX_VALUE;
+
+    HeapShrinker(LongSupplier heapBytes, LongSupplier collections, Runnable shrink) {
+        this.collections = collections;
         this.heapBytes = heapBytes;
         this.shrink = shrink;
     }
@@ -48,7 +64,8 @@ public final class HeapShrinker {
     public static void watch() {
         HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         if (vm != null && isWanted(vm)) {
-            HeapShrinker shrinker = new HeapShrinker(Runtime.getRuntime()::totalMemory, () -> shrink(vm));
+            HeapShrinker shrinker =
+                    new HeapShrinker(Runtime.getRuntime()::totalMemory, HeapShrinker::collections, () -> shrink(vm));
             Thread thread = new Thread(shrinker::run, "tocsin-shrink-heap");
             thread.setDaemon(true);
             thread.start();
@@ -75,6 +92,27 @@ public final class HeapShrinker {
         } finally {
             vm.setVMOption(MAX_FREE, usual);
         }
+        trimNativeHeap();
+    }
+
+    /** The C library keeps what Java's compilers have freed, unless it is asked to return it. */
+    private static void trimNativeHeap() {
+        try {
+            ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "systemTrimNativeHeap",
+                            null,
+                            null);
+        } catch (JMException | JMRuntimeException unsupported) {
+            LoggerFactory.getLogger(HeapShrinker.class).debug("this Java cannot trim its native heap", unsupported);
+        }
+    }
+
+    private static long collections() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum();
     }
 
     private void run() {
@@ -93,8 +131,10 @@ public final class HeapShrinker {
         boolean idle = cpu.minus(cpuBefore).toMillis() < IDLE * CHECK_EVERY.toMillis();
         cpuBefore = cpu;
         sinceShrunk = sinceShrunk.plus(CHECK_EVERY);
-        if (idle && sinceShrunk.compareTo(AT_MOST_EVERY) >= 0 && heapBytes.getAsLong() > GROWN * shrunkBytes) {
+        boolean grown = sinceShrunk.compareTo(AT_MOST_EVERY) >= 0 && heapBytes.getAsLong() > GROWN * shrunkBytes;
+        if (idle && (grown || collections.getAsLong() >= compactedAt)) {
             shrink.run();
+            compactedAt = grown ? collections.getAsLong() + COLLECTIONS_TO_COMPACT : Long.MAX_VALUE;
             shrunkBytes = heapBytes.getAsLong();
             sinceShrunk = Duration.ZERO;
         }

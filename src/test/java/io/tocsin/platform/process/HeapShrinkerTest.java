@@ -11,8 +11,9 @@ class HeapShrinkerTest {
 
     private long heap = 400;
     private int collections;
+    private int youngCollections;
     private Duration cpu = Duration.ZERO;
-    private final HeapShrinker shrinker = new HeapShrinker(() -> heap, () -> {
+    private final HeapShrinker shrinker = new HeapShrinker(() -> heap, () -> youngCollections, () -> {
         collections++;
         heap = 100;
     });
@@ -35,6 +36,17 @@ class HeapShrinkerTest {
         pass(HeapShrinker.AT_MOST_EVERY.minus(HeapShrinker.CHECK_EVERY), IDLE);
         assertThat(collections).isOne();
         pass(HeapShrinker.CHECK_EVERY, IDLE);
+        assertThat(collections).isEqualTo(2);
+    }
+
+    @Test
+    void heapShrinksOnceMoreWhenItHasBeenCompacted() {
+        pass(HeapShrinker.CHECK_EVERY, IDLE);
+        youngCollections += HeapShrinker.COLLECTIONS_TO_COMPACT;
+        pass(HeapShrinker.CHECK_EVERY, IDLE);
+        assertThat(collections).isEqualTo(2);
+        youngCollections += 1000;
+        pass(Duration.ofHours(1), IDLE);
         assertThat(collections).isEqualTo(2);
     }
 
