@@ -19,6 +19,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <skipITs>false</skipITs>
+    <logs.to.files>true</logs.to.files>
     <tocsin.target>${project.basedir}/target</tocsin.target>
     <!-- what tests run is compiled quickly rather than well, unless they measure; the code cache that Java chooses then is so
          small that clearing it takes a tenth of the time. Without the size of the metaspace, loading classes causes full
@@ -661,6 +662,8 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- tests that pass log errors and alerts too; the logs are in the -output.txt files beside the reports -->
+          <redirectTestOutputToFile>${logs.to.files}</redirectTestOutputToFile>
           <!-- the class path alone would be 40 kB of each report -->
           <enablePropertiesElement>false</enablePropertiesElement>
           <!-- one process with a few classes at a time; those that take longest have an @Order and begin -->
@@ -989,6 +992,8 @@
         </executions>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- tests that pass log errors and alerts too; the logs are in the -output.txt files beside the reports -->
+          <redirectTestOutputToFile>${logs.to.files}</redirectTestOutputToFile>
           <includes>
             <!-- they need the jar, a browser or other programs, or take long -->
             <include>**/*IT.java</include>
@@ -1221,6 +1226,7 @@ sh src/package/archive-classes.sh "$0" "$1.jar" rules run "${1%/*}" &amp;&amp; w
       </activation>
       <properties>
         <quick>-XX:+UseG1GC</quick>
+        <logs.to.files>false</logs.to.files>
       </properties>
     </profile>
     <profile>
