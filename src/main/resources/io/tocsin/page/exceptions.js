@@ -14,6 +14,7 @@ import { cachedGet } from './query-cache.js';
  *   limit: ?number, limit_type: ?string, rules?: {name: string, file: string}[]}} Alert
  */
 
+/** @type {(keyof ExceptionRow)[]} */
 const COLUMNS = ['alert', 'severity', 'node', 'labels', 'limit', 'hold', 'becomes'];
 const MOST_ROWS = 100;
 const REFRESH_MS = 60_000;
@@ -50,9 +51,10 @@ export function exceptionTable(rows) {
  * The rows that change an alert for its host alone, each after what it does.
  * @param {Alert} alert
  * @param {Raised} [raised] the finding of its rule, if that is known
- * @returns {[string, string][]}
+ * @returns {string[][]}
  */
 export function offeredRows(alert, raised) {
+  /** @param {Partial<Record<keyof ExceptionRow, string | number | null>>} cells */
   const row = (cells) => COLUMNS.map((name) => csvCell(String({ alert: alert.alert_type, ...place(alert), ...cells }[name] ?? ''))).join(',');
   const rows = [['Another hold', row({ hold: '30m' })], ['Switch it off', row({ becomes: 'off' })]];
   return typeof raised?.limit === 'number' ? [['Another limit', row({ severity: raised.severity, limit: nextLimit(alert, raised.limit) })], ...rows] : rows;
@@ -63,9 +65,10 @@ export function offeredRows(alert, raised) {
  * @param {Alert} alert
  * @returns {{node: string, labels: string}}
  */
-function place({ node, subject, labels = {} }) {
+function place({ node: named, subject, labels = {} }) {
+  const node = named ?? '';
   // in the column node, some characters are wildcards or mistakes
-  const plain = /^\w[\w.:@-]*$/.test(node ?? '');
+  const plain = /^\w[\w.:@-]*$/.test(node);
   const part = plain && subject.startsWith(node) ? subject.slice(node.length) : '';
   const naming = Object.entries(labels).filter(([name, value]) => /^\w+$/.test(name) && value && (part.endsWith(`/${value}`) || part.includes(`${name}=${value}`)));
   const matchers = naming.length || (plain && subject === node) ? naming : [['subject', subject]];
@@ -101,9 +104,14 @@ export function exceptionFields(alert) {
   if (!rule || alert.alert_type === 'recovery_off' || !/^\w[^*?,|="]*$/.test(alert.alert_type)) {
     return html`<p class="muted">There is no row to offer for this alert.</p>`;
   }
-  const raises = cachedGet('/api/v1/rules', REFRESH_MS).data?.rules.find(({ name }) => name === rule.name)?.raises;
+  /** @type {{name: string, raises?: Raised[]}[] | undefined} */
+  const rules = cachedGet('/api/v1/rules', REFRESH_MS).data?.rules;
+  const raises = rules?.find(({ name }) => name === rule.name)?.raises;
+  /** @param {{target: HTMLInputElement}} event */
+  const select = ({ target }) => target.select();
+  /** @param {string[]} offered */
   const field = ([title, text]) => html`<label class="field"><span>${title}</span>
-    <input readonly .value=${text} @focus=${({ target }) => target.select()}></label>`;
+    <input readonly .value=${text} @focus=${select}></label>`;
   return html`<div class="stack">
     <p class="small">Copy a row into <code>rules/site/exceptions.csv</code>, right below the header, and adjust its value.</p>
     ${[['Header', COLUMNS.join(',')], ...offeredRows(alert, raises?.find(({ alert_type: type }) => type === alert.alert_type))].map(field)}</div>`;
