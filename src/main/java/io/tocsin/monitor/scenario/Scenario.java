@@ -1,5 +1,7 @@
 package io.tocsin.monitor.scenario;
 
+import io.tocsin.monitor.port.Command;
+import java.util.function.Function;
 import io.tocsin.evaluate.rules.RouteFiles;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Topology;
@@ -93,15 +95,13 @@ public record Scenario(String file, String description, List<Case> cases, boolea
     record Scrape(List<ScenarioSeries> series, int interval) implements Action {}
 
     /**
-     * Acknowledges the only open alert that matches.
+     * Gives a person's command to the only open alert that matches.
      *
+     * @param name its key in the timeline, such as {@code ack}
      * @param match fields of the alert
-     * @param lasts until the acknowledgement expires; null for no end
+     * @param command by the id of that alert
      */
-    record Acknowledge(Map<String, Object> match, String by, String message, Duration lasts) implements Action {}
-
-    /** Resolves the only open alert that matches. */
-    record Resolve(Map<String, Object> match, String by) implements Action {}
+    record Respond(String name, Map<String, Object> match, Function<String, Command> command) implements Action {}
 
     /**
      * Silences alerts.

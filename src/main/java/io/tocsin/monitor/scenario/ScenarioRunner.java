@@ -210,22 +210,8 @@ public final class ScenarioRunner {
         } else if (action.action() instanceof Scenario.Scrape scrape) {
             observed.timeline().scraped(action.at(), scrape);
             simulator.scrape(scrape);
-        } else if (action.action() instanceof Scenario.Acknowledge ack) {
-            return command(
-                    observed,
-                    action,
-                    "ack",
-                    ack.match(),
-                    simulator,
-                    alert -> new Command.Acknowledge(alert.id(), ack.by(), ack.message(), ack.lasts(), null));
-        } else if (action.action() instanceof Scenario.Resolve resolve) {
-            return command(
-                    observed,
-                    action,
-                    "resolve",
-                    resolve.match(),
-                    simulator,
-                    alert -> new Command.Resolve(alert.id(), resolve.by(), null));
+        } else if (action.action() instanceof Scenario.Respond response) {
+ return command(observed, action, response, simulator);
         } else if (action.action() instanceof Scenario.AddSilence silence) {
             add(
                     observed,
@@ -253,10 +239,9 @@ public final class ScenarioRunner {
     private static List<ExpectationMismatch> command(
             ObservedChanges observed,
             Scenario.TimedAction action,
-            String name,
-            Map<String, Object> match,
-            ScenarioSimulator simulator,
-            Function<Alert, Command> command) {
+Scenario.Respond response, ScenarioSimulator simulator) {
+String name = response.name();
+Map<String, Object> match = response.match();
         List<Alert> open = observed.alerts().stream().filter(Alert::open).toList();
         List<Alert> matching = open.stream()
                 .filter(alert -> alert.state() != AlertState.PENDING)
@@ -266,7 +251,7 @@ public final class ScenarioRunner {
         String problem;
         if (matching.size() == 1) {
             Alert alert = matching.get(0);
-            problem = simulator.execute(alert.cluster(), command.apply(alert)).reason();
+            problem = simulator.execute(alert.cluster(), response.command().apply(alert.id())).reason();
         } else if (matching.isEmpty()) {
             problem = "no open alert matches " + FactText.item(match) + "; "
                     + (open.isEmpty() ? "no alert is open" : "open: " + titles(open));

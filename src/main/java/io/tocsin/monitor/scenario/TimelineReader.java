@@ -1,5 +1,8 @@
 package io.tocsin.monitor.scenario;
 
+import java.util.function.Function;
+import io.tocsin.model.Ack;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.evaluate.rules.RouteFiles;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
@@ -27,15 +30,17 @@ final class TimelineReader {
 
     private static final Duration MAX_DURATION = Duration.ofDays(366);
     private static final Set<String> ENTRY_KEYS = ScenarioReader.ordered(
-            "at", "routes", "takeover", "send", "every", "ack", "resolve", "silence", "restart", "expect");
+            "at", "routes", "takeover", "send", "every", "ack", "unack", "escalate", "resolve", "silence", "restart", "expect");
     private static final Set<String> TAKEOVER_KEYS = ScenarioReader.ordered("rota", "person", "for");
     private static final Set<String> EVERY_KEYS = ScenarioReader.ordered("from", "until", "step", "send", "to");
 
-    /** Keys of {@code ack} and {@code resolve}, each with its name in the API, which is allowed too. */
-    private static final Map<String, String> ACK_KEYS =
-            Map.of("by", "acknowledged_by", "message", "ack_message", "for", "ack_for");
+    /** The keys of each response, each with its name in the API, which is allowed too. */
+    private static final Map<String, Map<String, String>> RESPONSE_KEYS = Map.of(
+            "ack", Map.of("by", "acknowledged_by", "message", "ack_message", "for", "ack_for"),
+            "unack", Map.of("by", "requested_by", "message", "message"),
+            "escalate", Map.of("by", "requested_by", "to", "to"),
+            "resolve", Map.of("by", "resolved_by"));
 
-    private static final Map<String, String> RESOLVE_KEYS = Map.of("by", "resolved_by");
     private static final Set<String> SILENCE_KEYS =
             ScenarioReader.ordered("matchers", "for", "from", "until", "by", "message");
     private static final String DEFAULT_ACTOR = "somebody";
@@ -115,11 +120,10 @@ final class TimelineReader {
         if (entry.get("send") != null) {
             add(at, entry.place("send"), new Scenario.Send(messages(entry.get("send"), at)));
         }
-        if (entry.get("ack") != null) {
-            add(at, entry.place("ack"), acknowledge(entry.get("ack")));
-        }
-        if (entry.get("resolve") != null) {
-            add(at, entry.place("resolve"), resolve(entry.get("resolve")));
+        for (String name : ENTRY_KEYS) {
+            if (RESPONSE_KEYS.containsKey(name) && entry.get(name) != null) {
+                add(at, entry.place(name), response(name, entry.get(name)));
+            }
         }
         if (entry.get("silence") != null) {
             silence(entry.get("silence"), entry.place("silence"), at);
@@ -255,31 +259,35 @@ final class TimelineReader {
                 parts.length > 1 ? parts[1] : "");
     }
 
-    private Scenario.Action acknowledge(YamlNode node) {
-        if (!(node instanceof YamlNode.Mapping ack)) {
-            problems.expected(node, "ack", "{alert_type: …, node: …, by: …}");
+    private Scenario.Action response(String name, YamlNode node) {
+        if (!(node instanceof YamlNode.Mapping written)) {
+            problems.expected(node, name, "{alert_type: …, node: …, by: …}");
             return null;
         }
-        Map<String, Object> match = match(ack, "ack", ACK_KEYS);
-        String forKey = presentKey(ack, "for", ACK_KEYS);
-        Duration lasts = duration(ack, forKey, false);
+        Map<String, String> keys = RESPONSE_KEYS.get(name);
+        Map<String, Object> match = match(written, name, keys);
+        String by = text(written, presentKey(written, "by", keys), DEFAULT_ACTOR);
+        String message = keys.containsKey("message") ? text(written, presentKey(written, "message", keys), "") : "";
+        String to = text(written, "to", null);
+        Function<String, Command> command = switch (name) {
+            case "ack" -> acknowledgement(written, presentKey(written, "for", keys), by, message);
+            case "unack" -> id -> new Command.Withdraw(id, by, message);
+            case "escalate" -> id -> new Command.NextPerson(id, by, to);
+            default -> id -> new Command.Resolve(id, by, null);
+        };
+        return new Scenario.Respond(name, match, command);
+    }
+
+    private Function<String, Command> acknowledgement(YamlNode.Mapping ack, String forKey, String by, String message) {
+        boolean forever = ack.get(forKey) != null && Ack.FOREVER.equals(ack.get(forKey).plain());
+        Duration lasts = forever ? null : duration(ack, forKey, false);
         if (lasts != null && lasts.isZero()) {
             problems.expected(ack.get(forKey), "ack." + forKey, "more than 0s");
         }
-        return new Scenario.Acknowledge(
-                match,
-                text(ack, presentKey(ack, "by", ACK_KEYS), DEFAULT_ACTOR),
-                text(ack, presentKey(ack, "message", ACK_KEYS), ""),
-                lasts);
-    }
-
-    private Scenario.Action resolve(YamlNode node) {
-        if (!(node instanceof YamlNode.Mapping resolve)) {
-            problems.expected(node, "resolve", "{alert_type: …, node: …, by: …}");
-            return null;
-        }
-        Map<String, Object> match = match(resolve, "resolve", RESOLVE_KEYS);
-        return new Scenario.Resolve(match, text(resolve, presentKey(resolve, "by", RESOLVE_KEYS), DEFAULT_ACTOR));
+        return id -> {
+            Command.Acknowledge plain = new Command.Acknowledge(id, by, message, null, null);
+            return forever || lasts != null ? plain.lasting(lasts) : plain;
+        };
     }
 
     /** Adds a silence at the time at which it begins. */
@@ -334,7 +342,7 @@ final class TimelineReader {
     /** The fields that the alert must have: all keys but those of the action itself. */
     private Map<String, Object> match(YamlNode.Mapping command, String name, Map<String, String> ownKeys) {
         Set<String> allowed = new LinkedHashSet<>(List.of("alert_type", "node", "subject"));
-        List.of("by", "message", "for").stream().filter(ownKeys::containsKey).forEach(allowed::add);
+        List.of("by", "message", "for", "to").stream().filter(ownKeys::containsKey).forEach(allowed::add);
         allowed.addAll(ExpectationReader.ALERT_FIELDS);
         allowed.addAll(ownKeys.values());
         problems.unknownKeys(command, allowed);
@@ -350,7 +358,7 @@ final class TimelineReader {
     /** The key itself, or its other name if that is written. */
     private String presentKey(YamlNode.Mapping command, String key, Map<String, String> ownKeys) {
         String apiName = ownKeys.get(key);
-        if (command.get(apiName) == null) {
+        if (key.equals(apiName) || command.get(apiName) == null) {
             return key;
         }
         if (command.get(key) != null) {
