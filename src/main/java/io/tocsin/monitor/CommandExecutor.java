@@ -116,8 +116,11 @@ final class CommandExecutor {
     /** An application that acknowledges by itself belongs to no team. */
     private CommandResult acknowledge(Life life, Command.Acknowledge ack, Instant now) {
         String via = ack.via() == null ? null : name(ack.via());
+        Duration lasts = ack.lasts() != null || ack.setsDuration()
+                ? ack.lasts()
+                : monitor.recipients().settings().ackFor();
         Signal.Acknowledge signal =
-                new Signal.Acknowledge(name(ack.by()), message(ack.message()), ack.lasts(), ack.auto(), via);
+                new Signal.Acknowledge(name(ack.by()), message(ack.message()), lasts, ack.auto(), via);
         AnswerSource source = ack.auto() ? null : new AnswerSource(signal.by(), ack.via(), monitor.recipients(), now);
         if (ack.setsDuration() && source != null) {
             acknowledgements.change(

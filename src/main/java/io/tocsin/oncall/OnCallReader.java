@@ -82,7 +82,13 @@ public final class OnCallReader {
                 rotas.values().forEach(this::addReceiverZones);
             }
             return new OnCallSettings(
-                    routedLike, people, rotas, personSettings, countryCodes(section), section.value("shift_notices"));
+                            routedLike,
+                            people,
+                            rotas,
+                            personSettings,
+                            countryCodes(section),
+                            section.value("shift_notices"))
+                    .withAckFor(section.value("ack_for"));
         }
     }
 

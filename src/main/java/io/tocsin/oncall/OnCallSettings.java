@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param shiftNotices whether people are told of their shifts
  * @param defaultRoutes by receiver, what it gets from the default routing: the key {@code alerts}
  * @param zones in which hours are read; null where no configuration says so, as in a scenario
+ * @param ackFor how long an acknowledgement lasts that names no duration; null for no limit
  */
 public record OnCallSettings(
         Map<String, String> routedLike,
@@ -46,7 +47,8 @@ public record OnCallSettings(
         List<String> countryCodes,
         boolean shiftNotices,
         Map<String, DefaultRoute> defaultRoutes,
-        TimeZones zones) {
+        TimeZones zones,
+        Duration ackFor) {
     /** Rules name receivers only. */
     public static final OnCallSettings NONE = new OnCallSettings(Map.of(), Map.of(), Map.of());
 
@@ -67,7 +69,7 @@ public record OnCallSettings(
             Map<String, PersonSettings> personSettings,
             List<String> countryCodes,
             boolean shiftNotices) {
-        this(routedLike, people, rotas, personSettings, countryCodes, shiftNotices, Map.of(), null);
+        this(routedLike, people, rotas, personSettings, countryCodes, shiftNotices, Map.of(), null, null);
     }
 
     /** People may enter any number, and are not told of their shifts. */
@@ -163,7 +165,13 @@ public record OnCallSettings(
     /** The same with other {@link #defaultRoutes} and {@link #zones}. */
     public OnCallSettings withRouting(Map<String, DefaultRoute> routes, TimeZones timeZones) {
         return new OnCallSettings(
-                routedLike, people, rotas, personSettings, countryCodes, shiftNotices, routes, timeZones);
+                routedLike, people, rotas, personSettings, countryCodes, shiftNotices, routes, timeZones, ackFor);
+    }
+
+    /** The same with another {@link #ackFor}. */
+    public OnCallSettings withAckFor(Duration other) {
+        return new OnCallSettings(
+                routedLike, people, rotas, personSettings, countryCodes, shiftNotices, defaultRoutes, zones, other);
     }
 
     /** The zone of the hours in rules and routing tables; the given one if these settings have no {@link #zones}. */
@@ -174,7 +182,7 @@ public record OnCallSettings(
     /** The same with other rotas. */
     public OnCallSettings withRotas(Map<String, Rota> others) {
         return new OnCallSettings(
-                routedLike, people, others, personSettings, countryCodes, shiftNotices, defaultRoutes, zones);
+                routedLike, people, others, personSettings, countryCodes, shiftNotices, defaultRoutes, zones, ackFor);
     }
 
     /**
@@ -192,7 +200,8 @@ public record OnCallSettings(
             working.put(name, ways.working());
             chosen.put(name, person.with(ways.quietHours()));
         });
-        return new OnCallSettings(routedLike, working, rotas, chosen, countryCodes, shiftNotices, defaultRoutes, zones);
+        return new OnCallSettings(
+                routedLike, working, rotas, chosen, countryCodes, shiftNotices, defaultRoutes, zones, ackFor);
     }
 
     /**

@@ -466,6 +466,9 @@ configuration:
       quiet_hours:
         {initial: "22:00-07:00", example: "22:00-07:00", otherwise: none, about: "warnings wait then, by the clock of each person;
          not those about monitoring that has stopped, or without a known severity"}
+      ack_for:
+        {type: duration, min: 1m, max: 30d, example: 4h, otherwise: no limit, about: "how long an acknowledgement lasts unless it names a
+         duration; then the escalation resumes"}
       shift_notices: {type: flag, default: false, initial: true, about: whether people are told of their shifts and of changes to them}
       country_codes:
         {list: true, example: ["+43", "+49"], otherwise: all, about: with which the numbers that people enter themselves may begin}

@@ -7,7 +7,12 @@ import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.Recipients;
+import io.tocsin.oncall.service.OnCallJson;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +66,17 @@ class HandingBackTest extends SchedulesFixture {
         assertThat(run(10, lasting(Duration.ofMinutes(30))).alert().ack().by()).isEqualTo("ann");
         fixture.restart(at(11));
         assertThat(sent(40)).containsExactly("40 ann-phone ACK_EXPIRED disk", "40 db ACK_EXPIRED disk");
+    }
+
+    @Test
+    void configuredDurationIsForNewAcknowledgementsThatNameNone() {
+        OnCallSettings recorded = OnCallJson.read(OnCallJson.write(PEOPLE.withAckFor(Duration.ofHours(1))));
+        fixture.configure(new Recipients(Set.of("log", "db", "ann-phone"), recorded, List.of()), at(2));
+        assertThat(ack(3, "disk", "bob", null, null).alert().ack().expiresAt()).isNull();
+        run(4, new Command.Withdraw(id, "ann", null));
+        ack(5, "disk", "ann", "ann-phone", null);
+        assertThat(sent(65)).contains("65 db ACK_EXPIRED disk");
+        assertThat(run(66, lasting(null)).alert().ack().expiresAt()).isNull();
     }
 
     @Test

@@ -1,10 +1,9 @@
 package io.tocsin.monitor.scenario;
 
-import io.tocsin.monitor.port.Command;
-import java.util.function.Function;
 import io.tocsin.evaluate.rules.RouteFiles;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Topology;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.silence.MaintenanceSettings;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The content of a scenario file.

@@ -7,7 +7,6 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
 import io.tocsin.model.Topology;
-import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Runs cases under one rule set, with the shipped receivers and those that the rules route to. Thread-safe. */
@@ -211,7 +209,7 @@ public final class ScenarioRunner {
             observed.timeline().scraped(action.at(), scrape);
             simulator.scrape(scrape);
         } else if (action.action() instanceof Scenario.Respond response) {
- return command(observed, action, response, simulator);
+            return command(observed, action, response, simulator);
         } else if (action.action() instanceof Scenario.AddSilence silence) {
             add(
                     observed,
@@ -239,9 +237,10 @@ public final class ScenarioRunner {
     private static List<ExpectationMismatch> command(
             ObservedChanges observed,
             Scenario.TimedAction action,
-Scenario.Respond response, ScenarioSimulator simulator) {
-String name = response.name();
-Map<String, Object> match = response.match();
+            Scenario.Respond response,
+            ScenarioSimulator simulator) {
+        String name = response.name();
+        Map<String, Object> match = response.match();
         List<Alert> open = observed.alerts().stream().filter(Alert::open).toList();
         List<Alert> matching = open.stream()
                 .filter(alert -> alert.state() != AlertState.PENDING)
@@ -251,7 +250,9 @@ Map<String, Object> match = response.match();
         String problem;
         if (matching.size() == 1) {
             Alert alert = matching.get(0);
-            problem = simulator.execute(alert.cluster(), response.command().apply(alert.id())).reason();
+            problem = simulator
+                    .execute(alert.cluster(), response.command().apply(alert.id()))
+                    .reason();
         } else if (matching.isEmpty()) {
             problem = "no open alert matches " + FactText.item(match) + "; "
                     + (open.isEmpty() ? "no alert is open" : "open: " + titles(open));

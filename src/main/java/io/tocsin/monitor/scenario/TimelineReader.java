@@ -1,12 +1,11 @@
 package io.tocsin.monitor.scenario;
 
-import java.util.function.Function;
-import io.tocsin.model.Ack;
-import io.tocsin.monitor.port.Command;
 import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.model.Ack;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.platform.settings.SettingPlace;
 import io.tocsin.platform.settings.YamlNode;
@@ -20,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,7 +30,18 @@ final class TimelineReader {
 
     private static final Duration MAX_DURATION = Duration.ofDays(366);
     private static final Set<String> ENTRY_KEYS = ScenarioReader.ordered(
-            "at", "routes", "takeover", "send", "every", "ack", "unack", "escalate", "resolve", "silence", "restart", "expect");
+            "at",
+            "routes",
+            "takeover",
+            "send",
+            "every",
+            "ack",
+            "unack",
+            "escalate",
+            "resolve",
+            "silence",
+            "restart",
+            "expect");
     private static final Set<String> TAKEOVER_KEYS = ScenarioReader.ordered("rota", "person", "for");
     private static final Set<String> EVERY_KEYS = ScenarioReader.ordered("from", "until", "step", "send", "to");
 
@@ -279,7 +290,8 @@ final class TimelineReader {
     }
 
     private Function<String, Command> acknowledgement(YamlNode.Mapping ack, String forKey, String by, String message) {
-        boolean forever = ack.get(forKey) != null && Ack.FOREVER.equals(ack.get(forKey).plain());
+        boolean forever =
+                ack.get(forKey) != null && Ack.FOREVER.equals(ack.get(forKey).plain());
         Duration lasts = forever ? null : duration(ack, forKey, false);
         if (lasts != null && lasts.isZero()) {
             problems.expected(ack.get(forKey), "ack." + forKey, "more than 0s");
@@ -342,7 +354,9 @@ final class TimelineReader {
     /** The fields that the alert must have: all keys but those of the action itself. */
     private Map<String, Object> match(YamlNode.Mapping command, String name, Map<String, String> ownKeys) {
         Set<String> allowed = new LinkedHashSet<>(List.of("alert_type", "node", "subject"));
-        List.of("by", "message", "for", "to").stream().filter(ownKeys::containsKey).forEach(allowed::add);
+        List.of("by", "message", "for", "to").stream()
+                .filter(ownKeys::containsKey)
+                .forEach(allowed::add);
         allowed.addAll(ExpectationReader.ALERT_FIELDS);
         allowed.addAll(ownKeys.values());
         problems.unknownKeys(command, allowed);

@@ -54,6 +54,7 @@ public final class OnCallJson {
                         (route.quietHours() == null ? new JsonObject() : write(route.quietHours()))
                                 .put("warnings", route.warnings())));
         return new JsonObject()
+                .put("ack_for_ms", ackForMs(settings))
                 .put("default_routes", routes)
                 .put("zones", settings.zones() == null ? null : write(settings.zones()))
                 .put("routed_like", routedLike)
@@ -97,6 +98,11 @@ public final class OnCallJson {
                             route.getBoolean("warnings"), route.containsKey("hours") ? quietHours(route) : null));
         }
         return routes;
+    }
+
+    /** {@link OnCallSettings#ackFor} in milliseconds; null for no limit. */
+    static Long ackForMs(OnCallSettings settings) {
+        return settings.ackFor() == null ? null : settings.ackFor().toMillis();
     }
 
     /** The contacts of a person. */
@@ -193,7 +199,9 @@ public final class OnCallJson {
         for (Rota rota : objects(json.getJsonArray("rotas"), OnCallJson::rota)) {
             rotas.put(rota.name(), rota);
         }
+        Long ackForMs = json.getLong("ack_for_ms");
         return new OnCallSettings(routedLike, people, rotas, personSettings)
+                .withAckFor(ackForMs == null ? null : Duration.ofMillis(ackForMs))
                 .withRouting(
                         defaultRoutes(json.getJsonObject("default_routes", new JsonObject())),
                         zones(json.getJsonObject("zones")));

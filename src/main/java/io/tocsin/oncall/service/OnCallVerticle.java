@@ -263,6 +263,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         return new JsonObject()
                 .put("rotas", rotas)
                 .put("people", people)
+                .put("ack_for_ms", OnCallJson.ackForMs(onCall.settings()))
                 .put("feeds", calendars.list())
                 .put(
                         "takeovers",
