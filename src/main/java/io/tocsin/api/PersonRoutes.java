@@ -46,7 +46,8 @@ final class PersonRoutes {
                                 Access.RESPONDER,
                                 ctx -> Responses.send(ctx, ways.removeNumber(own(ctx))))
                         .audited("remove_phone"),
-                HttpRoute.post(PATH + "/test", Access.RESPONDER, ctx -> Responses.send(ctx, ways.test(own(ctx))))
+                HttpRoute.postWithoutBody(
+                                PATH + "/test", Access.RESPONDER, ctx -> Responses.send(ctx, ways.test(own(ctx))))
                         .audited("test_ways"));
     }
 

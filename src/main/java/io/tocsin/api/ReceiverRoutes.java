@@ -30,7 +30,7 @@ final class ReceiverRoutes {
     List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.get("/api/v1/receivers", Access.VIEWER, ctx -> Responses.send(ctx, receivers.get())),
-                HttpRoute.post("/api/v1/receivers/:name/test", Access.ADMIN, this::test)
+                HttpRoute.postWithoutBody("/api/v1/receivers/:name/test", Access.ADMIN, this::test)
                         .audited("test_receiver"));
     }
 

@@ -7,6 +7,7 @@ import io.tocsin.platform.call.Port;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
+import io.tocsin.serve.RequestBody;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
 import io.tocsin.store.History;
@@ -124,9 +125,17 @@ final class RuleRoutes {
                     String detail = body.getString("result") + ", hash " + body.getString("rule_hash")
                             + (configuration == null ? "" : "; configuration " + configuration.getString("result"));
                     Caller.of(ctx).auditDetails("rules", detail);
-                    Responses.json(ctx, result.status(), body);
+                    Responses.json(ctx, result.status(), withIgnoredKeys(body, RequestBody.ignored(ctx)));
                     return null;
                 })
                 .onFailure(ctx::fail);
+    }
+
+    /** The warnings of a reload are about files, so those about the request get the same form. */
+    private static JsonObject withIgnoredKeys(JsonObject result, List<String> ignored) {
+        JsonArray warnings = result.getJsonArray("warnings", new JsonArray()).copy();
+        ignored.forEach(what -> warnings.add(JsonObject.of(
+                "file", "request", "line", 0, "column", 0, "what", what, "hint", "force and all belong in the URL")));
+        return ignored.isEmpty() ? result : result.copy().put("warnings", warnings);
     }
 }

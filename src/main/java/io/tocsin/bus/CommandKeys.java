@@ -100,6 +100,15 @@ public final class CommandKeys {
      *     it, if it is a time that the command does not take
      */
     public List<String> check(JsonObject body) {
+        return warnings(body, true);
+    }
+
+    /** The sentences of {@link #check} for a command that refuses no key, as programs rely on that. */
+    public List<String> ignored(JsonObject body) {
+        return warnings(body, false);
+    }
+
+    private List<String> warnings(JsonObject body, boolean strict) {
         Map<String, String> unset = new LinkedHashMap<>();
         synonyms.forEach((key, synonym) -> {
             if (body.getValue(written(body, key)) == null) {
@@ -107,17 +116,17 @@ public final class CommandKeys {
                 unset.putIfAbsent(synonym, synonym + " or " + key);
             }
         });
-        String allowed = String.join(", ", synonyms.keySet());
+        String allowed = synonyms.isEmpty() ? "none" : String.join(", ", synonyms.keySet());
         List<String> warnings = new ArrayList<>();
         for (String name : body.fieldNames()) {
             String shown = Text.clean(Text.cut(name, LONGEST_SHOWN));
             if (!synonyms.containsKey(name) && !synonyms.containsValue(name)) {
                 Optional<String> meant = DidYouMean.of(name, unset.keySet());
-                if (meant.isPresent()) {
+                if (strict && meant.isPresent()) {
                     throw new IllegalArgumentException(
                             shown + ": unknown key; did you mean " + unset.get(meant.get()) + "? Allowed: " + allowed);
                 }
-                if (TIMES.contains(name)) {
+                if (strict && TIMES.contains(name)) {
                     throw new IllegalArgumentException(name + ": this command takes no such time; allowed: " + allowed);
                 }
                 warnings.add(shown + ": unknown key, ignored; allowed: " + allowed);

@@ -51,6 +51,14 @@ public final class HttpRoute {
         return new HttpRoute(path, access, handler, HttpMethod.POST).body(BodyLimit.COMMAND);
     }
 
+    /** A command that takes no body. {@link Responses#send} warns of whatever it is sent. */
+    public static HttpRoute postWithoutBody(String path, Access access, Handler<RoutingContext> handler) {
+        return post(path, access, ctx -> {
+            Responses.warn(ctx, RequestBody.ignored(ctx));
+            handler.handle(ctx);
+        });
+    }
+
     /** A deletion without a body. */
     public static HttpRoute delete(String path, Access access, Handler<RoutingContext> handler) {
         return new HttpRoute(path, access, handler, HttpMethod.DELETE);

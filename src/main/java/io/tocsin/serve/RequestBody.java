@@ -1,13 +1,18 @@
 package io.tocsin.serve;
 
+import io.tocsin.bus.CommandKeys;
 import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Reads the body of a request within a limit and 30 seconds, whatever its content type is. Vert.x' {@code BodyHandler} would parse
@@ -129,6 +134,18 @@ public final class RequestBody {
             whole.tryComplete(read);
         } else {
             whole.tryFail(new HttpFault(status, reason, text));
+        }
+    }
+
+    /** Warnings about all that was sent to a command that takes no body; empty if nothing was. */
+    public static List<String> ignored(RoutingContext ctx) {
+        Buffer body = of(ctx);
+        List<String> whole = List.of("body: ignored, as this command takes none");
+        try {
+            Object sent = body.length() == 0 ? new JsonObject() : Json.decodeValue(body);
+            return sent instanceof JsonObject keys ? CommandKeys.of().ignored(keys) : whole;
+        } catch (DecodeException noJson) {
+            return whole;
         }
     }
 }

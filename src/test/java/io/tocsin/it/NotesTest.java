@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -115,5 +116,23 @@ class NotesTest {
         assertThat(admin().post(path, JsonObject.of("verdict", "maybe")).body()).contains("allowed: real, noise");
         assertThat(admin().get(path).json().getJsonArray("notes")).isEmpty();
         assertThat(as("ann", "note", alert, "-m", "日".repeat(4096)).code()).isZero();
+    }
+
+    @Test
+    void commandsWarnOfKeysThatTheyIgnore() {
+        String notes = "/api/v1/alerts/" + alert("warned", "unhealthy", "firing") + "/notes";
+        for (String path : List.of(notes, "/api/v1/receivers/log/test", "/-/reload")) {
+            JsonObject answer = admin().post(path, JsonObject.of("verdict", "noise", "text", "the backup"))
+                    .json();
+            assertThat(answer.getJsonArray("warnings").encode()).as(path).contains("text: unknown key, ignored");
+            if (path.equals(notes)) {
+                admin().delete("/api/v1/notes/" + answer.getString("id"));
+            }
+        }
+        assertThat(admin().post("/api/v1/receivers/log/test", "application/json", "[")
+                        .body())
+                .contains("body: ignored");
+        assertThat(admin().post("/api/v1/receivers/log/test", new JsonObject()).body())
+                .doesNotContain("warnings");
     }
 }

@@ -65,7 +65,7 @@ final class CheckInRoutes {
                 HttpRoute.get(ALL, Access.VIEWER, json(this::list)),
                 HttpRoute.delete(ALL + "/:id", Access.RESPONDER, json(this::forget))
                         .audited("forget_checkin"),
-                HttpRoute.post(ALL + "/:id/token", Access.RESPONDER, json(this::newToken))
+                HttpRoute.postWithoutBody(ALL + "/:id/token", Access.RESPONDER, json(this::newToken))
                         .audited("checkin_token")));
         for (String path : List.of(ONE, ONE + "/:signal")) {
             for (HttpRoute route : List.of(

@@ -3,6 +3,7 @@ package io.tocsin.monitor.owner;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
+import io.tocsin.bus.CommandKeys;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.SilenceJson;
 import io.tocsin.membership.IdPrefix;
@@ -123,11 +124,22 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
         port.serve(context, this);
         vertx.eventBus()
                 .<Object>consumer(
-                        Address.COMMAND_SILENCE, message -> answerBus(message, "silence", "created_by", this::add));
+                        Address.COMMAND_SILENCE,
+                        message -> answerBus(
+                                message,
+                                "silence",
+                                "created_by",
+                                CommandKeys.SILENCE.with("matchers", "all"),
+                                this::add));
         vertx.eventBus()
                 .<Object>consumer(
                         Address.COMMAND_EXPIRE_SILENCE,
-                        message -> answerBus(message, "expire_silence", "expired_by", this::expireAsRequested));
+                        message -> answerBus(
+                                message,
+                                "expire_silence",
+                                "expired_by",
+                                CommandKeys.of("silence_id", "expired_by"),
+                                this::expireAsRequested));
         members = new MemberRefresh(
                 vertx,
                 ownership,
@@ -150,7 +162,11 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
 
     /** Answers an application. The audit log names the bus, since the sender's identity is not verified. */
     private void answerBus(
-            Message<?> message, String action, String actor, Function<JsonObject, Future<JsonObject>> change) {
+            Message<?> message,
+            String action,
+            String actor,
+            CommandKeys keys,
+            Function<JsonObject, Future<JsonObject>> change) {
         if (!(message.body() instanceof JsonObject body)) {
             message.fail(Failure.INVALID, "expected a JSON object");
             return;
@@ -161,7 +177,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                 .put("actor", body.getValue(actor) instanceof String name ? Text.cut(name, MAX_NAME) : null);
         Future<JsonObject> answer;
         try {
-            answer = change.apply(body);
+            answer = change.apply(body).map(silence -> CommandKeys.warned(silence, keys.ignored(body)));
         } catch (IllegalArgumentException invalid) {
             answer = failed(Failure.INVALID, invalid.getMessage());
         }
