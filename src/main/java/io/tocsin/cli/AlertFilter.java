@@ -80,6 +80,11 @@ final class AlertFilter {
                 String.join(",", checked("--severity", severities, Severity.values())));
     }
 
+    /** Whether it leaves out resolved alerts. */
+    boolean isOnlyOpen() {
+        return !selectedStates().isEmpty() && !selectedStates().contains("resolved");
+    }
+
     /** Whether any of the options is given. */
     boolean isSet() {
         return !states.isEmpty() || !severities.isEmpty() || cluster != null || node != null || type != null;

@@ -49,11 +49,18 @@ final class AlertRows {
         return lines;
     }
 
+    /** A further line that begins where the text of an alert does. */
+    String below(String text) {
+        return Columns.cut((width < NARROW ? "  " : CELLS.formatted("", "", "", "")) + text, width);
+    }
+
     /** Where and what: {@code n1: memory at 96 %}. */
     static String problem(JsonNode alert) {
         String place = AlertTable.subject(alert);
         String message = Json.text(alert, "message");
-        return place.isEmpty() || message.startsWith(place + " ") ? message : place + ": " + message;
+        return place.isEmpty() || message.replaceFirst("^\\(\\+\\d+\\) ", "").startsWith(place + " ")
+                ? message
+                : place + ": " + message;
     }
 
     /** The beginning of the id, which commands accept. */

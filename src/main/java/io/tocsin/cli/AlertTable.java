@@ -1,12 +1,18 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Formats alerts as a table. */
 final class AlertTable {
@@ -25,10 +31,12 @@ final class AlertTable {
     }
 
     /** The table; {@link AlertRows} if it would leave too little of the messages. */
-    List<String> lines(List<JsonNode> given, ServerTimes times) {
-        List<JsonNode> alerts = given.stream().map(times::inMessages).toList();
+    List<String> lines(List<OpenProblem> problems, ServerTimes times) {
+        List<JsonNode> alerts = withoutCommonLabels(
+                problems.stream().map(OpenProblem::alert).map(times::inMessages).toList());
         Table table = new Table("ID", "SEVERITY", "STATE", "TYPE", "SUBJECT", "SINCE", "LEVEL", "MESSAGE");
-        for (JsonNode alert : alerts) {
+        for (int i = 0; i < alerts.size(); i++) {
+            JsonNode alert = alerts.get(i);
             table.row(
                     Json.text(alert, "id"),
                     severity(Json.text(alert, "severity")),
@@ -38,16 +46,52 @@ final class AlertTable {
                     age(Json.text(alert, "since")),
                     Json.text(alert, "escalation_level"),
                     message(alert, times));
+            problems.get(i).foldedLine().forEach(line -> table.row("", "", "", "", "", "", "", line));
         }
         if (width == 0 || table.lastWidth(width) >= AlertRows.MIN_MESSAGE_WIDTH) {
             return table.lines(width, ansi, this::coloured);
         }
         AlertRows rows = new AlertRows(now, width);
         List<String> lines = new ArrayList<>(List.of(ansi.bold(rows.header())));
-        for (JsonNode alert : alerts) {
+        for (int i = 0; i < alerts.size(); i++) {
+            JsonNode alert = alerts.get(i);
             rows.lines(alert).forEach(line -> lines.add(AlertRows.coloured(ansi, alert, line)));
+            problems.get(i).foldedLine().forEach(line -> lines.add(ansi.faint(rows.below(line))));
         }
         return lines;
+    }
+
+    /** Copies whose subjects keep only the labels that tell apart alerts of the same type and place: {@code db-1{job=redis}}. */
+    static List<JsonNode> withoutCommonLabels(List<JsonNode> alerts) {
+        Map<String, Set<String>> common = new HashMap<>();
+        alerts.forEach(one -> common.computeIfAbsent(typeAndPlace(one), any -> new HashSet<>(labels(one)))
+                .retainAll(labels(one)));
+        List<JsonNode> copies = new ArrayList<>();
+        for (JsonNode alert : alerts) {
+            Set<String> shared = common.get(typeAndPlace(alert));
+            String own = labels(alert).stream()
+                    .filter(label -> !shared.contains(label))
+                    .collect(Collectors.joining(", "));
+            copies.add(alert.<ObjectNode>deepCopy()
+                    .put("subject", subjectParts(alert)[0] + (own.isEmpty() ? "" : "{" + own + "}")));
+        }
+        return copies;
+    }
+
+    private static String typeAndPlace(JsonNode alert) {
+        return Json.text(alert, "cluster") + " " + Json.text(alert, "alert_type") + " " + subjectParts(alert)[0];
+    }
+
+    private static List<String> labels(JsonNode alert) {
+        String[] parts = subjectParts(alert);
+        return parts.length == 1
+                ? List.of()
+                : List.of(parts[1].replaceFirst("}$", "").split(", "));
+    }
+
+    /** The place, and the labels behind it if there are any. */
+    private static String[] subjectParts(JsonNode alert) {
+        return Json.text(alert, "subject").split("\\{(?=[^=]+=)", 2);
     }
 
     /** What the alert says now and, if that differs, when it fired. */
@@ -83,7 +127,7 @@ final class AlertTable {
     }
 
     /** Why receivers are not notified, in a word. */
-    private static String suppressed(JsonNode alert) {
+    static String suppressed(JsonNode alert) {
         return switch (Json.text(alert.path("suppression"), "kind")) {
             case "consequence" -> "consequence";
             case "possible_consequence" -> "waiting";

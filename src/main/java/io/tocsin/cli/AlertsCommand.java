@@ -2,6 +2,7 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.model.Text;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -12,8 +13,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "alerts",
         description = {
-            "List alerts, newest first.",
-            "Lists open alerts unless --state is given. Exits with 1 if there are none.",
+            "List open problems, the most urgent first.",
+            "A problem is an alert with its consequences. Exits with 1 if there are none.",
+            "With -q, -o json or --state resolved, lists each alert, newest first.",
             "With --since, lists the problems of a period, each with its consequences."
         },
         footer = {
@@ -42,8 +44,11 @@ final class AlertsCommand extends RemoteCommand {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "200",
-            description = "Maximum number of alerts. Default: 200.")
+            description = "Maximum number of problems or alerts. Default: 200.")
     private int limit;
+
+    @Option(names = "--unfold", description = "Give each consequence a row of its own.")
+    private boolean unfold;
 
     @Override
     int run() {
@@ -57,16 +62,59 @@ final class AlertsCommand extends RemoteCommand {
         if (search != null) {
             throw Exit.failure("--search: needs --since, such as --since 7d");
         }
+        return output.json() || output.quiet() || !filter.isOnlyOpen() ? listAlerts() : listProblems();
+    }
+
+    private int listProblems() {
+        // a cause is often older than its consequences, so it takes more than the newest alerts to find it
+        int most = Math.max(limit, OpenProblem.MOST_FOLDED);
+        List<JsonNode> alerts = ApiOption.alerts(api(), filter.query(), most).stream()
+                .sorted(OpenProblem.URGENT_FIRST)
+                .toList();
+        if (alerts.isEmpty()) {
+            reply.note("no alerts");
+            return Exit.NEGATIVE;
+        }
+        List<OpenProblem> rows =
+                unfold ? alerts.stream().map(OpenProblem::alone).toList() : OpenProblem.fold(alerts);
+        print(rows.subList(0, Math.min(limit, rows.size())));
+        Long total = alerts.size() < most ? null : ApiOption.count(api(), filter.query());
+        if (total != null && total > most) {
+            reply.warn(String.format(
+                    Locale.ROOT,
+                    "only the newest %,d of %,d alerts were read; --limit %d shows all",
+                    most,
+                    total,
+                    total));
+        } else if (rows.size() > limit) {
+            reply.warn(String.format(
+                    Locale.ROOT, "%,d of %,d rows; --limit %d shows all", limit, rows.size(), rows.size()));
+        }
+        if (rows.size() < alerts.size()) {
+            long pending = alerts.stream().filter(OpenProblem::isPending).count();
+            reply.note(Text.counted(rows.size() - pending, "problem") + " with "
+                    + Text.counted(alerts.size() - pending, "alert")
+                    + (pending == 0 ? "" : ", and " + pending + " pending") + "; --unfold lists each alert");
+        }
+        return 0;
+    }
+
+    private void print(List<OpenProblem> rows) {
+        new AlertTable(reply.ansi(), terminal.clock().instant(), reply.width())
+                .lines(rows, api().times())
+                .forEach(reply::styled);
+    }
+
+    private int listAlerts() {
         List<JsonNode> alerts = ApiOption.alerts(api(), filter.query(), limit);
         Long total = alerts.size() < limit || output.quiet()
                 ? Long.valueOf(alerts.size())
                 : ApiOption.count(api(), filter.query());
         ObjectNode document = Json.object().put("total", total);
         document.putArray("alerts").addAll(alerts);
-        AlertTable table = new AlertTable(reply.ansi(), terminal.clock().instant(), reply.width());
         reply.print(document, Json.texts(alerts, "id"), () -> {
             if (!alerts.isEmpty()) {
-                table.lines(alerts, api().times()).forEach(reply::styled);
+                print(alerts.stream().map(OpenProblem::alone).toList());
             }
         });
         if (total != null && total > alerts.size()) {

@@ -10,9 +10,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Lists the problems of a period for {@code alerts --since}, each with its consequences in one line. */
 final class PastProblems {
@@ -99,14 +96,9 @@ final class PastProblems {
     }
 
     private static String consequences(JsonNode problem) {
-        Map<String, Integer> types = new TreeMap<>();
-        problem.path("consequences").forEach(one -> types.merge(Json.text(one, "alert_type"), 1, Integer::sum));
-        int count = problem.path("consequence_count").asInt();
-        return "└ " + Text.counted(count, problem.path("silenced").asBoolean() ? "more silenced alert" : "consequence")
-                + ": "
-                + types.entrySet().stream()
-                        .map(type -> type.getValue() == 1 ? type.getKey() : type.getValue() + " " + type.getKey())
-                        .collect(Collectors.joining(", "))
-                + (count > problem.path("consequences").size() ? ", …" : "");
+        return OpenProblem.foldedLine(
+                problem.path("consequences").valueStream().toList(),
+                problem.path("consequence_count").asInt(),
+                problem.path("silenced").asBoolean());
     }
 }

@@ -45,7 +45,11 @@ final class StatusCommand extends RemoteCommand {
         status.set("recordings", optional(api, "/api/v1/recordings"));
         status.set("open_alerts", open(api));
         StatusText text = new StatusText(reply.ansi(), terminal.clock().instant(), api.times());
-        reply.print(status, List.of(), () -> text.lines(status).forEach(reply::styled));
+        reply.print(
+                status,
+                List.of(),
+                () -> text.lines(status.set("open_problems", problems(api, status.path("open_alerts"))))
+                        .forEach(reply::styled));
         return isReady ? 0 : Exit.NEGATIVE;
     }
 
@@ -67,7 +71,7 @@ final class StatusCommand extends RemoteCommand {
         }
     }
 
-    /** The open alerts by severity, and beside them the pending ones, as the page and {@code watch} count them. */
+    /** The open alerts by severity, and beside them the pending ones. */
     private static JsonNode open(ApiClient api) {
         ObjectNode open = Json.object();
         try {
@@ -86,6 +90,27 @@ final class StatusCommand extends RemoteCommand {
             return null;
         }
         return open;
+    }
+
+    /** The same counts for problems; null if they are those of the alerts, or if there are too many alerts to fetch. */
+    private static JsonNode problems(ApiClient api, JsonNode alerts) {
+        long fired = alerts.valueStream().mapToLong(JsonNode::asLong).sum()
+                - alerts.path("pending").asLong();
+        if (fired < 2 || fired > OpenProblem.MOST_FOLDED) {
+            return null;
+        }
+        try {
+            List<OpenProblem> problems =
+                    OpenProblem.fold(ApiOption.alerts(api, "&state=firing,acknowledged", OpenProblem.MOST_FOLDED));
+            ObjectNode counts = alerts.<ObjectNode>deepCopy().retain("pending");
+            for (OpenProblem problem : problems) {
+                String severity = Json.text(problem.alert(), "severity");
+                counts.put(severity, counts.path(severity).asInt() + 1);
+            }
+            return problems.stream().allMatch(one -> one.consequences().isEmpty()) ? null : counts;
+        } catch (Exit unavailable) {
+            return null;
+        }
     }
 
     /** Formats the members: state, version, clock, heartbeat, clusters and receivers of each. */
@@ -233,7 +258,10 @@ final class StatusCommand extends RemoteCommand {
             boolean ready = status.path("ready").asBoolean();
             JsonNode readiness = status.path("readiness");
             lines.add("tocsin  " + (ready ? ansi.green("★ ready") : ansi.red("❌ not ready: " + reason(readiness))));
-            lines.add(row("alerts", alerts(status.path("open_alerts"))));
+            lines.add(
+                    status.hasNonNull("open_problems")
+                            ? row("problems", alerts(status.path("open_problems")))
+                            : row("alerts", alerts(status.path("open_alerts"))));
             lines.add(row("rules", rules(status.path("rules"))));
             addSharing(status.path("rules").path("sharing"));
             MembersText members = new MembersText(ansi, now, status.path("members"));

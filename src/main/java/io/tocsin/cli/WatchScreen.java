@@ -1,9 +1,11 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -36,8 +38,12 @@ final class WatchScreen {
      * @param height the maximum number of lines
      */
     List<String> lines(WatchState watched, Instant now, int width, int height) {
-        List<JsonNode> alerts = watched.alerts();
-        List<JsonNode> ended = watched.ended(now);
+        List<JsonNode> alerts = OpenProblem.fold(watched.alerts()).stream()
+                .map(WatchScreen::row)
+                .toList();
+        List<JsonNode> ended = OpenProblem.fold(watched.ended(now)).stream()
+                .map(WatchScreen::row)
+                .toList();
         List<String> lines = new ArrayList<>();
         lines.add(title(watched, now, width));
         lines.add(watched.disconnectedAt() == null ? counts(watched, alerts, width) : stale(watched, now, width));
@@ -51,8 +57,19 @@ final class WatchScreen {
         return lines;
     }
 
+    /** The alert of a problem. The number of further alerts comes before its message, because that may be cut. */
+    private static JsonNode row(OpenProblem problem) {
+        int more = problem.consequences().size();
+        return more == 0
+                ? problem.alert()
+                : problem.alert()
+                        .<ObjectNode>deepCopy()
+                        .put("message", "(+" + more + ") " + Json.text(problem.alert(), "message"));
+    }
+
     private String title(WatchState watched, Instant now, int width) {
-        String time = now.truncatedTo(ChronoUnit.SECONDS).toString().substring(11);
+        String time = DateTimeFormatter.ISO_OFFSET_TIME.format(
+                now.truncatedTo(ChronoUnit.SECONDS).atZone(times.get().zone()));
         boolean lost = watched.disconnectedAt() != null;
         String state = lost ? "○ offline" : watched.live() ? "● live" : "● polling";
         String left = Columns.cut("Tocsin  " + url, Math.max(6, width - Columns.of(time + GAP + state + GAP)));
@@ -146,8 +163,8 @@ final class WatchScreen {
         if (all.isEmpty()) {
             return;
         }
-        List<JsonNode> alerts =
-                all.stream().limit(room - 1).map(times.get()::inMessages).toList();
+        List<JsonNode> alerts = AlertTable.withoutCommonLabels(
+                all.stream().limit(room - 1).map(times.get()::inMessages).toList());
         List<List<String>> rows = formatted(alerts, now, width);
         lines.add(ansi.bold(rows.get(0).get(0)));
         int left = room - 1;

@@ -18,6 +18,7 @@
  *   <li>{@link ApiClient} calls a member and words the errors of that. {@link UsageErrors} words mistakes in a command
  *       line.
  *   <li>{@link AlertTable} has the columns of {@code alerts}, and {@link AlertRows} the form for a narrow terminal.
+ *       {@link OpenProblem} folds open alerts into problems.
  *   <li>{@link AlertFilter} has the filters of {@code alerts}, {@code ack} and others. {@link AlertSelection} acts on
  *       several alerts.
  *   <li>{@link WatchScreen} draws the screen of {@code watch}, and {@link WatchLines} writes its lines to a pipe.

@@ -62,6 +62,12 @@ public final class AlertSuppressor {
         return suppressions.silence(alert, among, now);
     }
 
+    /** Until when a silence or a maintenance window covers the outage of a node; null if none does. */
+    public Instant nodeSilencedUntil(String node, Instant now) {
+        Suppression silence = suppressions.silenceOfNode(node, now);
+        return silence == null ? null : silence.until();
+    }
+
     /** Puts silences in force, and suppresses and releases the open alerts accordingly. */
     void useSilences(SilenceIndex other, Cause cause, Instant now) {
         suppressions.useSilences(other, now);

@@ -206,7 +206,7 @@ final class SilencedNodes {
         return first;
     }
 
-    private Suppression ofNode(String node, SilenceIndex silences, Instant now) {
+    Suppression ofNode(String node, SilenceIndex silences, Instant now) {
         return ofNode(node, Map.of(), silences, now);
     }
 

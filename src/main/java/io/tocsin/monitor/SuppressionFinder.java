@@ -54,6 +54,11 @@ final class SuppressionFinder {
         return nodes.find(alert, among, now);
     }
 
+    /** The silence or maintenance that covers the outage of a node; null if none does. */
+    Suppression silenceOfNode(String node, Instant now) {
+        return nodes.ofNode(node, silences, now);
+    }
+
     /** From now on, an alert whose cause the rules do not name has none; before, restored alerts keep theirs. */
     void useCauses() {
         causesKnown = true;

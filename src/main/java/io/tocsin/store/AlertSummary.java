@@ -6,6 +6,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
 
 /**
@@ -24,6 +25,24 @@ public record AlertSummary(
         Instant resolvedAt,
         Handling handling,
         Wording wording) {
+    /** In the order in which they fired. */
+    public static final Comparator<AlertSummary> EARLIEST_FIRST =
+            Comparator.comparing(AlertSummary::firedAt).thenComparing(AlertSummary::id);
+
+    /** Of an alert that has fired, without its wording. */
+    public static AlertSummary of(Alert alert) {
+        Instant end = alert.resolution() == null ? null : alert.resolution().at();
+        return new AlertSummary(
+                alert.id(),
+                alert.key(),
+                alert.node(),
+                alert.severity(),
+                alert.firedAt(),
+                end,
+                Handling.of(alert),
+                null);
+    }
+
     /**
      * What became of an alert.
      *

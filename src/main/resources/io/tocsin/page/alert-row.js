@@ -4,7 +4,7 @@
  */
 import { html, nothing } from './lib/lit-html.js';
 import { acknowledge, actionState, canAcknowledge, canResolve, dismissError, resolve, undo } from './alert-actions.js';
-import { isUnhandled, SEVERITIES, startedAt } from './alert-filter.js';
+import { isUnhandled, SEVERITIES, startedAt, isSilenced } from './alert-filter.js';
 import { chipsOf, labelChip } from './alert-labels.js';
 import { headline, rowText, subjectPart } from './alert-text.js';
 import { capitalize, formatCountdown, formatDuration, formatNumber, formatTime, humanize, inLocalTime, pluralize } from './format.js';
@@ -73,7 +73,7 @@ export function foldText({ cause, consequences, matching }) {
   if (!consequences.length) return '';
   const worst = SEVERITIES.find((severity) => consequences.some((each) => each.severity === severity));
   const worse = SEVERITIES.indexOf(worst) < SEVERITIES.indexOf(cause.severity) && consequences.filter((each) => each.severity === worst).length;
-  return [pluralize(consequences.length, 'consequence'), matching ? `${matching} matching` : worse && `${worse} ${worst}`].filter(Boolean).join(', ');
+  return [pluralize(consequences.length, consequences.every(isSilenced) ? 'more alert' : 'consequence'), matching ? `${matching} matching` : worse && `${worse} ${worst}`].filter(Boolean).join(', ');
 }
 
 /**
@@ -103,7 +103,7 @@ export function alertRow(alert, { check, nested, size, fold }) {
     </div>
     ${sparkline(alert)}
     <div class="timing"><time datetime=${startedAt(alert)} title=${formatTime(startedAt(alert), serverNow())}>${age} ago</time>
-      <span class="small">${nested ? 'consequence' : escalationText(alert)}</span></div>
+      <span class="small">${nested && !isSilenced(alert) ? 'consequence' : escalationText(alert)}</span></div>
     ${actionButtons(alert)}
   </article>`;
 }

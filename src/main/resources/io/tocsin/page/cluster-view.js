@@ -11,6 +11,7 @@ import { iconLabel, toneClass } from './icons.js';
 import { searchField } from './inventory.js';
 import { live } from './live-state.js';
 import { alertingText, nodeTable } from './node-table.js';
+import { foldProblems } from './problems.js';
 import { cachedGet } from './query-cache.js';
 import { linkTo, navigate, route } from './router.js';
 import { serverNow } from './server-clock.js';
@@ -33,12 +34,12 @@ function clusterTable() {
   const clusters = clustersByHealth();
   return html`<div class="title-line"><h1>Clusters</h1></div>
     <section class="panel pad"><div class="scroll" tabindex="0" role="region" aria-label="Clusters"><table class="responsive">
-      <thead><tr><th>Cluster</th><th>Status</th><th>Healthy nodes</th><th></th><th>Quorum</th><th class="right">Open alerts</th><th>Owner</th></tr></thead>
+      <thead><tr><th>Cluster</th><th>Status</th><th>Healthy nodes</th><th></th><th>Quorum</th><th class="right">Open problems</th><th>Owner</th></tr></thead>
       <tbody>${clusters.map((cluster) => html`<tr>
         <td class="title"><a href=${linkTo('cluster', cluster.cluster)}><b>${cluster.cluster}</b></a></td><td>${iconLabel(cluster.status ?? 'unknown')}</td>
         <td class="nowrap" data-label="healthy nodes">${hasNodeCounts(cluster) ? `${cluster.healthy_nodes} of ${cluster.total_nodes}` : 'unknown'}</td>
         <td class="bar-cell">${nodeBar(cluster)}</td>
-        <td data-label="quorum">${quorum(cluster)}</td><td class="right" data-label="open alerts">${cluster.open_alerts == null ? 'unknown' : countOpenAlerts(cluster.cluster)}</td>
+        <td data-label="quorum">${quorum(cluster)}</td><td class="right" data-label="open problems">${cluster.open_alerts == null ? 'unknown' : countOpenProblems(cluster.cluster)}</td>
         <td class="small" data-label="owner">${owner(cluster)}</td></tr>`)}
       </tbody></table></div>
       ${clusters.length ? nothing : html`<p class="muted">${live.complete ? 'No clusters yet. A cluster appears with its first telemetry.' : 'Loading…'}</p>`}</section>`;
@@ -57,7 +58,7 @@ function clusterDetails() {
       <dl class="properties">
         ${property('Nodes', html`<b>${cluster.healthy_nodes ?? '–'}</b> of ${cluster.total_nodes ?? '–'} healthy${alertingText(nodes.data?.nodes ?? [], route.id)}`)}
         ${property('Quorum', quorum(cluster))}
-        ${property('Open alerts', html`<a href=${linkTo('now', '', { q: exactSearch('cluster', cluster.cluster) })}>${countOpenAlerts(cluster.cluster)}</a>`)}
+        ${property('Open alerts', html`<a href=${linkTo('now', '', { q: exactSearch('cluster', cluster.cluster) })}>${countOpenProblems(cluster.cluster)}</a>`)}
         ${property('Owner', owner(cluster))}
         ${ownerResponds(cluster) ? property('Series', formatCount(cluster.series)) : nothing}
       </dl>
@@ -87,17 +88,17 @@ function quorum(cluster) {
   return html`${iconLabel(cluster.quorum_status ?? 'unknown')}${cluster.quorum ? html` <span class="small">${cluster.quorum} required</span>` : nothing}`;
 }
 
-/** The open alerts of each cluster, counted once for each change of an alert. */
-let openAlerts = { version: -1, counts: new Map() };
+/** The open problems of each cluster, counted once for each change of an alert. */
+let openProblems = { version: -1, counts: new Map() };
 
-function countOpenAlerts(cluster) {
-  if (openAlerts.version !== live.version) {
-    openAlerts = { version: live.version, counts: new Map() };
-    for (const alert of live.alerts.values()) {
-      if (alert.state !== 'pending') openAlerts.counts.set(alert.cluster, (openAlerts.counts.get(alert.cluster) ?? 0) + 1);
+function countOpenProblems(cluster) {
+  if (openProblems.version !== live.version) {
+    openProblems = { version: live.version, counts: new Map() };
+    for (const { cause: alert } of foldProblems([...live.alerts.values()])) {
+      if (alert.state !== 'pending') openProblems.counts.set(alert.cluster, (openProblems.counts.get(alert.cluster) ?? 0) + 1);
     }
   }
-  return openAlerts.counts.get(cluster) ?? 0;
+  return openProblems.counts.get(cluster) ?? 0;
 }
 
 /** The number of healthy nodes as a step chart, if it is known, and the latest changes as text. */

@@ -8,6 +8,8 @@ import { capitalize, formatCount, formatDuration, pluralize } from './format.js'
 import { iconLabel } from './icons.js';
 import { labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
 import { live } from './live-state.js';
+import { timeText } from './planned-time.js';
+import { foldProblems } from './problems.js';
 import { linkTo, route, updateQuery } from './router.js';
 import { serverNow } from './server-clock.js';
 
@@ -37,7 +39,8 @@ let counted = { version: null, alerts: null };
 
 /** The state of a node as `{word, text}`; the word names its icon. One with an open warning or critical alert is never called healthy. */
 export function stateOf(node) {
-  if (node.silent) return { word: 'unhealthy', text: 'Silent' };
+  if (alertsOf(node).down && node.status !== 'healthy') return { word: 'unhealthy', text: 'Down' };
+  if (node.silent) return { word: 'unhealthy', text: 'No data' };
   const severity = SEVERITIES[alertsOf(node).severity];
   const word = node.status ?? 'unknown';
   return word === 'healthy' && ['critical', 'warning'].includes(severity) ? { word: severity, text: 'Alerting' } : { word, text: capitalize(word) };
@@ -53,6 +56,11 @@ export function alertingText(nodes, cluster) {
 export function nodeState(node) {
   const { word, text } = stateOf(node);
   return iconLabel(word, text);
+}
+
+/** The mark of a node whose outage a silence or a maintenance window covers. */
+export function silencedFlag({ silenced_until: until }) {
+  return until ? html`<span class="flag" title="Until ${timeText(until)}">silenced</span>` : nothing;
 }
 
 /** A share as a number and a bar; a dash if there is no current reading. */
@@ -76,7 +84,7 @@ export function nodeTable(nodes, cluster) {
   return html`<div class="phone-sort" role="group" aria-label="Sort by">${COLUMNS.map(sortButton)}</div>
     <table class="inventory node-table responsive" aria-label="Nodes">
     <thead><tr>${COLUMNS.map((column) => html`<th aria-sort=${column[0] !== sort ? nothing : sort === 'node' ? 'ascending' : 'descending'}>${sortButton(column)}</th>`)}
-      <th>Labels</th><th>Open alerts</th></tr></thead>
+      <th>Labels</th><th>Problems</th></tr></thead>
     <tbody>${shownRows(rows).map(row)}</tbody></table>${moreButton(rows, 'node')}`;
 }
 
@@ -85,14 +93,14 @@ function rowsOf(nodes, cluster, search, sort) {
   if (computed.nodes !== nodes || computed.key !== key) {
     const several = nodes.some((node) => node.cluster !== nodes[0].cluster && node.cluster !== 'tocsin' && nodes[0].cluster !== 'tocsin');
     const rows = nodes.map((node) => rowOf({ cluster, ...node }, several))
-      .filter(matchesSearch(search, (node) => [node.node, node.cluster, stateOf(node).text]))
+      .filter(matchesSearch(search, (node) => [node.node, node.cluster, stateOf(node).text, node.silenced_until ? 'silenced' : '']))
       .sort((a, b) => ORDERS[sort](a, b) || names.compare(a.node, b.node));
     computed = { nodes, key, rows };
   }
   return computed.rows;
 }
 
-/** How many open alerts a node has, and the index of their highest severity. */
+/** In how many open problems a node has alerts, the index of their highest severity, and whether one says that it is down. */
 function alertsOf({ cluster, node }) {
   if (counted.version !== live.version) counted = { version: live.version, alerts: alertsByNode() };
   return counted.alerts.get(`${cluster}\n${node}`) ?? NO_ALERTS;
@@ -100,11 +108,17 @@ function alertsOf({ cluster, node }) {
 
 function alertsByNode() {
   const alerts = new Map();
-  for (const alert of live.alerts.values()) {
-    if (!alert.node || alert.state === 'pending') continue;
-    const key = `${alert.cluster}\n${alert.node}`;
-    const { count, severity } = alerts.get(key) ?? NO_ALERTS;
-    alerts.set(key, { count: count + 1, severity: Math.min(severity, SEVERITIES.indexOf(alert.severity)) });
+  for (const { cause, consequences } of foldProblems([...live.alerts.values()])) {
+    for (const alert of [cause, ...consequences].filter(({ node, state }) => node && state !== 'pending')) {
+      const key = `${alert.cluster}\n${alert.node}`;
+      const { count, severity, down, lastCause } = alerts.get(key) ?? NO_ALERTS;
+      alerts.set(key, {
+        count: lastCause === cause ? count : count + 1,
+        severity: Math.min(severity, SEVERITIES.indexOf(alert.severity)),
+        down: down || alert.alert_type === 'node_failure',
+        lastCause: cause,
+      });
+    }
   }
   return alerts;
 }
@@ -122,10 +136,10 @@ function row(node) {
   const troubled = node.components.filter(({ status }) => status !== 'healthy');
   const figure = (label, percent, name) => html`<td class="figure ${percent == null ? 'muted' : ''}" data-label=${label}>${usageBar(percent, name)}</td>`;
   return html`<tr>
-    <td class="title"><a href=${link}><bdi>${node.node}</bdi></a>${node.namesCluster ? html` <span class="small">in ${node.cluster}</span>` : nothing}
+    <td class="title"><a href=${link}><bdi>${node.node}</bdi></a>${node.namesCluster ? html` <span class="small">in ${node.cluster}</span>` : nothing}${silencedFlag(node)}
       ${troubled.length ? html`<div class="small">${troubled.slice(0, 3).map(({ component, status }) => `${component} is ${status}`).join(', ')}${troubled.length > 3 ? ', …' : ''}</div>` : nothing}</td>
     <td class="nowrap">${nodeState(node)}${node.silent && node.last_seen ? html` <span class="small">${formatDuration(serverNow() - Date.parse(node.last_seen))}</span>` : nothing}</td>
     ${figure('CPU', usage.cpu_percent)}${figure('Memory', usage.memory_percent)}${figure('Disk', usage.disk_percent, usage.disk)}
     <td class="label-cell">${labelChips(node.labels, (q) => updateQuery({ q }))}</td>
-    <td class=${node.count ? 'alert-cell' : 'muted'}>${node.count ? iconLabel(SEVERITIES[node.severity], pluralize(node.count, 'alert')) : nothing}</td></tr>`;
+    <td class=${node.count ? 'alert-cell' : 'muted'}>${node.count ? iconLabel(SEVERITIES[node.severity], pluralize(node.count, 'problem')) : nothing}</td></tr>`;
 }

@@ -11,7 +11,7 @@ import { capitalize, formatDuration, formatTime } from './format.js';
 import { iconLabel, toneClass } from './icons.js';
 import { incompleteNotice, labelChips } from './inventory.js';
 import { live } from './live-state.js';
-import { nodeState, stateOf, usageBar } from './node-table.js';
+import { nodeState, silencedFlag, stateOf, usageBar } from './node-table.js';
 import { cachedGet, invalidate } from './query-cache.js';
 import { requestRender } from './render.js';
 import { linkTo, navigate, route, updateQuery } from './router.js';
@@ -38,7 +38,7 @@ export function view() {
   return html`<div class="stack">
     <header class="panel pad view-header ${toneClass(node && stateOf(node).word)}">
       <p class="breadcrumbs"><a href="#/nodes">Nodes</a> › <a href=${linkTo('cluster', cluster)}><bdi>${cluster}</bdi></a></p>
-      <div class="title-line"><h1><bdi>${name}</bdi></h1>${node ? nodeState(node) : nothing}
+      <div class="title-line"><h1><bdi>${name}</bdi></h1>${node ? [nodeState(node), silencedFlag(node)] : nothing}
         <span>${labelChips(node?.labels, (q) => navigate('nodes', '', { q }))}</span></div>
       ${node ? properties(node) : unknown(response)}
       <div class="node-actions">${canRespond() ? html`<button class="button" data-act="plan-silence"

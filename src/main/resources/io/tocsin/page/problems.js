@@ -2,12 +2,42 @@
  * Folds alerts into problems, and filters and groups those: pure functions. A problem is an alert with its consequences.
  * @module
  */
-import { alertMatcher, byUrgency, hasCause, labelValues } from './alert-filter.js';
+import { alertMatcher, byUrgency, hasCause, isSilenced, labelValues, SEVERITIES } from './alert-filter.js';
 
 /** The beginning of a grouping by a label: "label.team". */
 export const LABEL_GROUPING = 'label.';
 
 const GROUPINGS = { __proto__: null, cluster: 'cluster', node: 'node', type: 'alert_type' };
+const NODE_OUTAGES = ['node_silent', 'node_failure'];
+const WIDE_OUTAGES = ['nodes_silent', 'nodes_unreachable', 'quorum_lost'];
+const ONE_OUTAGE_MS = 300_000;
+
+/**
+ * Finds what stands for each silenced alert, as those have no recorded cause. ProblemFolding.java has the same rules.
+ * @param {object[]} alerts open ones
+ * @returns {Map<object, object>} the leader of each silenced alert that is not its own
+ */
+function silencedLeaders(alerts) {
+  const place = ({ cluster, suppression }, node) => JSON.stringify([cluster, suppression.id, node]);
+  const rank = ({ severity }) => SEVERITIES.indexOf(severity);
+  const outage = ({ node, alert_type: type }) => (node ? NODE_OUTAGES : WIDE_OUTAGES).indexOf(type);
+  const later = (a, b) => Date.parse(a.fired_at) - Date.parse(b.fired_at);
+  const places = new Map();
+  const silenced = alerts.filter((alert) => isSilenced(alert) && (alert.node || outage(alert) >= 0))
+    .sort((a, b) => rank(a) - rank(b) || outage(b) - outage(a) || later(a, b) || (a.id < b.id ? -1 : 1));
+  for (const alert of silenced) {
+    const key = place(alert, alert.node);
+    if (!places.has(key)) places.set(key, []);
+    places.get(key).push(alert);
+  }
+  const leaders = new Map();
+  for (const [first, ...others] of places.values()) {
+    others.forEach((alert) => leaders.set(alert, first));
+    const wide = NODE_OUTAGES.includes(first.alert_type) ? places.get(place(first, null)) ?? [] : [];
+    if (wide.some((one) => rank(one) <= rank(first) && Math.abs(later(one, first)) <= ONE_OUTAGE_MS)) leaders.set(first, wide[0]);
+  }
+  return leaders;
+}
 
 /**
  * Puts consequences with their cause, also those of a consequence. One whose cause is pending or not among the alerts is a
@@ -18,7 +48,8 @@ const GROUPINGS = { __proto__: null, cluster: 'cluster', node: 'node', type: 'al
  */
 export function foldProblems(alerts, root = null) {
   const causes = new Map(alerts.filter(({ state }) => state !== 'pending').map((alert) => [alert.id, alert]));
-  const causeOf = (alert) => alert.id !== root && hasCause(alert) && causes.get(alert.suppression.id);
+  const leaders = silencedLeaders(alerts);
+  const causeOf = (alert) => alert.id !== root && (hasCause(alert) ? causes.get(alert.suppression.id) : leaders.get(alert));
   const firstCause = (alert) => {
     const chain = new Set();
     let at = alert;

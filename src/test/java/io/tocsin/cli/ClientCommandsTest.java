@@ -3,6 +3,7 @@ package io.tocsin.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.FreePorts;
 import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.cli.demo.DemoStory;
@@ -72,7 +73,7 @@ class ClientCommandsTest {
     void cutListSaysHowManyThereAre() {
         api.answer("/api/v1/alerts", 200, "{\"alerts\":[" + ALERT + "],\"next_cursor\":\"c1\"}")
                 .answer("/api/v1/alerts", 200, "{\"alerts\":[" + ALERT + "],\"next_cursor\":\"c1\",\"total\":20037}");
-        assertThat(cli.ask(api, "alerts", "--limit", "1").err())
+        assertThat(cli.ask(api, "alerts", "--limit", "1", "-o", "json").err())
                 .isEqualTo("1 of 20,037 alerts; --limit 20037 shows all\n");
         assertThat(api.requests.get(1)).contains("total=true", "state=pending%2Cfiring%2Cacknowledged");
     }
@@ -81,9 +82,22 @@ class ClientCommandsTest {
     void memberThatDoesNotCountAlertsListsThem() {
         api.answer("/api/v1/alerts", 200, "{\"alerts\":[" + ALERT + "],\"next_cursor\":\"c1\"}")
                 .answer("/api/v1/alerts", 400, "{\"error\":\"parameter \\\"total\\\" is unknown\"}");
-        Result result = cli.ask(api, "alerts", "--limit", "1");
+        Result result = cli.ask(api, "alerts", "--limit", "1", "--state", "all");
         assertThat(result.code()).isZero();
         assertThat(result.out()).contains("ab12cd34");
+    }
+
+    @Test
+    void limitKeepsTheMostUrgentProblemAlthoughItIsTheOldestAlert() {
+        ObjectNode cause = ((ObjectNode) json(ALERT)).put("fired_at", "2026-01-02T03:00:00Z");
+        ObjectNode pending =
+                cause.deepCopy().put("id", "cc").put("state", "pending").putNull("fired_at");
+        ObjectNode consequence = cause.deepCopy().put("id", "dd").put("alert_type", "slow");
+        consequence.putObject("suppression").put("kind", "consequence").put("id", "ab12cd34");
+        alerts(pending.toString(), consequence.toString(), cause.toString());
+        Result result = cli.ask(api, "alerts", "--limit", "1");
+        assertThat(result.out()).contains("ab12cd34", "└ 1 consequence: slow").hasLineCount(3);
+        assertThat(result.err()).contains("1 of 2 rows; --limit 2 shows all", "1 problem with 2 alerts, and 1 pending");
     }
 
     @Test
@@ -585,7 +599,7 @@ class ClientCommandsTest {
 
     @Test
     void statusOfAReadyMemberExitsWithZero() {
-        for (int total : List.of(1, 12, 0, 3, 1, 12, 0, 3)) {
+        for (int total : List.of(1, 12, 0, 3, 13, 1, 12, 0, 3)) {
             api.answer("/api/v1/alerts", 200, "{\"alerts\":[],\"next_cursor\":null,\"total\":" + total + "}");
         }
         status(200, "{\"ready\":true,\"joined\":true,\"store\":true,\"rules\":true}");

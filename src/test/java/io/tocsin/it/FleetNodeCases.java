@@ -29,9 +29,9 @@ class FleetNodeCases extends FleetCases {
             Page page = tab.page();
             Locator rows = page.locator(ROWS);
             assertThat(rows).containsText(new String[] {"db-primary-01", "web-1", "web-2", "app-1", "web-3"});
-            assertThat(rows.first()).containsText(Pattern.compile("db-primary-01[\\s\\S]*Silent[\\s\\S]*4 alerts"));
+            assertThat(rows.first()).containsText(Pattern.compile("db-primary-01[\\s\\S]*Down[\\s\\S]*1 problem"));
             assertThat(rows.first()).not().containsText("%");
-            assertThat(rows.nth(4)).containsText(Pattern.compile("Alerting[\\s\\S]*1 alert"));
+            assertThat(rows.nth(4)).containsText(Pattern.compile("Alerting[\\s\\S]*1 problem"));
             assertThat(page.locator(".title-line")).containsText("30 of 34 nodes healthy, 1 of them alerting");
             FleetBrowser.inspect(tab, "nodes");
 

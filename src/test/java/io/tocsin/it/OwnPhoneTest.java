@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.platform.clock.ManualClock;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ class OwnPhoneTest {
             defaults: 3
             time_zone: %s
             receivers:
-              phone: {type: log, alerts: %s}
+              phone: {type: webhook, preset: ntfy, alerts: %s, url: "http://127.0.0.1:%d/topic"}
               night-desk: {type: log}
               owl: {type: log}
             oncall:
@@ -33,6 +34,12 @@ class OwnPhoneTest {
     Path folder;
 
     private final ManualClock clock = new ManualClock(Instant.parse("2026-03-02T18:00:00Z"));
+    private final Vertx vertx = Vertx.vertx();
+    private final int ntfyPort = vertx.createHttpServer()
+            .requestHandler(request -> request.response().end("{\"id\": \"1\"}"))
+            .listen(0, "127.0.0.1")
+            .await()
+            .actualPort();
     private LocalAppliance tocsin;
 
     private void start(String zone, String alerts) throws IOException {
@@ -51,13 +58,14 @@ class OwnPhoneTest {
                 """);
         tocsin = new LocalAppliance(folder, rules)
                 .withClock(clock)
-                .config(CONFIG.formatted(zone, alerts))
+                .config(CONFIG.formatted(zone, alerts, ntfyPort))
                 .start();
     }
 
     @AfterEach
     void stop() {
         tocsin.close();
+        vertx.close().await();
     }
 
     private String fire(String node, String severity) {
@@ -88,17 +96,17 @@ class OwnPhoneTest {
 
     private void reload(String zone, String alerts) {
         PackagedJar.Result result =
-                tocsin.config(CONFIG.formatted(zone, alerts)).run("reload");
+                tocsin.config(CONFIG.formatted(zone, alerts, ntfyPort)).run("reload");
         assertThat(result.out()).as(result.err()).contains("→").doesNotContain("restart");
     }
 
     @Test
-    void warningsWaitForTheMorningUnlessTheyEndOrBecomeCritical() throws IOException {
+    void warningsWaitForTheMorningUnlessTheyAreAcknowledgedOrBecomeCritical() throws IOException {
         start("Asia/Tokyo", "critical_and_daytime_warnings");
         String lasting = fire("lasting", "warning");
-        String passing = fire("passing", "warning");
+        String taken = fire("taken", "warning");
         String rising = fire("rising", "warning");
-        assertThat(tocsin.run("resolve", passing, "--by", "ann").out()).contains("resolved");
+        assertThat(tocsin.run("ack", taken, "--by", "ann").out()).contains("acknowledged");
         fire("rising", "critical");
         awaitSent(rising, "phone");
         assertThat(sent(lasting)).isEmpty();
@@ -109,7 +117,7 @@ class OwnPhoneTest {
 
         clock.advance(Duration.ofHours(4));
         awaitSent(lasting, "phone");
-        assertThat(sent(passing)).isEmpty();
+        assertThat(sent(taken)).isEmpty();
     }
 
     @Test

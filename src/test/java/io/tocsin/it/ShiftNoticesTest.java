@@ -109,7 +109,7 @@ class ShiftNoticesTest {
         assertThat(messages(1))
                 .containsExactly(
                         "+436602222222 Tocsin: You are on call for oncall from Mon 9 Mar 09:00 until Thu 12 Mar 12:00."
-                                + " 1 open alert (1 critical), 1 silence. Open: n1: db is unhealthy. Silenced: node=\"n2\" until Mon 9 Mar 13:00.");
+                                + " 1 open problem (1 critical), 1 silence. Open: n1: db is unhealthy. Silenced: node=\"n2\" until Mon 9 Mar 13:00.");
         tocsin.close();
 
         start(true);

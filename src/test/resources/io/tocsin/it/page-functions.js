@@ -58,6 +58,10 @@ async (assets) => {
   check('a circle of causes loses no alert', nested(alert('a', causedBy('b')), alert('b', causedBy('a')), alert('c', causedBy('a'))), 'a() b() c()');
   check('an alert that waits for a pending cause is a problem of its own',
     nested(alert('a', { state: 'pending' }), alert('b', { suppression: { kind: 'possible_consequence', id: 'a' } })), 'b() a()');
+  const muted = (id, node, type, silence = 's') => alert(id, { node, alert_type: type, suppression: { kind: 'silence', id: silence } });
+  const dead = [muted('a', 'n1', 'disk_usage'), muted('b', 'n1', 'node_failure'), muted('c', 'n1', 'cpu_usage', 'other'), muted('d', 'n2', 'disk_usage')];
+  check('what one silence holds back on a node is one problem', nested(...dead), 'b(a) c() d()');
+  check('a silenced switch keeps its dead nodes', nested(...dead, muted('e', null, 'nodes_unreachable')), 'c() d() e(a b)');
   const outage = problems.foldProblems([alert('switch'), alert('web', { labels: { team: 'web' }, ...causedBy('switch') }),
     alert('zdb', { labels: { team: 'db' }, ...causedBy('switch') }), alert('both', { node_labels: [{ team: 'db' }, { team: 'a "b"' }] })]);
   const search = (q) => shown(problems.filterProblems(outage, filterOf({ q })));

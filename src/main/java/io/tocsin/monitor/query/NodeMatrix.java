@@ -14,6 +14,7 @@ import io.tocsin.model.Topology;
 import io.tocsin.monitor.ClusterMonitor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,7 +74,9 @@ final class NodeMatrix {
         JsonArray nodes = new JsonArray();
         new TreeMap<>(matrix.nodes).forEach((name, node) -> {
             if (only == null || only.equals(name)) {
-                nodes.add(matrix.json(name, node).put("labels", labels(monitor, name)));
+                JsonObject json = matrix.json(name, node).put("labels", labels(monitor, name));
+                Instant silenced = monitor.registry().suppressor().nodeSilencedUntil(name, monitor.now());
+                nodes.add(silenced == null ? json : json.put("silenced_until", silenced.toString()));
             }
         });
         return new JsonObject().put("nodes", nodes);

@@ -11,7 +11,9 @@ import io.tocsin.model.TimeText;
 import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.KnownDuties.News;
 import io.tocsin.oncall.KnownDuties.Plan;
+import io.tocsin.store.AlertSummary;
 import io.tocsin.store.History;
+import io.tocsin.store.ProblemFolding;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -22,13 +24,15 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Words the news about a person's duties. Times and counts come before details, because an SMS is cut. */
 final class ShiftNoticeText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
     private static final int MOST_NAMED = 3;
     private static final int MAX_DETAIL = 100;
+
+    /** With more open alerts, the notice counts alerts instead of problems. */
+    private static final int MOST_FOLDED = 1000;
 
     private final Plan plan;
     private final ZoneId zone;
@@ -73,15 +77,17 @@ final class ShiftNoticeText {
     }
 
     private List<String> situation(History history, List<Silence> silences) {
-        History.Query critical = open(Set.of(Severity.CRITICAL));
-        History.Query lesser = open(Set.of(Severity.WARNING, Severity.INFO));
-        long criticals = history.count(critical);
-        long all = criticals + history.count(lesser);
-        List<Alert> named = Stream.of(critical, lesser)
-                .flatMap(query -> history.alerts(query).alerts().stream())
-                .toList();
+        History.Page page = history.alerts(open(Set.of()));
+        boolean whole = page.next() == null;
+        List<Alert> named = problems(page.alerts());
+        long all = whole ? named.size() : history.count(open(Set.of()));
+        long criticals = whole
+                ? named.stream()
+                        .filter(one -> one.severity() == Severity.CRITICAL)
+                        .count()
+                : history.count(open(Set.of(Severity.CRITICAL)));
         List<String> sentences = new ArrayList<>();
-        sentences.add((all == 0 ? "No open alerts" : Text.counted(all, "open alert"))
+        sentences.add((all == 0 ? "No open problems" : Text.counted(all, whole ? "open problem" : "open alert"))
                 + (criticals == 0 ? "" : " (" + criticals + " critical)") + ", "
                 + (silences.isEmpty() ? "no silences" : Text.counted(silences.size(), "silence")));
         if (!named.isEmpty()) {
@@ -93,9 +99,21 @@ final class ShiftNoticeText {
         return sentences;
     }
 
+    /** The alerts that stand for problems. Those that need somebody come first. */
+    private static List<Alert> problems(List<Alert> alerts) {
+        ProblemFolding folding =
+                new ProblemFolding(alerts.stream().map(AlertSummary::of).toList());
+        return alerts.stream()
+                .filter(one -> folding.leader(one.id()).id().equals(one.id()))
+                .sorted(Comparator.comparing((Alert one) -> one.suppression() != null)
+                        .thenComparing(Alert::severity, Comparator.reverseOrder())
+                        .thenComparing(Alert::state))
+                .toList();
+    }
+
     private static History.Query open(Set<Severity> severities) {
         return new History.Query(
-                Set.of(AlertState.FIRING, AlertState.ACKNOWLEDGED), severities, null, null, null, null, MOST_NAMED);
+                Set.of(AlertState.FIRING, AlertState.ACKNOWLEDGED), severities, null, null, null, null, MOST_FOLDED);
     }
 
     private String alert(Alert alert) {
