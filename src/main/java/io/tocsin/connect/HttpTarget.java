@@ -3,9 +3,9 @@ package io.tocsin.connect;
 import io.tocsin.model.Connection;
 import io.tocsin.model.Limit;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnectOptions;
@@ -20,6 +20,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
@@ -50,6 +51,12 @@ public final class HttpTarget {
     private final Duration limit;
     private final HttpClientAgent client;
     private final IdleConnections idle;
+    private final SharedHttpClient shared;
+    private final AtomicBoolean released = new AtomicBoolean();
+    private volatile HttpConnection keptLast;
+
+    /** The host with the dot that may be at its end, which matters to the lookup alone. */
+    private final String lookedUp;
 
     /** The name that the certificate of the host must have. */
     private final String certified;
@@ -66,12 +73,12 @@ public final class HttpTarget {
 
     /** The same for a host with a certificate of its own authority, or that asks for one. */
     public HttpTarget(Connector connector, URI url, Duration limit, ClientTlsSettings trust) {
-        this(connector, url, limit, ClientTls.of(trust), null);
+        this(connector, url, limit, ClientTls.of(trust));
     }
 
     /** The same with files that are read already. */
     public HttpTarget(Connector connector, URI url, Duration limit, ClientTls trust) {
-        this(connector, url, limit, trust, null);
+        this(new SharedHttpClient(connector, limit, trust, null), url);
     }
 
     /**
@@ -80,28 +87,41 @@ public final class HttpTarget {
      * @param idle how long it may be idle between two of them; longer than {@link #SAFELY_IDLE} only if a request may be repeated
      */
     public static HttpTarget reusing(Connector connector, URI url, Duration limit, Duration idle) {
-        return new HttpTarget(connector, url, limit, ClientTls.of(ClientTlsSettings.DEFAULT), idle);
+        return new SharedHttpClient(connector, limit, ClientTlsSettings.DEFAULT, idle).target(url);
     }
 
-    /** @param maxIdle how long the connection may go on after a response; null if it ends with it */
-    private HttpTarget(Connector connector, URI url, Duration limit, ClientTls trust, Duration maxIdle) {
-        this.connector = connector;
+    HttpTarget(SharedHttpClient shared, URI url) {
+        this.shared = shared;
+        this.connector = shared.connector;
         this.url = url;
         this.tls = "https".equalsIgnoreCase(url.getScheme());
         this.host = ProxySettings.host(url);
         this.port = ProxySettings.port(url);
         this.proxy = connector.proxies().toReach(url).orElse(null);
-        this.limit = limit;
-        this.certified = trust.certifiedName(host);
-        HttpClientOptions options = new HttpClientOptions()
-                .setKeepAlive(maxIdle != null)
-                .setMaxInitialLineLength(HEADER_BYTES)
-                .setMaxHeaderSize(HEADER_BYTES)
-                .setConnectTimeout((int) Math.min(Integer.MAX_VALUE, Math.max(1, limit.toMillis())))
-                .setVerifyHost(true);
-        trust.configure(options);
-        this.client = connector.vertx().createHttpClient(options);
-        this.idle = new IdleConnections(connector.vertx(), maxIdle == null ? SAFELY_IDLE : maxIdle);
+        this.limit = shared.limit;
+        this.certified = shared.trust.certifiedName(host);
+        this.lookedUp = UrlAuthority.of(url).host().replaceAll("^\\[|]$", "");
+        this.client = shared.acquire();
+        this.idle = new IdleConnections(connector.vertx(), keepsAlive() ? shared.maxIdle : SAFELY_IDLE);
+    }
+
+    Vertx vertx() {
+        return connector.vertx();
+    }
+
+    /** Whether servers are asked to leave the connection open. */
+    boolean keepsAlive() {
+        return shared.maxIdle != null;
+    }
+
+    /** Whether this is the connection that was {@linkplain #keep kept} most recently. */
+    boolean wasKeptLast(HttpConnection connection) {
+        return connection == keptLast;
+    }
+
+    /** Closes the kept connections, so that the next request opens a new one. */
+    void closeIdle() {
+        idle.closeAll();
     }
 
     /** The proxy that requests go through, {@code host:port}; null for none. */
@@ -163,15 +183,14 @@ public final class HttpTarget {
                 || response.headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)) {
             connection.close();
         } else {
+            keptLast = connection;
             idle.put(connection);
         }
     }
 
     private Future<HttpClientConnection> connect() {
         if (proxy == null) {
-            // a dot at the end of a name matters to the lookup alone
-            String name = UrlAuthority.of(url).host().replaceAll("^\\[|]$", "");
-            return connector.connect(name, port, limit, this::direct, HttpConnection::close);
+            return connector.connect(lookedUp, port, limit, this::direct, HttpConnection::close);
         }
         return connector
                 .connect(proxy.host(), proxy.port(), limit, tls ? this::tunnel : this::direct, HttpConnection::close)
@@ -234,8 +253,9 @@ public final class HttpTarget {
                 : new ProxyException("proxy " + proxy + " cannot be reached: " + text, cause);
     }
 
-    /** Closes all connections. */
+    /** Closes its idle connections, and also those in use unless other targets share its client. */
     public Future<Void> close() {
-        return client.close();
+        idle.closeAll();
+        return released.compareAndSet(false, true) ? shared.release() : Future.succeededFuture();
     }
 }

@@ -31,12 +31,27 @@ final class IdleConnections {
     /** Keeps a connection; call it on the context of its requests. */
     synchronized void put(HttpClientConnection connection) {
         connection.closeHandler(closed -> remove(connection));
+        // a server may reset an idle connection, which needs no line in the log
+        connection.exceptionHandler(reset -> connection.close());
         long timer = vertx.setTimer(kept.toMillis(), expired -> {
             if (remove(connection)) {
                 connection.close();
             }
         });
         all.add(new Idle(connection, context(), timer));
+    }
+
+    void closeAll() {
+        for (Idle idle : drain()) {
+            vertx.cancelTimer(idle.timer);
+            idle.connection.close();
+        }
+    }
+
+    private synchronized List<Idle> drain() {
+        List<Idle> drained = List.copyOf(all);
+        all.clear();
+        return drained;
     }
 
     private synchronized boolean remove(HttpClientConnection connection) {
