@@ -50,6 +50,11 @@ public final class PollLoop {
         stopTimer = collector.clock().every(first, every, () -> tick(round));
     }
 
+    /** Starts as one of many sources, whose samples are spread over the interval. */
+    public void start(Stagger stagger, Supplier<Future<List<Telemetry>>> round) {
+        stopTimer = stagger.every(reporter.source(), every, () -> tick(round));
+    }
+
     /** Stops; a sample that is still running is not reported. */
     public void stop() {
         stopTimer.run();

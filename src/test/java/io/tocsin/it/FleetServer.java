@@ -3,6 +3,7 @@ package io.tocsin.it;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.collect.Stagger;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.io.Closeable;
@@ -57,8 +58,8 @@ final class FleetServer implements AutoCloseable {
     private static int portScrapedAtTheEndOfAStep() {
         while (true) {
             int port = FreePorts.free();
-            int hash = ("node http://127.0.0.1:" + port + "/metrics").hashCode();
-            if (Math.floorMod(hash, Fleet.STEP.toMillis())
+            String target = "node http://127.0.0.1:" + port + "/metrics";
+            if (Stagger.offsetMs(target, Fleet.STEP)
                     >= Fleet.STEP.minus(Fleet.NO_PAUSE).toMillis()) {
                 return port;
             }

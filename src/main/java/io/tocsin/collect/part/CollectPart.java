@@ -6,6 +6,7 @@ import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.IntakeVerticle;
 import io.tocsin.collect.Protocol;
 import io.tocsin.collect.SeriesPlaces;
+import io.tocsin.collect.Stagger;
 import io.tocsin.collect.alertmanager.AlertmanagerProtocol;
 import io.tocsin.collect.bus.BusIntakeVerticle;
 import io.tocsin.collect.capture.CaptureVerticle;
@@ -64,6 +65,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     private final Step intakeReady;
     private final ComponentHealthState components = new ComponentHealthState();
     private final Map<String, ProbeVerticle> probes = new HashMap<>();
+    private final Stagger probeTimes;
     private Limits limits;
     private CollectorContext context;
     private MetricsMapper metrics;
@@ -126,6 +128,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         this.watched = watched;
         this.ownership = services.ownership();
         this.clock = clock;
+        this.probeTimes = new Stagger(clock);
         this.registry = registry;
         this.verticles = new Deployments(vertx);
         this.routes = routes;
@@ -275,7 +278,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             ProbeKind<ProbeSettings.Target> kind = ProbeKind.of(probe, kinds.probes());
             Object madeOf = kind.usesProxies() ? List.of(probe, proxies) : probe;
             verticles.keep("probe " + probe.name(), madeOf, () -> {
-                probes.put(probe.name(), new ProbeVerticle(probe, kind, components, context, connector));
+                probes.put(probe.name(), new ProbeVerticle(probe, kind, components, probeTimes, context, connector));
                 return probes.get(probe.name());
             });
         }

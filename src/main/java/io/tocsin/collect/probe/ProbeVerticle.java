@@ -4,6 +4,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.PollLoop;
 import io.tocsin.collect.SourceReporter;
+import io.tocsin.collect.Stagger;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
@@ -35,12 +36,10 @@ import org.slf4j.LoggerFactory;
 public final class ProbeVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(ProbeVerticle.class);
 
-    /** The first checks are spread over this time, so that many probes do not all start at once. */
-    private static final Duration SPREAD = Duration.ofSeconds(2);
-
     private final ProbeSettings settings;
     private final ProbeKind<ProbeSettings.Target> kind;
     private final ComponentHealthState components;
+    private final Stagger stagger;
     private final CollectorContext collector;
     private final Function<Vertx, Probe> factory;
     private final Duration ttl;
@@ -57,6 +56,7 @@ public final class ProbeVerticle extends VerticleBase {
      *
      * @param kind that of its target
      * @param components shared by all probes of this process
+     * @param stagger spreads the checks of all probes over their intervals
      * @param collector this host, which reports failures of the probe itself
      * @param connector reaches the target
      */
@@ -64,12 +64,14 @@ public final class ProbeVerticle extends VerticleBase {
             ProbeSettings settings,
             ProbeKind<ProbeSettings.Target> kind,
             ComponentHealthState components,
+            Stagger stagger,
             CollectorContext collector,
             Connector connector) {
         this(
                 settings,
                 kind,
                 components,
+                stagger,
                 collector,
                 vertx -> kind.probe(settings.target(), settings.timeout(), vertx, connector));
     }
@@ -79,11 +81,13 @@ public final class ProbeVerticle extends VerticleBase {
             ProbeSettings settings,
             ProbeKind<ProbeSettings.Target> kind,
             ComponentHealthState components,
+            Stagger stagger,
             CollectorContext collector,
             Function<Vertx, Probe> factory) {
         this.settings = settings;
         this.kind = kind;
         this.components = components;
+        this.stagger = stagger;
         this.collector = collector;
         this.factory = factory;
         this.ttl = settings.every().multipliedBy(3).plus(settings.timeout());
@@ -96,7 +100,7 @@ public final class ProbeVerticle extends VerticleBase {
         if (settings.timeout().equals(settings.every())) {
             pollLoop.catchUp();
         }
-        pollLoop.start(first(), this::round);
+        pollLoop.start(stagger, this::round);
         log.info(
                 LogFamily.SUCCESS,
                 "🩺 probe {} checks {} of {} every {}",
@@ -167,11 +171,6 @@ public final class ProbeVerticle extends VerticleBase {
         reporter.sendLast(gone.stream()
                 .<Telemetry>map(reading -> SystemState.gone(reading, reason, now))
                 .toList());
-    }
-
-    private Duration first() {
-        long most = Math.min(SPREAD.toMillis(), settings.every().toMillis());
-        return Duration.ofMillis(Math.floorMod(settings.name().hashCode(), Math.max(1, most)));
     }
 
     private Future<List<Telemetry>> round() {

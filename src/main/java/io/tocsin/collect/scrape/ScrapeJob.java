@@ -2,6 +2,7 @@ package io.tocsin.collect.scrape;
 
 import io.tocsin.bus.LogFamily;
 import io.tocsin.connect.ClientTlsFiles;
+import io.tocsin.connect.Connector;
 import io.tocsin.model.Text;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -38,6 +39,8 @@ final class ScrapeJob {
     private int unconfirmed;
 
     private final ClientTlsFiles certificates;
+    private final Connector connector;
+    private ScrapeClients clients;
 
     /** @param problem takes what is wrong with its discovery for an alert; null if nothing is */
     ScrapeJob(ScrapeSettings settings, TargetDiscovery.Scope scope, TargetMemory memory, Consumer<String> problem) {
@@ -45,6 +48,8 @@ final class ScrapeJob {
         this.certificates = new ClientTlsFiles(settings.tls());
         this.memory = memory;
         this.workers = scope.workers();
+        this.connector = scope.connector();
+        this.clients = new ScrapeClients(settings, connector);
         this.stored = restore(settings.job(), memory.stored().get(settings.job()));
         this.discovery = new TargetDiscovery(settings, scope, stored);
         this.leaving = new HashSet<>(discovery.former());
@@ -57,6 +62,8 @@ final class ScrapeJob {
         this.certificates = new ClientTlsFiles(settings.tls());
         this.memory = former.memory;
         this.workers = scope.workers();
+        this.connector = scope.connector();
+        this.clients = new ScrapeClients(settings, connector);
         this.stored = former.stored;
         this.discovery = new TargetDiscovery(settings, scope, former.discovery.lists());
         this.leaving = new HashSet<>(former.leaving);
@@ -74,6 +81,11 @@ final class ScrapeJob {
 
     ScrapeSettings settings() {
         return settings;
+    }
+
+    /** The clients with the present certificates. */
+    ScrapeClients clients() {
+        return clients;
     }
 
     List<ScrapeTarget> targets() {
@@ -207,6 +219,7 @@ final class ScrapeJob {
         }
         workers.executeBlocking(certificates::replaced, false).onSuccess(replaced -> {
             if (replaced) {
+                clients = new ScrapeClients(settings, connector);
                 changed.run();
             }
         });

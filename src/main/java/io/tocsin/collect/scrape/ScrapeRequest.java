@@ -2,6 +2,7 @@ package io.tocsin.collect.scrape;
 
 import io.tocsin.bus.ProductVersion;
 import io.tocsin.connect.ConnectError;
+import io.tocsin.connect.GetRequest;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.connect.SecretFilter;
 import io.tocsin.model.CheckResult;
@@ -12,9 +13,7 @@ import io.tocsin.serve.BodyLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +25,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.zip.GZIPInputStream;
@@ -37,6 +35,14 @@ public final class ScrapeRequest {
     private static final String ACCEPT =
             "text/plain;version=0.0.4,application/openmetrics-text;version=1.0.0;q=0.5,*/*;q=0.1";
 
+    /** Each thread reuses an array for the text of bodies up to this size, which would be most of what a scrape allocates. */
+    private static final int REUSED_BYTES = 256 * 1024;
+
+    private static final ThreadLocal<byte[]> REUSED = ThreadLocal.withInitial(() -> new byte[REUSED_BYTES]);
+
+    /** About how much longer a page of metrics is than its gzip. */
+    private static final int COMPRESSION = 8;
+
     private HttpTarget target;
     private final Wanted wanted;
     private final Map<String, String> headers = new LinkedHashMap<>();
@@ -45,6 +51,10 @@ public final class ScrapeRequest {
     private long heldBytes;
     private boolean reading;
     private volatile String address;
+    private GetRequest<Answer> running;
+
+    /** The length of the last body, as the next one will be much the same. */
+    private int lastLength;
 
     /**
      * What is requested.
@@ -87,7 +97,12 @@ public final class ScrapeRequest {
     }
 
     /** A body as it was received, with its content type in lower case. */
-    public record Answer(int status, Buffer body, boolean zipped, String type) {}
+    public record Answer(int status, Buffer body, boolean zipped, String type) {
+        /** An estimate of the bytes of its text. */
+        long textBytes() {
+            return (long) body.length() * (zipped ? COMPRESSION : 1);
+        }
+    }
 
     /** The decompressed text, in the first bytes of an array. */
     public record Body(byte[] bytes, int length) {}
@@ -173,25 +188,28 @@ public final class ScrapeRequest {
 
     /** Closes its client; it cannot be sent again. */
     public void close() {
+        if (running != null) {
+            running.cancel();
+        }
         target.close();
     }
 
     /** Sends the request; fails with {@link Failed} or {@link Skipped}. */
     public Future<Answer> send() {
         reading = true;
-        Promise<HttpClientRequest> sent = Promise.promise();
-        return target.request(HttpMethod.GET, headers)
-                .onSuccess(request -> address = target.proxy() == null
-                        ? request.connection().remoteAddress().hostAddress()
-                        : null)
-                .onComplete(sent)
-                // the body is read in the same step as the head: a later step could find the response already over
-                .compose(request -> request.send().compose(this::read))
-                .timeout(wanted.timeout().toMillis(), TimeUnit.MILLISECONDS)
-                .recover(
-                        cause -> Future.failedFuture(failed(cause, sent.future().succeeded())))
-                .onComplete(done ->
-                        sent.future().onSuccess(request -> request.connection().close()));
+        GetRequest<Answer> request = new GetRequest<>(target, headers, wanted.timeout(), this::read);
+        running = request;
+        return request.send().transform(done -> {
+            running = null;
+            if (request.address() != null) {
+                address = target.proxy() == null ? request.address() : null;
+            }
+            if (done.failed()) {
+                return Future.failedFuture(failed(done.cause(), request.connected()));
+            }
+            lastLength = done.result().body().length();
+            return Future.succeededFuture(done.result());
+        });
     }
 
     /** Ends the use of the last answer. */
@@ -235,7 +253,7 @@ public final class ScrapeRequest {
                             : new Failed(CheckResult.FAIL, problem, HttpTarget.connection(response.statusCode())));
         }
         Promise<Answer> read = Promise.promise();
-        Buffer body = Buffer.buffer();
+        Buffer body = Buffer.buffer(Math.min(REUSED_BYTES, lastLength + lastLength / 16));
         boolean zipped = "gzip".equalsIgnoreCase(response.getHeader("Content-Encoding"));
         response.exceptionHandler(read::tryFail);
         response.endHandler(end -> read.tryComplete(new Answer(response.statusCode(), body, zipped, type)));
@@ -290,17 +308,17 @@ public final class ScrapeRequest {
                         + " bytes, the limit of all bodies in memory (an eighth of the heap, at least 64 MiB)";
     }
 
-    /** The text of an answer; blocks for as long as a large one takes. */
+    /** The text of an answer, which is valid until this thread asks for another. Blocks for as long as a large one takes. */
     public Body text(Answer answer) {
-        if (!answer.zipped) {
-            byte[] bytes = answer.body.getBytes();
-            return new Body(bytes, bytes.length);
-        }
         int most = (int) Math.min(wanted.bodyLimit(), BodyLimit.MOST_HELD);
-        byte[] bytes = new byte[(int) Math.min(most + 1L, 4096 + 12L * answer.body.length())];
+        int expected = (int) Math.min(most + 1L, answer.textBytes());
+        byte[] bytes = expected <= REUSED_BYTES ? REUSED.get() : new byte[expected];
+        if (!answer.zipped) {
+            answer.body.getBytes(bytes);
+            return new Body(bytes, answer.body.length());
+        }
         int length = 0;
-        try (GZIPInputStream unzipped =
-                new GZIPInputStream(new ByteArrayInputStream(answer.body.getBytes()), 16 * 1024)) {
+        try (GZIPInputStream unzipped = new GZIPInputStream(new ByteArrayInputStream(answer.body.getBytes()), 4096)) {
             for (int read = 0; read >= 0; length += Math.max(0, read)) {
                 if (length > most) {
                     throw new TooLarge(tooLarge(length));

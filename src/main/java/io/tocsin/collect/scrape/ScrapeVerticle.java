@@ -5,6 +5,7 @@ import io.tocsin.bus.Address;
 import io.tocsin.bus.Decoded;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.Stagger;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.connect.Connector;
@@ -42,11 +43,15 @@ import java.util.stream.Collectors;
 public final class ScrapeVerticle extends VerticleBase {
     private static final int THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
 
+    /** Twice that of other sources, so that one very large page leaves room for those of the other targets. */
+    private static final int MOST_MESSAGES = 2 * TelemetryIntake.MOST_MESSAGES;
+
     private List<ScrapeSettings> settings;
     private final List<DiscoveryKind<?>> kinds;
     private final MappingSettings mapping;
     private final MetricsMapper mapper;
     private final CollectorContext collector;
+    private final Stagger stagger;
     private Connector connector;
     private final Map<String, ScrapeJob> jobs = new LinkedHashMap<>();
     private final Map<ScrapeTarget, TargetScraper> scrapers = new ConcurrentHashMap<>();
@@ -86,6 +91,7 @@ public final class ScrapeVerticle extends VerticleBase {
         this.mapping = mapping;
         this.mapper = mapper;
         this.collector = collector;
+        this.stagger = new Stagger(collector.clock());
         this.connector = connector;
     }
 
@@ -128,7 +134,7 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     /**
-     * Reports jobs whose targets cannot be found.
+     * Reports jobs whose targets cannot be found, and that this member is overloaded.
      *
      * @param problems takes a subject such as {@code scrape job node} and its problem, or null if it has none; also repeatedly
      */
@@ -158,16 +164,24 @@ public final class ScrapeVerticle extends VerticleBase {
     private void startScraping() {
         // the limit only avoids warnings about blocked threads
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("tocsin-scrape", THREADS, 10, TimeUnit.MINUTES);
-        TelemetryIntake intake = new TelemetryIntake(vertx, "scrape", collector, TelemetryIntake.MOST_MESSAGES).start();
-        scope = new TargetScraper.Scope(workers, collector, mapping, mapper, intake, watched, new SharedLines());
+        TelemetryIntake intake = new TelemetryIntake(vertx, "scrape", collector, MOST_MESSAGES).start();
+        OverloadAlert overload = new OverloadAlert(collector.clock(), problem -> problems.accept("scraping", problem));
+        scope = new TargetScraper.Scope(
+                workers,
+                collector,
+                mapping,
+                mapper,
+                intake,
+                watched,
+                new SharedLines(),
+                new PageQueue(context),
+                overload);
         sources = discoveryScope();
         mapper.onChange(() -> context.runOnContext(any -> scrapers.values().forEach(TargetScraper::forgetSeries)));
-        stopSearching = collector
-                .clock()
-                .every(
-                        Duration.ZERO,
-                        TargetDiscovery.SEARCH_EVERY,
-                        () -> jobs.values().forEach(this::search));
+        stopSearching = collector.clock().every(Duration.ZERO, TargetDiscovery.SEARCH_EVERY, () -> {
+            jobs.values().forEach(this::search);
+            overload.report();
+        });
     }
 
     private TargetDiscovery.Scope discoveryScope() {
@@ -263,7 +277,7 @@ public final class ScrapeVerticle extends VerticleBase {
     private void search(ScrapeJob job) {
         job.search(() -> place(job));
         job.checkCertificates(() ->
-                scrapersOf(job).forEach(scraper -> scraper.reconnect(connection(job.settings(), scraper.target()))));
+                scrapersOf(job).forEach(scraper -> scraper.reconnect(connection(job, scraper.target()))));
     }
 
     private void report(ScrapeSettings job, String problem) {
@@ -272,8 +286,8 @@ public final class ScrapeVerticle extends VerticleBase {
         }
     }
 
-    private HttpTarget connection(ScrapeSettings job, ScrapeTarget target) {
-        return new HttpTarget(connector, target.address().url(), job.timeout(), job.tls());
+    private HttpTarget connection(ScrapeJob job, ScrapeTarget target) {
+        return job.clients().open(target, scrapers.size());
     }
 
     /** Starts and stops the scrapers of a job as targets and placement are now. */
@@ -286,8 +300,7 @@ public final class ScrapeVerticle extends VerticleBase {
         job.targets().forEach(target -> nodes.merge(target.about(), 1, Integer::sum));
         for (ScrapeTarget target : job.targets()) {
             if (isScrapedHere(target)) {
-                scrapers.computeIfAbsent(target, any -> start(job.settings(), target))
-                        .sharesNode(nodes.get(target.about()) > 1);
+                scrapers.computeIfAbsent(target, any -> start(job, target)).sharesNode(nodes.get(target.about()) > 1);
             }
         }
         for (TargetScraper scraper : scrapersOf(job)) {
@@ -344,9 +357,9 @@ public final class ScrapeVerticle extends VerticleBase {
         return !target.address().lacksQuery() && (target.address().isLocal() || isPlacedHere.test(target.key()));
     }
 
-    private TargetScraper start(ScrapeSettings job, ScrapeTarget target) {
-        TargetScraper scraper = new TargetScraper(scope, job, target, connection(job, target));
-        scraper.start();
+    private TargetScraper start(ScrapeJob job, ScrapeTarget target) {
+        TargetScraper scraper = new TargetScraper(scope, job.settings(), target, connection(job, target));
+        scraper.start(stagger);
         return scraper;
     }
 

@@ -5,6 +5,7 @@ import io.tocsin.bus.InvalidMessage;
 import io.tocsin.bus.SeriesChecks;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.Stagger;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricSeries;
@@ -19,7 +20,6 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.RuleCoverage;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
-import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
@@ -42,9 +42,6 @@ import java.util.stream.Collectors;
  * job. Confined to the context that starts it, except that large answers are parsed on a worker thread.
  */
 final class TargetScraper {
-    /** The first scrapes of many targets are spread over this time. */
-    private static final Duration SPREAD = Duration.ofSeconds(2);
-
     private static final int SMALL_BODY = 64 * 1024;
     private static final int SMALL_ZIPPED = 4 * 1024;
 
@@ -55,9 +52,9 @@ final class TargetScraper {
     private final Pattern dropped;
     private final Duration ttl;
     private final TargetCoverage coverage;
-    private Runnable stopFirst = () -> {};
+    private final PageQueue.Place place;
     private Runnable stopTimer = () -> {};
-    private boolean running;
+    private Stage stage = Stage.IDLE;
     private boolean stopped;
     private boolean sharesNode;
 
@@ -77,6 +74,9 @@ final class TargetScraper {
 
     /** Whether the parser has read all of the last answer, so that a series which it does not know is new on the target. */
     private boolean knowsAllSeries;
+
+    /** Why the last page that was read counted as failed; null if it did not. A skipped page is taken to be like it. */
+    private String pageError;
 
     // what people are shown of the last scrape
     private Instant lastScrape;
@@ -99,7 +99,20 @@ final class TargetScraper {
             MetricsMapper mapper,
             TelemetryIntake intake,
             RuleCoverage watched,
-            SharedLines lines) {}
+            SharedLines lines,
+
+            PageQueue queue,
+            OverloadAlert overload) {}
+
+    /** How far the current scrape is. */
+    private enum Stage {
+        /** There is none, or its page waits in the {@link PageQueue}, where the next one may replace it. */
+        IDLE,
+        /** It waits for the target. */
+        FETCHING,
+        /** It waits for Tocsin to parse and evaluate the result. */
+        PROCESSING
+    }
 
     /** What a scrape has found. */
     private record Scraped(List<Telemetry> telemetry, ParsedScrape parsed) {}
@@ -109,6 +122,7 @@ final class TargetScraper {
         this.coverage = new TargetCoverage(scope.watched(), scope.workers());
         this.job = job;
         this.target = target;
+        this.place = scope.queue().place(target.cluster());
         this.request = new ScrapeRequest(
                 ScrapeRequest.Wanted.metrics(job), http, scope.collector().bodyBytes());
         this.parser = newParser();
@@ -159,28 +173,21 @@ final class TargetScraper {
      * Starts with a first scrape soon. The following ones are spread over the interval, each target at times of its own, which
      * are the same on all members.
      */
-    void start() {
-        TimerClock clock = scope.collector().clock();
-        long every = job.every().toMillis();
-        int hash = target.key().hashCode();
-        long phase = 1 + Math.floorMod(hash - clock.millis(), every);
-        long soon = 1 + Math.floorMod(hash, Math.min(every, SPREAD.toMillis()));
-        if (phase > 2 * soon) {
-            stopFirst = clock.after(Duration.ofMillis(soon), this::scrape);
-        }
-        stopTimer = clock.every(Duration.ofMillis(phase), job.every(), this::scrape);
+    void start(Stagger stagger) {
+        stopTimer = stagger.everyAligned(target.key(), job.every(), this::scrape);
     }
 
     /** Stops; a scrape that is still running is not reported. */
     void stop() {
         stopped = true;
-        stopFirst.run();
         stopTimer.run();
         request.close();
         if (renewed != null) {
             renewed.close();
         }
-        if (!running) {
+        if (stage == Stage.IDLE) {
+            place.withdraw();
+            request.release();
             end();
         }
     }
@@ -191,11 +198,24 @@ final class TargetScraper {
     }
 
     private void scrape() {
-        if (running) {
+        if (stage == Stage.FETCHING) {
             countSkipped();
-            return;
+        } else if (stage == Stage.PROCESSING) {
+            overloaded();
+            if (lastScrape != null && error == null) {
+                sendAlone(check(CheckResult.PASS, null, scope.collector().now()));
+            }
+        } else if (!stopped) {
+            if (place.withdraw()) {
+                request.release();
+                skipPage("the latest scrape was skipped: Tocsin is overloaded");
+            }
+            fetch();
         }
-        running = true;
+    }
+
+    private void fetch() {
+        stage = Stage.FETCHING;
         if (renewed != null) {
             request.use(renewed);
             renewed = null;
@@ -210,11 +230,27 @@ final class TargetScraper {
                     scope.mapper(), job, target, scope.collector().now());
         }
         long from = System.nanoTime();
-        request.send()
-                .compose(this::parse)
-                .transform(done -> report(done, from))
+        request.send().onComplete(fetched -> {
+            tookMs = Math.rint((System.nanoTime() - from) / 10_000.0) / 100;
+            // rates need the time at which the page was received, however long it waits
+            Instant received = scope.collector().now();
+            if (fetched.failed()) {
+                process(Future.failedFuture(fetched.cause()), received);
+            } else {
+                stage = Stage.IDLE;
+                place.offer(
+                        fetched.result().textBytes(),
+                        () -> process(Future.succeededFuture(fetched.result()), received));
+            }
+        });
+    }
+
+    private Future<Void> process(Future<ScrapeRequest.Answer> fetched, Instant received) {
+        stage = Stage.PROCESSING;
+        return fetched.compose(answer -> parse(answer, received))
+                .transform(this::report)
                 .onComplete(any -> {
-                    running = false;
+                    stage = Stage.IDLE;
                     request.release();
                     if (stopped) {
                         end();
@@ -222,17 +258,16 @@ final class TargetScraper {
                 });
     }
 
-    private Future<Scraped> parse(ScrapeRequest.Answer answer) {
+    private Future<Scraped> parse(ScrapeRequest.Answer answer, Instant received) {
         boolean small = answer.body().length() <= (answer.zipped() ? SMALL_ZIPPED : SMALL_BODY);
         return small
-                ? Future.succeededFuture(read(answer))
-                : scope.workers().executeBlocking(() -> read(answer), false);
+                ? Future.succeededFuture(read(answer, received))
+                : scope.workers().executeBlocking(() -> read(answer, received), false);
     }
 
-    private Scraped read(ScrapeRequest.Answer answer) {
+    private Scraped read(ScrapeRequest.Answer answer, Instant now) {
         ScrapeRequest.Body text = request.text(answer);
         boolean openMetrics = ScrapeProtocol.of(answer.type(), job.fallbackProtocol()) == ScrapeProtocol.OPEN_METRICS;
-        Instant now = scope.collector().now();
         SampleBatch batch = scope.mapper().batch(now, ttl).scraped();
         ParsedScrape parsed =
                 parser.parse(text.bytes(), text.length(), openMetrics, now.toEpochMilli(), pages.into(batch, now));
@@ -240,24 +275,22 @@ final class TargetScraper {
         return new Scraped(batch.telemetry(), parsed);
     }
 
-    private Future<Void> report(AsyncResult<Scraped> done, long from) {
+    private Future<Void> report(AsyncResult<Scraped> done) {
         if (stopped) {
             return Future.succeededFuture();
         }
         Instant now = scope.collector().now();
         if (done.cause() instanceof ScrapeRequest.Skipped skipped) {
-            // the target answers: neither the check nor its node may count as silent
-            error = null;
-            problem = skipped.getMessage();
-            countSkipped();
-            return take(List.of(), new ParsedScrape(), check(CheckResult.PASS, null, now));
+            return skipPage(skipped.getMessage());
         }
         lastScrape = now;
-        tookMs = Math.rint((System.nanoTime() - from) / 10_000.0) / 100;
         ParsedScrape parsed = done.succeeded() ? done.result().parsed() : new ParsedScrape();
         samples = parsed.samples();
         problem = parsed.problem();
         error = done.succeeded() ? error(parsed) : reason(done.cause());
+        if (done.succeeded()) {
+            pageError = error;
+        }
         ScrapeRequest.Failed failed = done.cause() instanceof ScrapeRequest.Failed known ? known : null;
         CheckResult result = error == null ? CheckResult.PASS : failed == null ? CheckResult.FAIL : failed.result;
         count("tocsin_scrapes_total", "outcome", result.wire());
@@ -270,6 +303,34 @@ final class TargetScraper {
             coverage.scraped(done.result().telemetry());
         }
         return take(done.succeeded() ? done.result().telemetry() : List.of(), parsed, check(result, failed, now));
+    }
+
+    /** Gives up a page unread. The target has answered, so neither its check nor its node may count as silent. */
+    private Future<Void> skipPage(String why) {
+        overloaded();
+        error = pageError;
+        problem = why;
+        CheckResult result = error == null ? CheckResult.PASS : CheckResult.FAIL;
+        return take(
+                List.of(),
+                new ParsedScrape(),
+                check(result, null, scope.collector().now()));
+    }
+
+    /** Sends a check without a page, as a sign of life. The intake counts it if it is refused. */
+    private void sendAlone(HealthCheck check) {
+        if (!stopped) {
+            checkSeries.add(check.key());
+            scope.intake().take(any -> new Decoded(List.of(check), List.of()), false);
+        }
+    }
+
+    private void notEvaluated(Throwable cause, HealthCheck check, boolean hadReadings) {
+        error = "scraped, but not evaluated: " + cause.getMessage();
+        if (hadReadings) {
+            scope.overload().skipped(job.every());
+            sendAlone(check);
+        }
     }
 
     private Future<Void> take(List<Telemetry> scraped, ParsedScrape page, HealthCheck check) {
@@ -286,7 +347,7 @@ final class TargetScraper {
                 .take(any -> new Decoded(telemetry, List.of()), false)
                 .onSuccess(taken -> former.forEach(checkSeries::remove))
                 .onFailure(cause -> pages.undelivered(ends))
-                .onFailure(cause -> error = "scraped, but not evaluated: " + cause.getMessage())
+                .onFailure(cause -> notEvaluated(cause, check, !scraped.isEmpty()))
                 .mapEmpty();
     }
 
@@ -341,6 +402,11 @@ final class TargetScraper {
         Head head = new Head(target.cluster(), target.node(), now, now, labels, ttl, true, null, information);
         String shown = error == null ? null : target.address().shown() + ": " + error;
         return new HealthCheck(head, job.job(), result, tookMs, details, shown);
+    }
+
+    private void overloaded() {
+        countSkipped();
+        scope.overload().skipped(job.every());
     }
 
     private void countSkipped() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.collect.FakeClusterRouter;
+import io.tocsin.collect.Stagger;
 import io.tocsin.config.Kinds;
 import io.tocsin.connect.Connector;
 import io.tocsin.model.CheckResult;
@@ -167,6 +168,7 @@ class ProbeVerticleTest {
                 settings,
                 ProbeKind.of(settings, Kinds.PROBES),
                 components,
+                new Stagger(clusterRouter.collector.clock()),
                 clusterRouter.collector,
                 new Connector(vertx)));
 
@@ -178,7 +180,12 @@ class ProbeVerticleTest {
 
     private void deploy(ProbeSettings settings, AtomicReference<Future<ProbeResult>> answer) {
         vertx.deployVerticle(new ProbeVerticle(
-                settings, ProbeKind.of(settings, Kinds.PROBES), components, clusterRouter.collector, v -> answer::get));
+                settings,
+                ProbeKind.of(settings, Kinds.PROBES),
+                components,
+                new Stagger(clusterRouter.collector.clock()),
+                clusterRouter.collector,
+                v -> answer::get));
     }
 
     private static ProbeSettings probe(String name, String component) {

@@ -1,0 +1,57 @@
+package io.tocsin.collect;
+
+import io.tocsin.platform.clock.TimerClock;
+import java.time.Duration;
+import java.util.SplittableRandom;
+
+/**
+ * Spreads periodic work, such as scrapes or probes, over its interval. Each task has a phase of its own. So that a new one shows
+ * a result at once, it also gets an early first turn. Those are rationed: the first 50 come within two seconds, further ones at 25
+ * a second, and a task whose regular turn is about as near gets none. Thread-safe.
+ */
+public final class Stagger {
+    private static final long AT_ONCE_MS = 2000;
+    private static final long EARLY_GAP_MS = 40;
+
+    private final TimerClock clock;
+
+    /** Up to when early turns are given out, in milliseconds of {@link TimerClock#nanos}. */
+    private long bookedUntilMs = Long.MIN_VALUE;
+
+    /** For all tasks of one kind. */
+    public Stagger(TimerClock clock) {
+        this.clock = clock;
+    }
+
+    /** Runs a task on the caller's context, with a phase that follows from its name. The returned action ends this. */
+    public Runnable every(String name, Duration interval, Runnable task) {
+        return schedule(name, interval, 0, task);
+    }
+
+    /** The same with a phase by the time of day, so that the task keeps its rhythm when another member takes it over. */
+    public Runnable everyAligned(String name, Duration interval, Runnable task) {
+        return schedule(name, interval, clock.millis(), task);
+    }
+
+    /** How far into each interval a task has its turn. Names with neighbouring hash codes, such as web-1 and web-2, are far apart. */
+    public static long offsetMs(String name, Duration interval) {
+        return new SplittableRandom(name.hashCode()).nextLong(Math.max(1, interval.toMillis()));
+    }
+
+    private synchronized Runnable schedule(String name, Duration interval, long elapsedMs, Runnable task) {
+        long phaseMs = 1 + Math.floorMod(offsetMs(name, interval) - elapsedMs, Math.max(1, interval.toMillis()));
+        long nowMs = clock.nanos() / 1_000_000;
+        bookedUntilMs = Math.max(bookedUntilMs, nowMs);
+        long earlyMs = Math.max(bookedUntilMs - nowMs, 1 + offsetMs(name, Duration.ofMillis(AT_ONCE_MS)));
+        Runnable stopRegular = clock.every(Duration.ofMillis(phaseMs), interval, task);
+        if (phaseMs <= Math.max(AT_ONCE_MS, 2 * earlyMs)) {
+            return stopRegular;
+        }
+        bookedUntilMs += EARLY_GAP_MS;
+        Runnable stopEarly = clock.after(Duration.ofMillis(earlyMs), task);
+        return () -> {
+            stopEarly.run();
+            stopRegular.run();
+        };
+    }
+}

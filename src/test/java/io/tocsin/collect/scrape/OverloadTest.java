@@ -1,0 +1,154 @@
+package io.tocsin.collect.scrape;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tocsin.collect.FakeClusterRouter;
+import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.config.Kinds;
+import io.tocsin.connect.Connector;
+import io.tocsin.connect.ProxySettings;
+import io.tocsin.model.CheckResult;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Metric;
+import io.tocsin.platform.clock.ManualClock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** When evaluation falls behind, Tocsin blames itself and not its targets. */
+@ExtendWith(VertxExtension.class)
+class OverloadTest {
+    private static final Duration EVERY = Duration.ofSeconds(15);
+    private static final Duration STEP = Duration.ofSeconds(3);
+
+    private final ManualClock clock = new ManualClock(FakeClusterRouter.NOW);
+    private final Map<String, String> problems = new ConcurrentHashMap<>();
+    private Vertx vertx;
+    private FakeClusterRouter router;
+    private ScrapeVerticle verticle;
+    private Connector connector;
+    private int port;
+    private volatile int status = 200;
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+        router = new FakeClusterRouter(vertx, clock);
+        Buffer small = Buffer.buffer("temp 1\n");
+        Buffer large = Buffer.buffer("temp 1\n" + " ".repeat(PageQueue.BUSY_BYTES));
+        port = vertx.createHttpServer()
+                .requestHandler(request -> request.response()
+                        .setStatusCode(status)
+                        .end(request.authority().host().equals("large") ? large : small))
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        connector = new Connector(
+                vertx, "test", ProxySettings.NONE, name -> new InetAddress[] {InetAddress.getLoopbackAddress()});
+        MappingSettings mapping = MappingSettings.DEFAULT;
+        verticle = new ScrapeVerticle(
+                        List.of(), Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector)
+                .reporting((subject, problem) -> problems.compute(subject, (any, before) -> problem));
+        vertx.deployVerticle(verticle).await();
+    }
+
+    private void scrape(String... nodes) {
+        List<String> targets = Stream.of(nodes).map(node -> node + ":" + port).toList();
+        ScrapeSettings job = TargetDiscoveryTest.job(
+                "app", targets, List.of(), List.of(), EVERY, Duration.ofMinutes(1), Integer.MAX_VALUE);
+        verticle.replace(List.of(job), connector).await();
+    }
+
+    private List<CheckResult> checks(String node) {
+        return router.all(HealthCheck.class).stream()
+                .filter(check -> check.node().equals(node))
+                .map(HealthCheck::result)
+                .toList();
+    }
+
+    private List<String> nodesWithReadings() {
+        return router.all(Metric.class).stream().map(Metric::node).toList();
+    }
+
+    @Test
+    void skippedTargetsPassAFailureIsStillSeenAndOneAlertNamesTocsin() {
+        router.isSilent();
+        scrape("large");
+        clock.passing(STEP).until(() -> !nodesWithReadings().isEmpty());
+        scrape("large", "web-1");
+
+        clock.passing(STEP)
+                .until(() -> checks("web-1").size() > 3 && checks("large").size() > 3 && !problems.isEmpty());
+        assertThat(nodesWithReadings()).containsExactly("large");
+        assertThat(router.all(HealthCheck.class)).allMatch(check -> check.result() == CheckResult.PASS);
+        assertThat(problems).containsOnlyKeys("scraping");
+        assertThat(problems.get("scraping")).startsWith("Tocsin is overloaded");
+
+        status = 500;
+        clock.passing(STEP).until(() -> checks("web-1").contains(CheckResult.FAIL));
+
+        status = 200;
+        scrape("web-1");
+        router.works();
+        router.evaluatesWhatWaits();
+        clock.passing(STEP).until(() -> nodesWithReadings().contains("web-1") && problems.isEmpty());
+    }
+
+    @Test
+    void checkOfARefusedPageIsSentAlone() {
+        router.isBusy();
+        scrape("web-1");
+        clock.passing(STEP)
+                .until(() -> router.batches().stream()
+                        .anyMatch(batch -> batch.messages().stream().allMatch(HealthCheck.class::isInstance)));
+        assertThat(checks("web-1")).containsOnly(CheckResult.PASS);
+    }
+
+    @Test
+    void newerPageKeepsTheRankOfItsTargetAndOtherClustersDoNotWait() {
+        List<String> processed = new CopyOnWriteArrayList<>();
+        Context context = vertx.getOrCreateContext();
+        context.runOnContext(any -> {
+            PageQueue queue = new PageQueue(context);
+            Promise<Void> slow = Promise.promise();
+            queue.place("main").offer(PageQueue.BUSY_BYTES, slow::future);
+            PageQueue.Place first = queue.place("main");
+            first.offer(1, () -> Future.succeededFuture(processed.add("replaced")));
+            queue.place("main").offer(1, () -> Future.succeededFuture(processed.add("second")));
+            first.withdraw();
+            first.offer(1, () -> Future.succeededFuture(processed.add("first")));
+            queue.place("edge").offer(1, () -> Future.succeededFuture(processed.add("other cluster")));
+            slow.complete();
+        });
+        await().until(() -> processed.size() >= 3);
+        assertThat(processed).containsExactly("other cluster", "first", "second");
+    }
+
+    @Test
+    void shortHoldUpsRaiseNoAlert() {
+        OverloadAlert alert =
+                new OverloadAlert(clock, problem -> assertThat(problem).isNull());
+        for (int second = 0; second < 600; second++) {
+            if (second % 120 < 45) {
+                alert.skipped(EVERY);
+            }
+            clock.advance(Duration.ofSeconds(1));
+            alert.report();
+        }
+    }
+}
