@@ -65,7 +65,8 @@ final class AffectedTeams {
         this.session = session;
         this.escalations = escalations;
         this.recipients = recipients;
-        this.index = new ConsequenceIndex(session, alerts::life, delays, recipients);
+        this.index = new ConsequenceIndex(
+                session, alerts::life, alert -> alerts.suppressor().isHiddenForEverybody(alert), delays, recipients);
         this.shared = new SharedCauses(session, index, delays, alerts::openLives, recipients);
     }
 

@@ -358,6 +358,16 @@ public final class AlertEvidence {
                 .toList();
     }
 
+    /** When the validity of the readings under an alert passes. It counts anew from a start, a failover or a long pause. */
+    Instant expiry(Life life) {
+        Instant expiry = (restoredAt == null ? life.alert().since() : restoredAt).plus(ttl(life));
+        for (Standing one : standing(life.alert().key())) {
+            Instant until = validUntil(one);
+            expiry = until != null && until.isAfter(expiry) ? until : expiry;
+        }
+        return expiry;
+    }
+
     /** The longest time to live of the readings under an alert; zero if there are none. */
     Duration ttl(Life life) {
         return Stream.concat(facts(life).stream(), failedChecks(life).stream())

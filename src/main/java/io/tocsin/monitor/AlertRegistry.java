@@ -85,17 +85,19 @@ public final class AlertRegistry {
             RuleSession session,
             Lifecycle lifecycle,
             AlertEvidence evidence,
+            AlertSenders senders,
             ClusterCounters counters,
             MonitorSettings settings,
             Supplier<Recipients> recipients,
             ClusterSnapshot restored) {
         ConsequenceWait wait =
-                new ConsequenceWait(evidence, ended, settings.session().defaultTtl());
+                new ConsequenceWait(evidence, senders, ended, settings.session().defaultTtl());
         this.escalations = new EscalationPlanner(session, recipients);
         this.delays = new RowDelays(session, recipients);
         this.affected = new AffectedTeams(this, session, escalations, delays, recipients);
         this.notifications = new NotificationStages(this, session, delays, affected, settings, recipients, restored);
-        this.suppressor = new AlertSuppressor(this, session, notifications, wait, settings, restored);
+        this.suppressor = new AlertSuppressor(
+                this, session, notifications, wait, new InhibitionExpiry(evidence), settings, restored);
         this.formerSubjects = new FormerSubjects(this, session, evidence, restored);
         this.labels = new AlertLabels(session, settings.session().topology());
         this.session = session;

@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -59,6 +60,10 @@ final class AlertSenders {
 
         /** It leaves a time to live after this instant unless it repeats the alert; null if nothing speaks against it. */
         private Instant doubtedFrom;
+
+        boolean hasMissedARepetition() {
+            return restored ? !missed.isZero() : missed.compareTo(ttl.dividedBy(REPETITIONS)) >= 0;
+        }
 
         boolean isUnrepeated() {
             return missed.compareTo(ttl) >= 0;
@@ -277,6 +282,17 @@ final class AlertSenders {
             sender.countedAt = heardAt;
         }
         return sender.isUnrepeated();
+    }
+
+    /**
+     * Until when to wait for the senders of a series that have been heard since an instant, but have left out a repetition, as after
+     * their restart. They will repeat the alert or leave it, unless they are silent again by then. Empty if there is no such sender.
+     */
+    Optional<Instant> undecidedUntil(String key, Instant heardSince) {
+        return alerts.getOrDefault(key, Map.of()).values().stream()
+                .filter(one -> one.hasMissedARepetition() && !one.countedAt.isBefore(heardSince))
+                .map(one -> one.countedAt.plus(one.ttl))
+                .max(Comparator.naturalOrder());
     }
 
     /** When {@link #due} has to be called next; null if no sender is in doubt. */

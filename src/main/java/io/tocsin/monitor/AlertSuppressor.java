@@ -34,6 +34,8 @@ public final class AlertSuppressor {
     private final AlertRegistry alerts;
     private final RuleSession session;
     private final NotificationStages notifications;
+    private final InhibitionExpiry expiry;
+    private final CauseFinder causeFinder;
     private final SuppressionFinder suppressions;
 
     AlertSuppressor(
@@ -41,15 +43,17 @@ public final class AlertSuppressor {
             RuleSession session,
             NotificationStages notifications,
             ConsequenceWait wait,
+            InhibitionExpiry expiry,
             MonitorSettings settings,
             ClusterSnapshot restored) {
         this.alerts = alerts;
         this.session = session;
         this.notifications = notifications;
+        this.expiry = expiry;
+        this.causeFinder = new CauseFinder(
+                this::causes, (source, target) -> session.concluded().inhibits(source, target), alerts::life, wait);
         this.suppressions = new SuppressionFinder(
-                new CauseFinder(this::causes, alerts::life, wait),
-                new SilencedNodes(session, settings, alerts::life, restored.open()),
-                settings.silences());
+                causeFinder, new SilencedNodes(session, settings, alerts::life, restored.open()), settings.silences());
     }
 
     /** The silences and maintenance windows in force. */
@@ -81,15 +85,27 @@ public final class AlertSuppressor {
 
     /** When {@link #runDeadlines} has to be called next; null if nothing is due. */
     Instant nextDeadline() {
-        return suppressions.nextSilence();
+        return Deadlines.earliest(suppressions.nextSilence(), expiry.nextReview());
     }
 
-    /** Applies the silences and maintenance windows that have begun. */
+    /** Applies the silences and maintenance windows that have begun, and ends the inhibitions whose sources have expired. */
     void runDeadlines(Instant now) {
         Instant nextSilence = suppressions.nextSilence();
         if (nextSilence != null && !nextSilence.isAfter(now)) {
             useSilences(silences(), Cause.DEADLINE, now);
         }
+        expiry.due(now).forEach(id -> inhibitionChanged(id, Cause.DEADLINE, now));
+    }
+
+    /** A target that another cause still suppresses does not change, but its team may have to be notified of that cause now. */
+    private void inhibitionChanged(String targetId, Cause cause, Instant now) {
+        causesChanged(targetId, cause, now);
+        alerts.escalate(targetId, now, false);
+    }
+
+    /** Whether a rule suppresses a consequence for everybody, so that not even its team hears of the cause. */
+    boolean isHiddenForEverybody(Alert alert) {
+        return causeFinder.isHiddenByAny(alert, session.concluded().causesForEverybody(alert.id()));
     }
 
     /** Compares an alert that has just changed, and its consequences, with silences and causes. */
@@ -186,34 +202,49 @@ public final class AlertSuppressor {
         }
     }
 
-    /** Compares the consequences of an alert with it after it fired, its severity changed or its readings expired. */
+    /** Compares the consequences of an alert with it after it fired, its severity changed or its readings expired or returned. */
     private void reconsiderConsequences(List<Transition> transitions, Instant now) {
         for (Transition transition : transitions) {
-            if (MATTER_TO_CONSEQUENCES.contains(transition.kind())) {
+            boolean matters = MATTER_TO_CONSEQUENCES.contains(transition.kind());
+            if (matters || transition.kind() == ChangeKind.FRESH) {
                 // in the same order after a reload or restart
                 for (String id : new TreeSet<>(session.concluded().consequences(transition.alertId()))) {
-                    causesChanged(id, transition.cause(), now);
+                    if (session.concluded().inhibits(transition.alertId(), id)) {
+                        inhibitionChanged(id, transition.cause(), now);
+                    } else if (matters) {
+                        causesChanged(id, transition.cause(), now);
+                    }
                 }
             }
         }
     }
 
     /**
-     * The alerts that rules name as causes of one, except the failures of nodes that have reported again. No shipped rule makes one
-     * alert of Prometheus the cause of another, whatever its copy in the folder says.
+     * The alerts that rules name as causes of one, except the failures of nodes that have reported again and the expired sources
+     * of inhibitions. No shipped rule makes one alert of Prometheus the cause of another, whatever its copy in the folder says.
      */
     private Set<String> causes(String alertId) {
         Set<String> named = session.concluded().causes(alertId);
         return named.isEmpty()
                 ? named
                 : named.stream()
-                        .filter(id -> !hasReportedAgain(alerts.life(id)))
+                        .filter(id -> !hasReportedAgain(alerts.life(id)) && !isExpiredSource(id, alertId))
                         .filter(id -> !isFromPrometheus(alerts.life(alertId))
                                 || !leadsToPrometheus(id)
                                 || session.concluded()
                                         .causesForEverybody(alertId)
                                         .contains(id))
                         .collect(Collectors.toSet());
+    }
+
+    private boolean isExpiredSource(String sourceId, String targetId) {
+        Life source = alerts.life(sourceId);
+        Life target = alerts.life(targetId);
+        return source != null
+                && target != null
+                && source.alert().stale()
+                && session.concluded().inhibits(sourceId, targetId)
+                && expiry.hasExpired(source, target, session.now());
     }
 
     /** Whether an alert is one of Prometheus, or a consequence of one by way of any others. */

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -22,7 +23,8 @@ import java.util.function.Predicate;
  * Decides whether an open alert is suppressed because another open alert is its cause.
  *
  * <ul>
- *   <li>The cause is at least as severe, so no alert is hidden behind a lesser one.
+ *   <li>The cause is at least as severe, so no alert is hidden behind a lesser one. An inhibition is an explicit wish,
+ *       and holds whatever the severities are.
  *   <li>Of alerts that name one another in a circle, the most severe one is the cause, of those the earliest.
  *   <li>An alert that no receiver was notified of waits for a cause that is pending and has fresh readings; a critical one for
  *       {@link #LONGEST_WAIT} at most.
@@ -39,6 +41,7 @@ final class CauseFinder {
             .thenComparing(Alert::id);
 
     private final Function<String, Set<String>> causes;
+    private final BiPredicate<String, String> inhibits;
     private final Function<String, Life> open;
     private final ConsequenceWait wait;
 
@@ -46,9 +49,15 @@ final class CauseFinder {
      * For the alerts of one cluster.
      *
      * @param causes the ids of the alerts that rules name as causes of an alert
+     * @param inhibits whether an inhibition names the alert with the first id as the source of that with the second
      * @param open an open alert by its id; null if there is none
      */
-    CauseFinder(Function<String, Set<String>> causes, Function<String, Life> open, ConsequenceWait wait) {
+    CauseFinder(
+            Function<String, Set<String>> causes,
+            BiPredicate<String, String> inhibits,
+            Function<String, Life> open,
+            ConsequenceWait wait) {
+        this.inhibits = inhibits;
         this.causes = causes;
         this.open = open;
         this.wait = wait;
@@ -67,7 +76,7 @@ final class CauseFinder {
                 .filter(Objects::nonNull)
                 .filter(mayHide)
                 .map(Life::alert)
-                .filter(cause -> cause.severity().compareTo(alert.severity()) >= 0)
+                .filter(cause -> outranks(cause, alert))
                 .sorted(CAUSE_FIRST)
                 .toList();
         for (Alert cause : all) {
@@ -93,6 +102,21 @@ final class CauseFinder {
         return awaited == null || wasAnnounced(life, now) || latest != null && !latest.isAfter(now)
                 ? null
                 : suppression(Suppression.Kind.POSSIBLE_CONSEQUENCE, awaited, now, latest);
+    }
+
+    /** Whether any of some alerts has fired and is able to suppress an alert, even if another cause comes first. */
+    boolean isHiddenByAny(Alert alert, Set<String> ids) {
+        return !ids.isEmpty()
+                && causes.apply(alert.id()).stream()
+                        .filter(ids::contains)
+                        .map(open)
+                        .filter(Objects::nonNull)
+                        .map(Life::alert)
+                        .anyMatch(cause -> cause.state() != AlertState.PENDING && outranks(cause, alert));
+    }
+
+    private boolean outranks(Alert cause, Alert alert) {
+        return cause.severity().compareTo(alert.severity()) >= 0 || inhibits.test(cause.id(), alert.id());
     }
 
     /**

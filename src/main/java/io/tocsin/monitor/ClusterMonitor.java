@@ -183,7 +183,14 @@ public final class ClusterMonitor implements AutoCloseable {
                 senders.restore(reading);
             }
             this.alerts = new AlertRegistry(
-                    session, new Lifecycle(rules.hash()), evidence, counters, settings, this::recipients, restored);
+                    session,
+                    new Lifecycle(rules.hash()),
+                    evidence,
+                    senders,
+                    counters,
+                    settings,
+                    this::recipients,
+                    restored);
             this.recoveries = new RecoveryPlanner(settings, session, alerts);
             restored.recovered().forEach(recoveries::count);
             this.healthReports =

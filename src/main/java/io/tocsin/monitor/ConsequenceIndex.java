@@ -23,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,6 +39,7 @@ final class ConsequenceIndex {
 
     private final RuleSession session;
     private final Function<String, Life> open;
+    private final Predicate<Alert> hiddenForEverybody;
     private final RowDelays delays;
     private final Supplier<Recipients> recipients;
 
@@ -78,7 +80,12 @@ final class ConsequenceIndex {
 
     /** @param open an open alert by its id; null if there is none */
     ConsequenceIndex(
-            RuleSession session, Function<String, Life> open, RowDelays delays, Supplier<Recipients> recipients) {
+            RuleSession session,
+            Function<String, Life> open,
+            Predicate<Alert> hiddenForEverybody,
+            RowDelays delays,
+            Supplier<Recipients> recipients) {
+        this.hiddenForEverybody = hiddenForEverybody;
         this.session = session;
         this.open = open;
         this.delays = delays;
@@ -248,19 +255,9 @@ final class ConsequenceIndex {
 
     private Life directCause(Life life) {
         Alert alert = life.alert();
-        Suppression suppression = alert.suppression();
-        if (!isConsequence(alert)) {
-            return null;
-        }
-        for (String id : session.concluded().causesForEverybody(alert.id())) {
-            Life cause = open.apply(id);
-            if (cause != null
-                    && cause.alert().state() != AlertState.PENDING
-                    && cause.alert().severity().compareTo(alert.severity()) >= 0) {
-                return null;
-            }
-        }
-        return open.apply(suppression.id());
+        return isConsequence(alert) && !hiddenForEverybody.test(alert)
+                ? open.apply(alert.suppression().id())
+                : null;
     }
 
     /** Names as they apply to an alert, whose labels may choose the target of a receiver; without those that are not configured. */

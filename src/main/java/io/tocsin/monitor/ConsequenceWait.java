@@ -1,15 +1,19 @@
 package io.tocsin.monitor;
 
+import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.Posting;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 
 /**
  * Keeps a consequence suppressed after the end of its cause until a reading shows whether it still stands. A reading from the
- * time of the cause does not show that, even while it is fresh.
+ * time of the cause does not show that, even while it is fresh. If no reading comes, the consequence is released all the same,
+ * unless its sender is heard: that one either repeats it, or ends it by not doing so.
  */
 final class ConsequenceWait {
     /** Senders commonly give a reading three of their periods to live, so the next one comes within a third of that. */
@@ -28,11 +32,13 @@ final class ConsequenceWait {
     private static final Duration SENDER_LAG = Duration.ofMinutes(1);
 
     private final AlertEvidence evidence;
+    private final AlertSenders senders;
     private final EndedAlerts ended;
     private final Duration defaultTtl;
 
     /** @param defaultTtl the shortest wait of an alert without any fresh reading, whose sender may have to connect again */
-    ConsequenceWait(AlertEvidence evidence, EndedAlerts ended, Duration defaultTtl) {
+    ConsequenceWait(AlertEvidence evidence, AlertSenders senders, EndedAlerts ended, Duration defaultTtl) {
+        this.senders = senders;
         this.evidence = evidence;
         this.ended = ended;
         this.defaultTtl = defaultTtl;
@@ -51,16 +57,32 @@ final class ConsequenceWait {
         }
         Duration lag = lag(life);
         if (before.awaitsReading()) {
-            // the alert may have become critical meanwhile
-            Instant until = Deadlines.earliest(before.until(), before.since().plus(limit(life)));
             boolean confirmed = evidence.confirmedSince(life, before.since().plus(lag), Duration.ZERO);
-            return confirmed ? null : waiting(before, before.since(), until, now);
+            return confirmed ? null : waiting(before, before.since(), endOfWait(life, now), now);
         }
         Instant normalSince = partedByReading ? now : ended.normalSince(before.id());
         boolean stands = normalSince == null
                 ? !life.alert().stale()
                 : evidence.confirmedSince(life, normalSince.plus(lag), TOGETHER);
         return stands ? null : waiting(before, now, now.plus(longest(life)), now);
+    }
+
+    private Instant endOfWait(Life life, Instant now) {
+        Suppression wait = life.alert().suppression();
+        List<String> repeated = AlertEvidence.facts(life).stream()
+                .filter(Posting::isRepeated)
+                .map(Because::series)
+                .toList();
+        if (repeated.isEmpty()) {
+            // the alert may have become critical meanwhile
+            return Deadlines.earliest(wait.until(), wait.since().plus(limit(life)));
+        }
+        return wait.until().isAfter(now)
+                ? wait.until()
+                : repeated.stream()
+                        .flatMap(key -> senders.undecidedUntil(key, wait.since()).stream())
+                        .max(Comparator.naturalOrder())
+                        .orElse(wait.until());
     }
 
     private static Suppression waiting(Suppression before, Instant since, Instant until, Instant now) {

@@ -67,10 +67,6 @@ final class Inhibitions {
         boolean isOfOneCluster() {
             return Objects.equals(cause.get("cluster"), consequence.get("cluster"));
         }
-
-        boolean causeIsAsSevere() {
-            return ExternalAlerts.severity(cause).compareTo(ExternalAlerts.severity(consequence)) >= 0;
-        }
     }
 
     private record Rule(Condition source, Condition target, List<String> equal) {
@@ -101,20 +97,16 @@ final class Inhibitions {
                 node.get("equal").texts());
         node.get("name");
         notes.addUnread(node);
-        List<Example> examples = examples(rule);
-        Example example = examples.stream()
-                .filter(one -> one.isOfOneCluster() && one.causeIsAsSevere())
+        Example example = examples(rule).stream()
+                .filter(Example::isOfOneCluster)
                 .findFirst()
                 .orElse(null);
         if (example == null) {
-            refusals.add("found no source that inhibits a target of its own cluster and of at most its severity");
+            refusals.add("found no source that inhibits a target of its own cluster");
         }
         if (!refusals.isEmpty()) {
             notes.add(node, "is not translated, so its targets are notified: " + refusals.get(0));
             return;
-        }
-        if (!examples.stream().allMatch(Example::causeIsAsSevere)) {
-            notes.add(node, "a target that is more severe than its source is notified all the same");
         }
         if (!rule.equal.contains("cluster")) {
             notes.add(node, "holds only between alerts with the same label cluster, or without one");
