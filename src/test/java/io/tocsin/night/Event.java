@@ -34,6 +34,21 @@ sealed interface Event {
     /** A person has a second contact method all night, which waits for some seconds. */
     record LaterCall(Span span, String person, int after) implements Event {}
 
+    /**
+     * A person has a contact method all night.
+     *
+     * @param after the seconds that it waits for an acknowledgement
+     * @param every the seconds after which it is repeated; 0 for never
+     */
+    record ContactMethod(Span span, String receiver, int after, int every, boolean onlyCritical) implements Event {
+        String person() {
+            return Installation.person(receiver);
+        }
+    }
+
+    /** A person wants only critical alerts. */
+    record QuietHours(Span span, String person) implements Event {}
+
     /** A contact method refuses what is sent to it. Tocsin learns that, and the end of it, only by trying. */
     record DeadMethod(Span span, String receiver) implements Event {}
 

@@ -60,9 +60,14 @@ record Installation(
         return person + "-call";
     }
 
+    /** A contact method that keeps incidents. */
+    static String ownPager(String person) {
+        return person + "-ownpager";
+    }
+
     /** The person of a contact method; any other receiver is its own. */
     static String person(String receiver) {
-        return receiver.replaceFirst("-(phone|call)$", "");
+        return receiver.replaceFirst("-(phone|call|ownpager)$", "");
     }
 
     static boolean isPager(String receiver) {
@@ -83,6 +88,12 @@ record Installation(
     }
 
     Set<String> pagers() {
+        Set<String> pagers = teamPagers();
+        people().forEach(person -> pagers.add(ownPager(person)));
+        return pagers;
+    }
+
+    Set<String> teamPagers() {
         return new TreeSet<>(allTeams().stream().map(Installation::pager).toList());
     }
 
@@ -92,6 +103,10 @@ record Installation(
         allTeams().forEach(team -> receivers.add(chat(team)));
         people().forEach(person -> receivers.addAll(List.of(phone(person), call(person))));
         return receivers;
+    }
+
+    Installation with(List<Row> table) {
+        return new Installation(teams, nodes, quorum, table, windows, handover);
     }
 
     Node node(String name) {

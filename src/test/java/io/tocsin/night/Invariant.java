@@ -15,8 +15,11 @@ interface Invariant {
     /** Those of a night in which contact methods wait and fail. The others take each name for one receiver that works. */
     List<Invariant> WITH_PHONE_TROUBLES = List.of(new SomebodyIsReached(), new EndsAreTold(), new IncidentsEnd());
 
-    /** Those of a night with slow receivers. The others expect each message at the second when it is due. */
-    List<Invariant> WITH_SLOW_RECEIVERS = List.of(new EndsAreTold(), new IncidentsEnd());
+    /** Those that hold whoever is notified and however late, as with slow receivers. */
+    List<Invariant> ENDS = List.of(new EndsAreTold(), new IncidentsEnd());
+
+    /** Those of a night in which people have preferences. The others expect a person to take every alert at once. */
+    List<Invariant> WITH_PREFERENCES = List.of(new PreferencesHold(), new EndsAreTold(), new IncidentsEnd());
 
     /** The first violation in a night. */
     Optional<Violation> check(Manual manual);
@@ -24,9 +27,16 @@ interface Invariant {
     /** The first violation of each invariant. */
     static List<Violation> violations(Night night, Transcript transcript) {
         Manual manual = new Manual(night, transcript);
-        List<Invariant> invariants = !night.all(Event.SlowReceiver.class).isEmpty()
-                ? WITH_SLOW_RECEIVERS
-                : night.hasPhoneTroubles() ? WITH_PHONE_TROUBLES : ALL;
-        return invariants.stream().flatMap(one -> one.check(manual).stream()).toList();
+        return of(night).stream().flatMap(one -> one.check(manual).stream()).toList();
+    }
+
+    private static List<Invariant> of(Night night) {
+        if (!night.all(Event.SlowReceiver.class).isEmpty()) {
+            return ENDS;
+        }
+        if (!night.all(Event.ContactMethod.class).isEmpty()) {
+            return night.hasPhoneTroubles() ? ENDS : WITH_PREFERENCES;
+        }
+        return night.hasPhoneTroubles() ? WITH_PHONE_TROUBLES : ALL;
     }
 }

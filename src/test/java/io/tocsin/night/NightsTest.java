@@ -32,6 +32,11 @@ class NightsTest {
         simulate(SHIPPED, PhoneTroubles::night, Math.max(1, NIGHTS / 2));
     }
 
+    @Test
+    void preferencesHoldAlikeOnBothKindsOfRoute() throws Exception {
+        simulate(SHIPPED, Preferences::night, Math.max(1, NIGHTS / 2));
+    }
+
     /** In this night, a silence on a node is tried for a cause and a consequence of which neither has a node. */
     @Test
     void silenceOnANodeIsTriedForAlertsWithoutOne() throws Exception {

@@ -5,6 +5,7 @@ import static io.tocsin.night.Span.MINUTE;
 import io.tocsin.night.Transcript.History;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -63,6 +64,32 @@ record Problem(String name, Span span, IntPredicate lasts, int detection, Predic
 
     private static Predicate<History> about(String type, String node) {
         return alert -> alert.type().equals(type) && node.equals(alert.node());
+    }
+
+    /** The alert of the problem, if a message about some alert stands for it, and it waits for an answer on the same routes all the time. */
+    History waiting(Manual manual, History called, Span during) {
+        History alert = alert(manual.transcript, during.from());
+        if (alert == null || called != alert && !manual.mayCause(called, alert)) {
+            return null;
+        }
+        Acknowledgements acknowledgements = new Acknowledgements(manual);
+        Set<Manual.Route> routes = manual.standing(alert, during.from()).possibleRoutes();
+        List<History> causes = manual.causes(alert, during.from());
+        for (int at : manual.moments(during.from(), during.until())) {
+            if (!span.contains(during.until())
+                    || !lasts.test(at)
+                    || alert(manual.transcript, at) != alert
+                    || !called.isOpen(at)
+                    || called.at(at).suppression() != null
+                    || ProblemsReachTheirRoute.isQuiet(manual, alert, at)
+                    || acknowledgements.mayCover(alert, at)
+                    || alert.flaps(at)
+                    || !manual.causes(alert, at).equals(causes)
+                    || !manual.standing(alert, at).possibleRoutes().equals(routes)) {
+                return null;
+            }
+        }
+        return alert;
     }
 
     /** Its critical alert at a time; null if there is none, or the problem does not last. */

@@ -28,6 +28,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,14 +42,36 @@ final class ProductSettings {
     private final List<Silence> silences = new ArrayList<>();
     private final List<Takeover> takeovers = new ArrayList<>();
 
-    private final List<Event.LaterCall> laterCalls;
+    /** By person and receiver, each contact method as it is written in the configuration. */
+    private final Map<String, Map<String, String>> methods = new HashMap<>();
+
+    private final Map<String, String> quietHours = new HashMap<>();
     private final Set<String> receivers;
     private Set<String> failing = Set.of();
 
     ProductSettings(Night night) {
         this.installation = night.installation();
         this.receivers = installation.receivers();
-        this.laterCalls = night.all(Event.LaterCall.class);
+        installation.people().forEach(person -> addMethod(Installation.phone(person), 0, 0, false));
+        night.all(Event.LaterCall.class)
+                .forEach(one -> addMethod(Installation.call(one.person()), one.after(), 0, false));
+        night.all(Event.ContactMethod.class)
+                .forEach(one -> addMethod(one.receiver(), one.after(), one.every(), one.onlyCritical()));
+        for (Event.QuietHours hours : night.all(Event.QuietHours.class)) {
+            quietHours.put(
+                    hours.person(),
+                    Span.clock(hours.span().from()) + "-"
+                            + Span.clock(hours.span().until()));
+        }
+    }
+
+    private void addMethod(String receiver, int after, int every, boolean onlyCritical) {
+        String text = receiver
+                + (after == 0 ? "" : " after " + after + "s")
+                + (every == 0 ? "" : " every " + every + "s")
+                + (onlyCritical ? " if critical" : "");
+        methods.computeIfAbsent(Installation.person(receiver), any -> new LinkedHashMap<>())
+                .put(receiver, text);
     }
 
     /** Sets the contact methods that have reported a failure; returns whether these are others than before. */
@@ -59,13 +82,9 @@ final class ProductSettings {
     }
 
     private List<OnCallSettings.Contact> contacts(String person) {
-        List<OnCallSettings.Contact> contacts = new ArrayList<>();
-        contacts.add(new OnCallSettings.Contact(Installation.phone(person), Duration.ZERO));
-        laterCalls.stream()
-                .filter(one -> one.person().equals(person))
-                .forEach(one -> contacts.add(
-                        new OnCallSettings.Contact(Installation.call(person), Duration.ofSeconds(one.after()))));
-        return contacts;
+        return methods.get(person).values().stream()
+                .map(text -> OnCallSettings.Contact.parse(text, "receiver"))
+                .toList();
     }
 
     void add(Event.Silence silence) {
@@ -117,7 +136,10 @@ final class ProductSettings {
         Map<String, StoredWays> stored = new HashMap<>();
         for (String person : installation.people()) {
             people.put(person, contacts(person));
-            entries.put(person, new PersonSettings(null, contacts(person), null, ZoneOffset.UTC, Set.of()));
+            PersonSettings.QuietHours quiet = quietHours.containsKey(person)
+                    ? PersonSettings.QuietHours.parse(quietHours.get(person), ZoneOffset.UTC)
+                    : null;
+            entries.put(person, new PersonSettings(null, people.get(person), quiet, ZoneOffset.UTC, Set.of()));
         }
         for (String receiver : failing) {
             String person = Installation.person(receiver);
@@ -153,19 +175,12 @@ final class ProductSettings {
     /** The keys of a case of a scenario that declare the same. */
     JsonObject declaration() {
         JsonObject people = new JsonObject();
-        installation
-                .people()
-                .forEach(person -> people.put(
-                        person,
-                        Map.of(
-                                "receivers",
-                                contacts(person).stream()
-                                        .map(one -> one.receiver()
-                                                + (one.after().isZero()
-                                                        ? ""
-                                                        : " after "
-                                                                + one.after().toSeconds() + "s"))
-                                        .toList())));
+        for (String person : installation.people()) {
+            JsonObject entry = new JsonObject()
+                    .put("receivers", List.copyOf(methods.get(person).values()));
+            people.put(
+                    person, quietHours.containsKey(person) ? entry.put("quiet_hours", quietHours.get(person)) : entry);
+        }
         JsonObject rotas = new JsonObject();
         installation
                 .rotas()

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
  * @param receivers empty for {@code nobody}
  * @param steps empty for {@code never}, null for the shipped escalation
  * @param groupWait in seconds
+ * @param delay in seconds
+ * @param groupBy the text of its cell
  */
 record Row(
         List<Match> labels,
@@ -20,8 +22,22 @@ record Row(
         List<String> receivers,
         List<Step> steps,
         int groupWait,
-        boolean continues) {
+        boolean continues,
+        int delay,
+        String groupBy) {
     static final int DEFAULT_GROUP_WAIT = 30;
+
+    /** Without a delay, and with the default groups. */
+    Row(
+            List<Match> labels,
+            String severity,
+            Span hours,
+            List<String> receivers,
+            List<Step> steps,
+            int groupWait,
+            boolean continues) {
+        this(labels, severity, hours, receivers, steps, groupWait, continues, 0, "");
+    }
 
     /**
      * A step of an escalation, with its times in seconds.
@@ -45,14 +61,15 @@ record Row(
                 : steps.stream()
                         .map(step -> new Step(rename.apply(step.to), step.after, step.every))
                         .toList();
-        return new Row(labels, severity, hours, rename.apply(receivers), others, groupWait, continues);
+        return new Row(labels, severity, hours, rename.apply(receivers), others, groupWait, continues, delay, groupBy);
     }
 
     /** The text of a table. */
     static String table(List<Row> rows) {
         return rows.stream()
                 .map(row -> row + "\n")
-                .collect(Collectors.joining("", "labels,severity,hours,receivers,escalate,group_wait,continue\n", ""));
+                .collect(Collectors.joining(
+                        "", "labels,severity,hours,receivers,escalate,group_wait,continue,delay,group_by\n", ""));
     }
 
     @Override
@@ -65,7 +82,9 @@ record Row(
                 receivers.isEmpty() ? "nobody" : String.join(" ", receivers),
                 escalate(),
                 groupWait == DEFAULT_GROUP_WAIT ? "" : groupWait + "s",
-                continues ? "yes" : "");
+                continues ? "yes" : "",
+                delay == 0 ? "" : delay + "s",
+                groupBy);
     }
 
     private String escalate() {

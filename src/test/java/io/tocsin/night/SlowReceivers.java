@@ -20,7 +20,7 @@ final class SlowReceivers {
         for (int burst = random.nextInt(2, 6); burst > 0; burst--) {
             addBurst(events, "Burst" + burst, installation, random);
         }
-        List<String> receivers = new ArrayList<>(installation.pagers());
+        List<String> receivers = new ArrayList<>(installation.teamPagers());
         installation.teams().forEach(team -> receivers.add(Installation.chat(team)));
         for (String receiver : receivers) {
             Span span = new Span(0, random.nextInt(30, 90) * MINUTE);

@@ -7,9 +7,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -35,7 +33,7 @@ final class SomebodyIsReached implements Invariant {
 
         private Stream<Violation> afterRefusal(Message refusal) {
             Span soon = new Span(refusal.at(), refusal.at() + PATIENCE);
-            History alert = waiting(refusal.alert(), new Span(refusal.decidedAt(), soon.until()));
+            History alert = problem.waiting(manual, refusal.alert(), new Span(refusal.decidedAt(), soon.until()));
             String person = Installation.person(refusal.receiver());
             String name = manual.rotaOf(person).orElse(person);
             Route route = alert == null ? null : routeWith(alert, name, soon.from());
@@ -84,7 +82,7 @@ final class SomebodyIsReached implements Invariant {
             Span wait = new Span(Span.second(call.createdAt()), due + PATIENCE);
             String former = Installation.person(call.receiver());
             String rota = manual.rotaOf(former).orElse(null);
-            History alert = waiting(manual.transcript.alerts.get(call.alertId()), wait);
+            History alert = problem.waiting(manual, manual.transcript.alerts.get(call.alertId()), wait);
             if (alert == null
                     || rota == null
                     || attempts()
@@ -108,32 +106,6 @@ final class SomebodyIsReached implements Invariant {
                     .filter(one -> !one.equals(former))
                     .flatMap(one -> expect("the new person is not notified", one, wait, tried(alert, one)));
             return Stream.concat(woken, missed);
-        }
-
-        /** The alert of the problem, if a message about some alert stands for it, and it waits for an answer on the same routes all the time. */
-        private History waiting(History called, Span span) {
-            History alert = problem.alert(manual.transcript, span.from());
-            if (alert == null || called != alert && !manual.mayCause(called, alert)) {
-                return null;
-            }
-            Acknowledgements acknowledgements = new Acknowledgements(manual);
-            Set<Route> routes = manual.standing(alert, span.from()).possibleRoutes();
-            List<History> causes = manual.causes(alert, span.from());
-            for (int at : manual.moments(span.from(), span.until())) {
-                if (!problem.span().contains(span.until())
-                        || !problem.lasts().test(at)
-                        || problem.alert(manual.transcript, at) != alert
-                        || !called.isOpen(at)
-                        || called.at(at).suppression() != null
-                        || ProblemsReachTheirRoute.isQuiet(manual, alert, at)
-                        || acknowledgements.mayCover(alert, at)
-                        || alert.flaps(at)
-                        || !manual.causes(alert, at).equals(causes)
-                        || !manual.standing(alert, at).possibleRoutes().equals(routes)) {
-                    return null;
-                }
-            }
-            return alert;
         }
 
         private Route routeWith(History alert, String name, int at) {

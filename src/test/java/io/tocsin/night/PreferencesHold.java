@@ -1,0 +1,163 @@
+package io.tocsin.night;
+
+import static io.tocsin.night.ProblemsReachTheirRoute.PATIENCE;
+
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Suppression;
+import io.tocsin.night.Transcript.History;
+import io.tocsin.night.Transcript.Message;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A person's preferences hold alike on an alert's own route and in a team that its cause affects. No check asks which of the two a
+ * message came by: what counts is the severity of the alerts that are routed to the person.
+ */
+final class PreferencesHold implements Invariant {
+    @Override
+    public Optional<Violation> check(Manual manual) {
+        Check check = new Check(manual, manual.night.all(Event.ContactMethod.class));
+        return Stream.concat(
+                        manual.transcript.messages.stream().flatMap(check::unwanted),
+                        Problem.of(manual.night).stream().flatMap(check::missing))
+                .findFirst();
+    }
+
+    private record Check(Manual manual, List<Event.ContactMethod> methods) {
+        Stream<Violation> unwanted(Message message) {
+            return methods.stream()
+                    .filter(method -> method.receiver().equals(message.receiver()))
+                    .flatMap(method -> Stream.ofNullable(fault(message, method)))
+                    .map(kind -> Violation.unwanted(kind, message));
+        }
+
+        private String fault(Message message, Event.ContactMethod method) {
+            if (!message.calls()) {
+                boolean closes = message.change() == ChangeKind.RESOLVED || message.change() == ChangeKind.ACKNOWLEDGED;
+                return closes
+                                && Installation.isPager(message.receiver())
+                                && message.shown()
+                                && message.at() > message.decidedAt()
+                        ? "an incident goes on paging"
+                        : null;
+            }
+            if (method.onlyCritical() && !isCriticalFor(method.person(), message)) {
+                return "a warning reaches a method for critical alerts";
+            }
+            if (isInQuietHours(message, method) && !isCriticalFor(method.person(), message)) {
+                return "a warning comes in quiet hours";
+            }
+            return isFirstPlanned(message) && message.at() < message.decidedAt() + method.after()
+                    ? "a method does not wait"
+                    : null;
+        }
+
+        /** A message that falls due just before them may still wait for its group. */
+        private boolean isInQuietHours(Message message, Event.ContactMethod method) {
+            return manual.night.all(Event.QuietHours.class).stream()
+                    .anyMatch(hours -> hours.person().equals(method.person())
+                            && hours.span().contains(message.at())
+                            && hours.span().contains(Math.min(message.at(), message.decidedAt() + method.after())));
+        }
+
+        private boolean isFirstPlanned(Message message) {
+            return manual.transcript.planned.stream()
+                    .noneMatch(one -> one.receiver().equals(message.receiver())
+                            && one.alertId().equals(message.sent().alertId())
+                            && Span.second(one.createdAt()) <= message.decidedAt()
+                            && one.revision() != message.sent().revision());
+        }
+
+        /** Whether the alert of a message, or a consequence, is critical and has been routed to a name for which a person stands. */
+        private boolean isCriticalFor(String person, Message message) {
+            for (int at = message.decidedAt() - 1; at <= message.decidedAt(); at++) {
+                for (History alert : manual.withConsequences(message.alert(), at)) {
+                    Set<String> names = alert.isCritical(at) ? namesSoFar(alert, message.decidedAt()) : Set.of();
+                    if (names.stream()
+                            .anyMatch(name -> manual.leadsTo(name, Installation.phone(person), message.decidedAt())
+                                    || manual.leadsTo(name, Installation.phone(person), message.decidedAt() - 1)
+                                    || name.equals(Manual.NEXT)
+                                            && manual.members("oncall").contains(person))) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        }
+
+        private Set<String> namesSoFar(History alert, int until) {
+            return manual.moments(alert.firedAt, until).stream()
+                    .flatMap(at -> manual.standing(alert, at).possibleRoutes().stream())
+                    .flatMap(route -> route.names().stream())
+                    .collect(Collectors.toSet());
+        }
+
+        Stream<Violation> missing(Problem problem) {
+            return manual.transcript.messages.stream()
+                    .filter(Message::calls)
+                    .flatMap(call -> methods.stream()
+                            .filter(method -> method.person().equals(Installation.person(call.receiver())))
+                            .flatMap(method -> method.receiver().equals(call.receiver())
+                                    ? notRepeated(problem, call, method)
+                                    : leftOut(problem, call, method)));
+        }
+
+        /** A method with an interval is notified again. A change in between may let it wait for its turn once more. */
+        private Stream<Violation> notRepeated(Problem problem, Message call, Event.ContactMethod method) {
+            Span span = new Span(call.at(), call.at() + method.every() + method.after() + PATIENCE);
+            return method.every() == 0
+                    ? Stream.empty()
+                    : expect("a method is not repeated", problem, call, method, span, call.at() + 1);
+        }
+
+        /** A person who was notified by one method, if only of a warning, gets a critical problem by all others too. */
+        private Stream<Violation> leftOut(Problem problem, Message call, Event.ContactMethod method) {
+            int from = Math.max(call.at(), problem.span().from() + problem.detection());
+            int longestWait = manual.night.table(from).stream()
+                    .mapToInt(row -> row.delay() + row.groupWait())
+                    .max()
+                    .orElse(0);
+            Span span = new Span(from, from + longestWait + method.after() + PATIENCE);
+            return expect("a method is left out", problem, call, method, span, 0);
+        }
+
+        /** Expects a call from a time on, if a problem waits for the person of an earlier call throughout a span. */
+        private Stream<Violation> expect(
+                String kind, Problem problem, Message earlier, Event.ContactMethod method, Span span, int from) {
+            boolean called = manual.transcript.messages.stream()
+                    .anyMatch(one -> one.alert() == earlier.alert()
+                            && one.calls()
+                            && one.receiver().equals(method.receiver())
+                            && from <= one.at()
+                            && one.at() <= span.until());
+            History alert = called ? null : problem.waiting(manual, earlier.alert(), span);
+            if (alert == null
+                    || !standsFor(earlier.alert(), alert, span.from())
+                    || !isOnDuty(method.person(), alert, earlier.decidedAt(), span)) {
+                return Stream.empty();
+            }
+            String text = problem.name() + ", and " + method.receiver() + " is not notified";
+            return Stream.of(Violation.missing(kind, text, method.receiver(), span));
+        }
+
+        /** Of several possible causes, only the one at the top of the alert's chain notifies its team. */
+        private boolean standsFor(History called, History alert, int at) {
+            Suppression suppression = alert.at(at).suppression();
+            History cause = suppression == null ? null : manual.transcript.alerts.get(suppression.id());
+            return alert == called || cause != null && standsFor(called, cause, at);
+        }
+
+        private boolean isOnDuty(String person, History alert, int since, Span span) {
+            Set<Integer> moments = new HashSet<>(manual.moments(since, span.until()));
+            moments.add(span.until());
+            return manual.standing(alert, span.from()).routes().stream()
+                    .flatMap(route -> route.receivers().stream())
+                    .anyMatch(name ->
+                            moments.stream().allMatch(at -> manual.leadsTo(name, Installation.phone(person), at)));
+        }
+    }
+}
