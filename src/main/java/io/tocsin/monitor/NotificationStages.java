@@ -120,7 +120,8 @@ final class NotificationStages {
                 incidentReceivers,
                 now);
         if (affectsTeams) {
-            plan = new TeamNotifications(plan.life(), routes, affected::shownTo, present, incidentReceivers, now)
+            plan = new TeamNotifications(
+                            plan.life(), routes, affected::shownTo, present, updatingReceivers, incidentReceivers, now)
                     .addTo(plan, transitions, alerts.step().teamChanges(id));
         }
         if (!transitions.isEmpty() && StandIns.concern(plan.life(), present)) {

@@ -1,9 +1,9 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.plan.Audience;
 import io.tocsin.oncall.Recipients;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,16 +105,18 @@ final class Reminders {
 
     /** The reminders of an alert, without those that people no longer want. */
     private List<Planned> wanted(Life life, Recipients recipients, Instant now) {
+        Map<String, Duration> intervals = new HashMap<>();
+        Set<String> present = new HashSet<>();
         Set<String> names = new HashSet<>();
-        if (!life.alert().escalationPaused()) {
-            names.addAll(routes.apply(life));
-            names.addAll(life.tracking().escalatedTo());
+        for (Audience audience : Audience.of(life, routes.apply(life))) {
+            List<String> people =
+                    audience.names().stream().filter(recipients::isOnCall).toList();
+            names.addAll(people);
+            recipients.intervals(life.alert(), audience.severity(), people, now).forEach(intervals::putIfAbsent);
+            present.addAll(recipients
+                    .of(life.alert(), audience.severity(), people, now)
+                    .keySet());
         }
-        life.tracking().affected().stream()
-                .filter(AffectedTeam::waitsForAnswer)
-                .forEach(team -> names.addAll(team.calledNames()));
-        names.removeIf(name -> !recipients.isOnCall(name));
-        Map<String, Duration> intervals = recipients.intervals(life.alert(), names, now);
         boolean normal = life.tracking().isNormal();
         List<Planned> wanted = new ArrayList<>();
         life.tracking().reminders().forEach((receiver, at) -> {
@@ -123,8 +125,7 @@ final class Reminders {
                 wanted.add(new Planned(life, receiver, at, normal ? Set.of() : Set.of(receiver), every));
                 return;
             }
-            Set<String> addressed =
-                    new HashSet<>(recipients.of(life.alert(), names, now).keySet());
+            Set<String> addressed = new HashSet<>(present);
             if (!names.isEmpty() && !addressed.contains(receiver)) {
                 addressed.removeIf(one -> !recipients.isPersonal(one) || needsNoReminder(life, one, intervals));
                 wanted.add(new Planned(life, receiver, at, normal ? Set.of() : addressed, null));

@@ -340,11 +340,6 @@ public final class Recipients {
         return people.size() == 1 ? people.stream().findAny() : Optional.empty();
     }
 
-    /** Whether a receiver is the way of a person who has not chosen it, or has not set it up. */
-    boolean isUnusedWay(String receiver) {
-        return WayKind.isWay(receiver) && !personal.containsKey(receiver);
-    }
-
     /** Whether a receiver notifies this person and no other. */
     public boolean belongsTo(String receiver, String person) {
         return personOf(receiver).filter(one -> one.equals(person)).isPresent();
@@ -440,12 +435,12 @@ public final class Recipients {
     }
 
     /** The receivers that names lead to at an instant and that their people want repeated, each with its interval. */
-    public Map<String, Duration> intervals(Alert alert, Collection<String> names, Instant at) {
+    public Map<String, Duration> intervals(Alert alert, Severity severity, Collection<String> names, Instant at) {
         Map<String, Duration> found = new TreeMap<>();
         for (String name : names) {
-            String person = isOnCall(name) ? person(name, at) : null;
+            String person = isOnCall(name) ? person(name, severity, at) : null;
             for (Contact contact : person == null ? List.<Contact>of() : contacts(person)) {
-                if (contact.every() != null && (alert == null || contact.takes(alert.severity()))) {
+                if (contact.every() != null && contact.takes(severity)) {
                     targets(alert, contact.receiver()).forEach(target -> found.putIfAbsent(target, contact.every()));
                 }
             }
@@ -497,6 +492,14 @@ public final class Recipients {
             }
         }
         return found;
+    }
+
+    /** The people who have covered a shift in the rotas among some names until an instant, as far as their overrides are kept. */
+    public Set<String> coveredBy(Collection<String> names, Instant until) {
+        return takeovers.stream()
+                .filter(one -> names.contains(one.rota()) && !one.startsAt().isAfter(until))
+                .map(Takeover::person)
+                .collect(Collectors.toSet());
     }
 
     /** Who is behind the name of a rota or person at an instant; null if no one is. */

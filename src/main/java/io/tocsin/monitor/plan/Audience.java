@@ -17,13 +17,13 @@ import java.util.TreeSet;
  * @param severity how severe the alert is for them
  * @param team null for the own route
  */
-record Audience(Set<String> names, Severity severity, AffectedTeam team) {
+public record Audience(Set<String> names, Severity severity, AffectedTeam team) {
     /**
      * Those of an alert, the most severe first; none unless it fires and may notify.
      *
      * @param routes the names that the rules route it to
      */
-    static List<Audience> of(Life life, Set<String> routes) {
+    public static List<Audience> of(Life life, Set<String> routes) {
         Suppression suppression = life.alert().suppression();
         if (life.alert().state() != AlertState.FIRING
                 || suppression != null && suppression.kind() != Suppression.Kind.FLAPPING) {

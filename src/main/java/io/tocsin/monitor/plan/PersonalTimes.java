@@ -76,9 +76,14 @@ final class PersonalTimes {
      */
     Instant due(String receiver, boolean waits) {
         Instant due = waits ? now.plus(delay(receiver)) : now;
-        Instant morning = quietUntil(receiver, now);
-        morning = morning == null ? quietUntil(receiver, due) : morning;
+        Instant morning = waits ? morning(receiver) : quietUntil(receiver, now);
         return morning == null ? due : morning.plus(delay(receiver));
+    }
+
+    /** The end of the quiet hours that hold a receiver back now or after its delay; null if none do. */
+    Instant morning(String receiver) {
+        Instant morning = quietUntil(receiver, now);
+        return morning == null ? quietUntil(receiver, now.plus(delay(receiver))) : morning;
     }
 
     /** The same without quiet hours, for people whom a colleague has asked for. */
@@ -88,7 +93,8 @@ final class PersonalTimes {
 
     /** When receivers are reminded, after these notifications have been planned; the same map if nothing changes. */
     Map<String, Instant> reminders(Map<String, Instant> before, List<Notification> planned) {
-        Map<String, Duration> intervals = planned.isEmpty() ? Map.of() : recipients.intervals(alert, names, now);
+        Map<String, Duration> intervals =
+                planned.isEmpty() ? Map.of() : recipients.intervals(alert, severity, names, now);
         if (intervals.isEmpty()) {
             return before;
         }

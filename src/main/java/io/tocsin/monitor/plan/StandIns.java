@@ -31,6 +31,7 @@ import java.util.function.BiFunction;
  *   <li>If a notification waits for a person who is no longer on call, it is withdrawn, and the person who is on call is notified
  *       when it would have been due.
  *   <li>If a contact method has failed, the person's later ones do not wait for it.
+ *   <li>If the alert has become critical for a person who has it as a warning of a team, nothing is held back any longer.
  * </ul>
  *
  * A hand-over changes nothing for an alert of which no notification waits.
@@ -86,6 +87,7 @@ public final class StandIns {
                 }
             }
         }
+        audiences.stream().filter(this::outranksATeam).forEach(this::catchUp);
     }
 
     /** Whether an alert can need stand-ins at all; most do not, and this costs little to find out. */
@@ -153,7 +155,8 @@ public final class StandIns {
             names.add(present);
             PersonalTimes times = times(audience, names, start);
             for (String receiver : times.addressed()) {
-                additions.putIfAbsent(receiver, new Addition(audience, kind, detail, times.due(receiver, true)));
+                additions.putIfAbsent(
+                        receiver, new Addition(only(audience, names), kind, detail, times.due(receiver, true)));
             }
         }
     }
@@ -168,10 +171,53 @@ public final class StandIns {
             due = due.isBefore(now) ? now : due;
             if (times.addressed().contains(receiver) && due.isBefore(wait.due())) {
                 String detail = "the earlier contact methods of " + person + " are not waited for";
-                additions.putIfAbsent(receiver, new Addition(audience, kind(audience), detail, due));
+                additions.putIfAbsent(
+                        receiver, new Addition(only(audience, Set.of(person)), kind(audience), detail, due));
                 news.add(detail);
             }
         });
+    }
+
+    private boolean outranksATeam(Audience audience) {
+        return audience.severity() == Severity.CRITICAL
+                && !life.tracking().isNormal()
+                && life.tracking().affected().stream()
+                        .anyMatch(team -> team.route().severity() != Severity.CRITICAL);
+    }
+
+    /** Notifies by the contact methods that a warning has left out, or for which it waits until the morning. */
+    private void catchUp(Audience audience) {
+        for (String name : audience.names()) {
+            String person = recipients.isOnCall(name) ? recipients.person(name, audience.severity(), now) : null;
+            if (person == null) {
+                continue;
+            }
+            PersonalTimes critical = times(audience, Set.of(person), now);
+            PersonalTimes warning = new PersonalTimes(alert, Severity.WARNING, Set.of(person), recipients, now);
+            for (String receiver : critical.addressed()) {
+                Paging.Wait wait = waiting.get(receiver);
+                Instant morning = warning.morning(receiver);
+                boolean held = wait != null && morning != null && wait.from().equals(morning);
+                boolean leftOut = person.equals(people.get(name))
+                        && !warning.addressed().contains(receiver)
+                        && !life.tracking().heard().contains(receiver);
+                if ((held || leftOut) && !additions.containsKey(receiver)) {
+                    String detail = "the alert is critical for " + person + " now";
+                    additions.put(
+                            receiver,
+                            new Addition(
+                                    only(audience, Set.of(person)),
+                                    kind(audience),
+                                    detail,
+                                    critical.due(receiver, true)));
+                    news.add(detail);
+                }
+            }
+        }
+    }
+
+    private static Audience only(Audience audience, Set<String> names) {
+        return new Audience(names, audience.severity(), audience.team());
     }
 
     private ChangeKind kind(Audience audience) {

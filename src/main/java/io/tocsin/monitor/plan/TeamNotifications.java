@@ -16,6 +16,7 @@ import io.tocsin.model.Tracking;
 import io.tocsin.model.Transition;
 import io.tocsin.model.WayKind;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -46,6 +47,7 @@ public final class TeamNotifications {
     private final BiFunction<Alert, AffectedTeam, Alert> shown;
     private final Recipients recipients;
     private final Set<String> incidentReceivers;
+    private final Set<String> updatingReceivers;
     private final Instant now;
 
     /**
@@ -88,8 +90,10 @@ public final class TeamNotifications {
             Set<String> routes,
             BiFunction<Alert, AffectedTeam, Alert> shown,
             Recipients recipients,
+            Set<String> updatingReceivers,
             Set<String> incidentReceivers,
             Instant now) {
+        this.updatingReceivers = updatingReceivers;
         this.incidentReceivers = incidentReceivers;
         this.life = life;
         this.alert = life.alert();
@@ -121,9 +125,7 @@ public final class TeamNotifications {
     public NotificationPlanner.Plan addTo(
             NotificationPlanner.Plan plan, List<Transition> transitions, List<Change> changes) {
         plan.notifications().forEach(one -> planned.put(one.receiver(), one));
-        teams.stream()
-                .sorted(Comparator.comparing(team -> team.route().severity()))
-                .forEach(team -> followUp(team, plan));
+        plan.notifications().forEach(one -> followUp(one, plan.reminded().contains(one.receiver())));
         Suppression suppression = alert.suppression();
         if (alert.open() && (suppression == null || suppression.kind() == Suppression.Kind.FLAPPING)) {
             Reason released = transitions.stream()
@@ -156,35 +158,65 @@ public final class TeamNotifications {
     }
 
     /** Times the acknowledgement, the end and the reminders of the cause for the receivers of a team. */
-    private void followUp(AffectedTeam team, NotificationPlanner.Plan plan) {
-        if (plan.notifications().isEmpty()) {
+    private void followUp(Notification one, boolean reminder) {
+        String receiver = one.receiver();
+        AffectedTeam team = teams.stream()
+                .sorted(Comparator.comparing(any -> any.route().severity(), Comparator.reverseOrder()))
+                .filter(any -> reminder
+                        ? any.waitsForAnswer() && addressed(any).contains(receiver)
+                        : soFar(any.calledNames()).contains(receiver))
+                .findFirst()
+                .orElse(null);
+        if (team == null
+                || one.state() != NotificationState.PENDING
+                || own.contains(receiver) && !(reminder && alert.escalationPaused())) {
             return;
         }
         PersonalTimes times = times(team, team.calledNames());
-        for (String receiver : recipients.possibleReceivers(alert, team.calledNames())) {
-            Notification one = planned.get(receiver);
-            if (one != null && one.state() == NotificationState.PENDING && !own.contains(receiver)) {
-                boolean reminder = plan.reminded().contains(receiver);
-                boolean routed = reminder || team.running() && isDueAtOnce(receiver, times);
-                planned.put(
-                        receiver,
-                        new Notification(
-                                shown.apply(alert, team),
-                                receiver,
-                                one.change(),
-                                one.reason(),
-                                one.detail(),
-                                one.first(),
-                                false,
-                                routed,
-                                one.spared(),
-                                now,
-                                one.state(),
-                                null,
-                                times.due(receiver, reminder && one.first()),
-                                List.of()));
-            }
-        }
+        boolean routed = reminder
+                || team.running()
+                        && times.addressed().contains(receiver)
+                        && (one.change() != ChangeKind.ACKNOWLEDGED || isDueAtOnce(receiver, times));
+        Notification timed = new Notification(
+                shown.apply(alert, team),
+                receiver,
+                one.change(),
+                one.reason(),
+                one.detail(),
+                one.first(),
+                false,
+                routed,
+                one.spared(),
+                now,
+                one.state(),
+                null,
+                closesInPlace(receiver, one.change()) ? now : times.due(receiver, reminder && one.first()),
+                List.of());
+        planned.put(receiver, timed);
+        reminders = times.reminders(reminders, List.of(timed));
+    }
+
+    private boolean closesInPlace(String receiver, ChangeKind kind) {
+        return !DeliveryPlan.callsForAction(kind)
+                && heard.contains(receiver)
+                && (updatingReceivers.contains(receiver) || incidentReceivers.contains(receiver));
+    }
+
+    private Set<String> addressed(AffectedTeam team) {
+        return times(team, team.calledNames()).addressed();
+    }
+
+    /** The receivers that names may have led to, also those of people who have covered a shift. */
+    private Set<String> soFar(Set<String> names) {
+        Set<String> all = new HashSet<>(names);
+        all.addAll(recipients.coveredBy(names, now));
+        names.stream()
+                .map(life.tracking().paging().people()::get)
+                .filter(Objects::nonNull)
+                .forEach(all::add);
+        Set<String> receivers = recipients.possibleReceivers(alert, all);
+        receivers.addAll(recipients.of(alert, names, now).keySet());
+        return receivers;
     }
 
     private static boolean isDueAtOnce(String receiver, PersonalTimes times) {
@@ -211,7 +243,7 @@ public final class TeamNotifications {
             receivers.retainAll(leastDisturbing(times(team, team.route().receivers())));
             send(team, receivers, ChangeKind.ACKNOWLEDGED, null, team.ack().by() + Incident.TAKEN, times);
         }
-        rememberRotas(names);
+        rememberRotas(team, names);
     }
 
     /** Notifies those of a new team who last heard that the cause was acknowledged, which was for other consequences only. */
@@ -229,8 +261,7 @@ public final class TeamNotifications {
                 .filter(other -> other != team
                         && other.waitsForAnswer()
                         && other.route().severity().compareTo(team.route().severity()) >= 0)
-                .forEach(other -> receivers.removeAll(
-                        recipients.of(alert, other.calledNames(), now).keySet()));
+                .forEach(other -> receivers.removeAll(addressed(other)));
         send(team, receivers, ChangeKind.FIRED, null, firstDetail(), times);
     }
 
@@ -261,11 +292,10 @@ public final class TeamNotifications {
         PersonalTimes critical = times(team, names);
         PersonalTimes lesser = new PersonalTimes(alert, Severity.WARNING, names, recipients, now);
         Set<String> receivers = new TreeSet<>(critical.addressed());
-        receivers.removeIf(one -> own.contains(one) || lesser.due(one, true).equals(critical.due(one, true)));
+        receivers.removeIf(one -> own.contains(one) || heard.contains(one) && lesser.morning(one) == null);
         teams.stream()
                 .filter(other -> other != team && other.route().severity() == Severity.CRITICAL)
-                .forEach(other -> receivers.removeAll(
-                        recipients.of(alert, other.calledNames(), now).keySet()));
+                .forEach(other -> receivers.removeAll(addressed(other)));
         send(team, receivers, ChangeKind.FIRED, null, firstDetail(), critical);
     }
 
@@ -326,7 +356,7 @@ public final class TeamNotifications {
         Set<String> receivers = new HashSet<>();
         teams.stream()
                 .filter(AffectedTeam::waitsForAnswer)
-                .forEach(team -> recipients.of(alert, team.calledNames(), now).keySet().stream()
+                .forEach(team -> addressed(team).stream()
                         .filter(one -> pages(one) || team.route().severity().compareTo(severity) >= 0)
                         .forEach(receivers::add));
         return receivers;
@@ -344,8 +374,12 @@ public final class TeamNotifications {
             PersonalTimes times = step && change.by != null ? times(team, names).atAnyHour() : times(team, names);
             Set<String> receivers = new TreeSet<>(times.addressed());
             receivers.removeIf(one -> asker != null && recipients.belongsTo(one, asker) || !step && own.contains(one));
+            if (asker != null) {
+                reminders = new HashMap<>(reminders);
+                reminders.keySet().removeIf(one -> recipients.belongsTo(one, asker));
+            }
             send(team, receivers, step ? change.kind : ChangeKind.ACK_EXPIRED, null, change.detail, times);
-            rememberRotas(names);
+            rememberRotas(team, names);
         }
     }
 
@@ -353,8 +387,7 @@ public final class TeamNotifications {
     private Set<String> receiversOnlyOf(AffectedTeam team) {
         Set<String> names = team.route().names();
         names.addAll(team.calledNames());
-        Set<String> receivers = new TreeSet<>(recipients.possibleReceivers(alert, names));
-        receivers.addAll(recipients.of(alert, names, now).keySet());
+        Set<String> receivers = soFar(names);
         receivers.retainAll(heard);
         receivers.removeAll(own);
         receivers.removeAll(awaited(team.route().severity()));
@@ -386,12 +419,14 @@ public final class TeamNotifications {
                             detail,
                             first,
                             false,
-                            !answer || first || isDueAtOnce(receiver, times),
+                            !answer || first || team.running() && isDueAtOnce(receiver, times),
                             false,
                             now,
                             NotificationState.PENDING,
                             null,
-                            times.due(receiver, !answer && (first || kind != ChangeKind.ESCALATED)),
+                            closesInPlace(receiver, kind)
+                                    ? now
+                                    : times.due(receiver, !answer && (first || kind != ChangeKind.ESCALATED)),
                             List.of());
                 })
                 .toList();
@@ -400,11 +435,10 @@ public final class TeamNotifications {
         reminders = times.reminders(reminders, sent);
     }
 
-    private void rememberRotas(Set<String> names) {
+    private void rememberRotas(AffectedTeam team, Set<String> names) {
         names.stream()
                 .filter(recipients::isOnCall)
-                .filter(name -> !Collections.disjoint(
-                        recipients.of(alert, Set.of(name), now).keySet(), heard))
+                .filter(name -> !Collections.disjoint(times(team, Set.of(name)).addressed(), heard))
                 .forEach(heard::add);
     }
 

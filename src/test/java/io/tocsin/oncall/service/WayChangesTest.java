@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.WayKind;
 import io.tocsin.monitor.lane.FixedOwnership;
@@ -157,7 +158,7 @@ class WayChangesTest {
         assertNotified("ann/call 0", "ann/sms 1");
         OnCall restarted = onCall();
         PersonStore.load(restarted, documents.all());
-        assertThat(restarted.get().intervals(null, Set.of("ann"), now))
+        assertThat(restarted.get().intervals(null, Severity.CRITICAL, Set.of("ann"), now))
                 .isEqualTo(Map.of("ann/call", Duration.ofMinutes(10)));
         assertThat(restarted.get().quietUntil("ann/sms", Instant.parse("2026-03-02T14:00:00Z")))
                 .isEqualTo("2026-03-02T22:00:00Z");
