@@ -3,11 +3,9 @@ package io.tocsin.monitor;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Cause;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Route;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tracking;
@@ -15,13 +13,10 @@ import io.tocsin.model.Transition;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.plan.IncidentTable;
-import io.tocsin.monitor.plan.MessageGroups;
-import io.tocsin.monitor.plan.NotificationPlanner;
-import io.tocsin.monitor.plan.PagingUpdate;
+import io.tocsin.monitor.plan.Notices;
 import io.tocsin.monitor.plan.Rerouting;
 import io.tocsin.monitor.plan.SharedIncidents;
 import io.tocsin.monitor.plan.StandIns;
-import io.tocsin.monitor.plan.TeamNotifications;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
@@ -32,12 +27,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Plans the notifications of one cluster's alerts at the end of each step. */
+/**
+ * Knows when the alerts of one cluster need notifications, and takes them through the {@link NotificationPipeline} at the end of each
+ * step. Beside their own changes, these occasions are reminders, hand-overs, changed receivers and the end of a maintenance.
+ */
 final class NotificationStages {
     private final AlertRegistry alerts;
-    private final RuleSession session;
-    private final RowDelays delays;
-    private final AffectedTeams affected;
+
     private final Reminders reminders;
     private final PagingReview paging;
     private final MaintenanceReports reports;
@@ -46,7 +42,7 @@ final class NotificationStages {
     private final Set<String> updatingReceivers;
     private final IncidentTable incidents;
     private final SharedIncidents sharedIncidents;
-    private final MessageGroups messageGroups;
+    private final NotificationPipeline pipeline;
 
     NotificationStages(
             AlertRegistry alerts,
@@ -57,9 +53,7 @@ final class NotificationStages {
             Supplier<Recipients> recipients,
             ClusterSnapshot restored) {
         this.alerts = alerts;
-        this.session = session;
-        this.delays = delays;
-        this.affected = affected;
+
         this.reminders = new Reminders(delays::routes);
         this.paging = new PagingReview(recipients);
         this.reports = new MaintenanceReports(restored.unreported());
@@ -69,7 +63,8 @@ final class NotificationStages {
         this.incidents =
                 new IncidentTable(id -> session.concluded().consequences(id), alerts::life, alerts::replaceAndStore);
         this.sharedIncidents = new SharedIncidents(alerts::life, incidentReceivers, restored.open());
-        this.messageGroups = new MessageGroups(incidentReceivers, updatingReceivers);
+        this.pipeline = new NotificationPipeline(
+                session, delays, affected, incidents, sharedIncidents, incidentReceivers, updatingReceivers);
         for (Life life : restored.open()) {
             reminders.planned(life);
             paging.changed(life);
@@ -79,7 +74,10 @@ final class NotificationStages {
     /** Plans the notifications of the step that is being built. */
     void plan(Instant now) {
         incidents.passOn(cause -> notified(cause, now), incidentReceivers, now);
-        alerts.step().alerts(alerts::life).forEach(alert -> planNotifications(alert, now));
+        for (StepBuilder.ChangedAlert alert : alerts.step().alerts(alerts::life)) {
+            pipeline.run(alert, alerts.step(), life -> rememberNotified(alert, life), recipients.get(), now);
+            paging.planned(alert.life, now);
+        }
     }
 
     /** The receivers of an open alert, with those of the teams that it affects. */
@@ -87,59 +85,6 @@ final class NotificationStages {
         Set<String> names = new HashSet<>(alerts.routes(alerts.life(alert.id())));
         alerts.affectedRoutes(alert.id()).values().forEach(names::addAll);
         return recipients.get().of(alert, names, now).keySet();
-    }
-
-    /** Decides who is notified of an alert and when, and remembers that with the alert. */
-    private void planNotifications(StepBuilder.ChangedAlert alert, Instant now) {
-        String id = alert.life.alert().id();
-        Recipients present = recipients.get();
-        alert.namePeople(present, now);
-        List<Transition> transitions = alert.transitions();
-        Set<Route> grouped =
-                present.grouped(alert.life.alert(), session.concluded().grouped(id), now);
-        boolean affectsTeams = !alert.life.tracking().affected().isEmpty();
-        if (affectsTeams) {
-            grouped.addAll(affected.grouped(alert.life, now));
-        }
-        if (!transitions.isEmpty()) {
-            Life shown = incidents.withConsequences(alert.life);
-            if (!grouped.isEmpty() && transitions.stream().anyMatch(one -> one.kind() == ChangeKind.FIRED)) {
-                shown = sharedIncidents.join(shown, grouped, now);
-            }
-            rememberNotified(alert, sharedIncidents.shared(shown));
-        }
-        Set<String> routes = alerts.routes(alert.life);
-        NotificationPlanner.Plan plan = NotificationPlanner.plan(
-                alert.life,
-                alerts.step().unplanned(transitions),
-                routes,
-                alerts.step().stepNames(alert.life, routes, session.concluded().labelSetRows(id)),
-                delays.delayedNames(id),
-                present,
-                updatingReceivers,
-                incidentReceivers,
-                now);
-        if (affectsTeams) {
-            plan = new TeamNotifications(
-                            plan.life(), routes, affected::shownTo, present, updatingReceivers, incidentReceivers, now)
-                    .addTo(plan, transitions, alerts.step().teamChanges(id));
-        }
-        if (!transitions.isEmpty() && StandIns.concern(plan.life(), present)) {
-            plan = standIns(plan.life(), now).addTo(plan, affected::shownTo);
-        }
-        rememberNotified(alert, plan.life());
-        List<Notification> planned = new ArrayList<>();
-        for (Notification one : sharedIncidents.plan(plan)) {
-            // the reminders of a receiver are due together as it is, and stand-ins wait for no group
-            planned.add(plan.reminded().contains(one.receiver()) ? one : messageGroups.plan(one, grouped));
-        }
-        planned.forEach(alerts.step()::send);
-        if (transitions.stream().anyMatch(one -> one.kind() == ChangeKind.RESOLVED)) {
-            delays.skipped(alert.life, now).forEach(alerts.step()::send);
-        }
-        rememberNotified(alert, PagingUpdate.after(alert.life, routes, planned, present, now));
-        paging.planned(alert.life, now);
-        alerts.step().sendReport(alert.life, present, now);
     }
 
     /** Stores which receivers were notified, unless the alert has resolved meanwhile. */
@@ -180,7 +125,7 @@ final class NotificationStages {
     }
 
     private StandIns standIns(Life life, Instant now) {
-        return new StandIns(life, alerts.routes(life), recipients.get(), incidentReceivers, now);
+        return new StandIns(new Notices(life, alerts.routes(life), recipients.get(), now), incidentReceivers);
     }
 
     /** Sets which receivers keep incidents and update messages, for the groups of alerts too. */
@@ -201,7 +146,7 @@ final class NotificationStages {
         Life arriving = rerouting.after(rerouted(leaving, rerouting.arriving(), transitions, now));
         List<Notification> notifications = new ArrayList<>(rerouting.ends(leaving.alert()));
         notifications.addAll(rerouting.starts(arriving.alert()));
-        alerts.step().planned(transitions, sharedIncidents.plan(new NotificationPlanner.Plan(arriving, notifications)));
+        alerts.step().planned(transitions, sharedIncidents.plan(arriving, notifications));
         reminders.planned(arriving);
         alerts.apply(new Decision.Changed(arriving, transitions, false), now);
     }
@@ -307,6 +252,6 @@ final class NotificationStages {
 
     /** How many groups of messages and shared incidents it remembers. */
     int groupCount() {
-        return messageGroups.size() + sharedIncidents.size();
+        return pipeline.groupCount();
     }
 }

@@ -4,6 +4,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.plan.Audience;
+import io.tocsin.monitor.plan.Audiences;
 import io.tocsin.oncall.Recipients;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,14 +109,11 @@ final class Reminders {
         Map<String, Duration> intervals = new HashMap<>();
         Set<String> present = new HashSet<>();
         Set<String> names = new HashSet<>();
-        for (Audience audience : Audience.of(life, routes.apply(life))) {
-            List<String> people =
-                    audience.names().stream().filter(recipients::isOnCall).toList();
-            names.addAll(people);
-            recipients.intervals(life.alert(), audience.severity(), people, now).forEach(intervals::putIfAbsent);
-            present.addAll(recipients
-                    .of(life.alert(), audience.severity(), people, now)
-                    .keySet());
+        for (Audience audience : new Audiences(life, routes.apply(life), recipients, now).waiting()) {
+            Audience people = audience.people();
+            names.addAll(people.names());
+            people.intervals().forEach(intervals::putIfAbsent);
+            present.addAll(people.receivers());
         }
         boolean normal = life.tracking().isNormal();
         List<Planned> wanted = new ArrayList<>();

@@ -4,12 +4,11 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.AlertState;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Text;
+import io.tocsin.monitor.plan.UnannouncedEnds;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.Collections;
@@ -136,18 +135,6 @@ final class RowDelays {
         Set<String> receivers =
                 new TreeSet<>(recipients.get().of(resolved.alert(), names, now).keySet());
         receivers.removeAll(resolved.tracking().heard());
-        return receivers.stream()
-                .map(receiver -> new Notification(
-                        resolved.alert(),
-                        receiver,
-                        ChangeKind.RESOLVED,
-                        resolved.alert().resolution().because(),
-                        true,
-                        now,
-                        NotificationState.SKIPPED,
-                        "not sent: the alert ended during the delay of its row",
-                        null,
-                        List.of()))
-                .toList();
+        return UnannouncedEnds.duringDelay(resolved.alert(), receivers, now);
     }
 }

@@ -16,6 +16,7 @@ import io.tocsin.model.Telemetry;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.plan.NotificationPlanner;
 import io.tocsin.monitor.plan.TeamNotifications;
+import io.tocsin.monitor.plan.UnannouncedEnds;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.Transaction;
 import java.time.Instant;
@@ -292,7 +293,7 @@ final class StepBuilder {
             Instant over = report.over.isAfter(now) ? report.over : now;
             Set<String> configured = new HashSet<>(report.receivers);
             configured.retainAll(recipients.receivers());
-            notifications.addAll(NotificationPlanner.afterMaintenance(life, configured, over));
+            notifications.addAll(UnannouncedEnds.afterMaintenance(life.alert(), configured, over));
         }
     }
 

@@ -23,9 +23,17 @@
  *   <li>{@link AlertEvidence} knows which evidence keeps an alert open. {@link AlertRegistry} and {@link Deadlines}
  *       know when its holds, resolve delays and escalations are due.
  *   <li>{@link AlertLabels} gives an alert the labels of its nodes.
+ *   <li>{@link FormerSubjects} continues a restored alert whose series has another subject now.
  *   <li>{@link EscalationPlanner} decides when the next level is due or is passed over, and {@link Reminders} when a
  *       contact method repeats.
  *   <li>{@link RecoveryPlanner} decides when a recovery action begins.
+ * </ul>
+ *
+ * <h2>Notifications</h2>
+ *
+ * <ul>
+ *   <li>{@link NotificationPipeline} lists the stages by which the changes of an alert become notifications.
+ *   <li>{@link NotificationStages} runs them, also for reminders, hand-overs and changed receivers.
  * </ul>
  *
  * <h2>Causes and silences</h2>
@@ -35,7 +43,8 @@
  *       consequence waits after its cause has ended.
  *   <li>{@link ConsequenceIndex} finds the teams that a cause affects, and {@link AffectedTeams} escalates and
  *       acknowledges for them. {@link AnswerSource} tells which team a response comes from.
- *   <li>{@link SuppressionFinder} finds the silence, maintenance window or cause that holds an alert back.
+ *   <li>{@link SuppressionFinder} finds the silence, maintenance window or cause that holds an alert back, and
+ *       {@link AlertSuppressor} applies it.
  *   <li>{@link SilencedNodes} applies silences on nodes to alerts about several nodes.
  *   <li>{@link MaintenanceReports} reports the alerts that ended during a maintenance window.
  * </ul>

@@ -1,45 +1,128 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.AffectedTeam;
-import io.tocsin.model.AlertState;
-import io.tocsin.model.Life;
+import io.tocsin.model.Alert;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Suppression;
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.tocsin.model.UnknownImpact;
+import io.tocsin.oncall.PersonSettings;
+import io.tocsin.oncall.Recipients;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Names from which an alert waits for an acknowledgement: those of its own route, or those of a team that it affects.
- *
- * @param severity how severe the alert is for them
- * @param team null for the own route
+ * Names for which an alert has one severity, with the receivers behind them and the preferences of their people at an instant. They
+ * are the names of the alert's own route or of a team that it affects, or some of these.
  */
-public record Audience(Set<String> names, Severity severity, AffectedTeam team) {
-    /**
-     * Those of an alert, the most severe first; none unless it fires and may notify.
-     *
-     * @param routes the names that the rules route it to
-     */
-    public static List<Audience> of(Life life, Set<String> routes) {
-        Suppression suppression = life.alert().suppression();
-        if (life.alert().state() != AlertState.FIRING
-                || suppression != null && suppression.kind() != Suppression.Kind.FLAPPING) {
-            return List.of();
+public final class Audience {
+    private final Alert alert;
+    private final Set<String> names;
+    private final Severity severity;
+    private final AffectedTeam team;
+    private final Recipients recipients;
+    private final Instant now;
+
+    // looked up on first use, as most steps notify no one
+    private Map<String, Duration> delays;
+    private Map<String, Duration> intervals;
+
+    Audience(
+            Alert alert,
+            Collection<String> names,
+            Severity severity,
+            AffectedTeam team,
+            Recipients recipients,
+            Instant now) {
+        this.alert = alert;
+        this.names = new TreeSet<>(names);
+        this.severity = severity;
+        this.team = team;
+        this.recipients = recipients;
+        this.now = now;
+    }
+
+    /** The same route and severity with other names, such as those of one step. */
+    Audience named(Collection<String> others) {
+        return new Audience(alert, others, severity, team, recipients, now);
+    }
+
+    /** The same for one name. */
+    Audience named(String name) {
+        return named(List.of(name));
+    }
+
+    /** Its rotas and people, without the receivers that it names directly. */
+    public Audience people() {
+        return named(names.stream().filter(recipients::isOnCall).toList());
+    }
+
+    /** The same names as they would be notified of a warning. */
+    Audience ofWarning() {
+        return new Audience(alert, names, Severity.WARNING, team, recipients, now);
+    }
+
+    /** Its receivers, rotas and people, in alphabetical order. */
+    public Set<String> names() {
+        return Collections.unmodifiableSet(names);
+    }
+
+    /** How severe the alert is for these names. For a team, it is the severity of its consequences. */
+    Severity severity() {
+        return severity;
+    }
+
+    /** Null for the own route. */
+    AffectedTeam team() {
+        return team;
+    }
+
+    /** The receivers behind the names that take alerts of its severity, in alphabetical order. */
+    public Set<String> receivers() {
+        return Collections.unmodifiableSet(delays().keySet());
+    }
+
+    /** How long a receiver waits for an acknowledgement. */
+    Duration delay(String receiver) {
+        return delays().getOrDefault(receiver, Duration.ZERO);
+    }
+
+    private Map<String, Duration> delays() {
+        if (delays == null) {
+            delays = recipients.of(alert, severity, names, now);
         }
-        Set<String> own = new TreeSet<>(routes);
-        own.addAll(life.tracking().escalatedTo());
-        List<Audience> all = new ArrayList<>();
-        if (!life.alert().escalationPaused()) {
-            all.add(new Audience(own, life.alert().severity(), null));
+        return delays;
+    }
+
+    /** The receivers that their people want repeated, each with its interval. */
+    public Map<String, Duration> intervals() {
+        if (intervals == null) {
+            intervals = Collections.unmodifiableMap(recipients.intervals(alert, severity, names, now));
         }
-        life.tracking().affected().stream()
-                .filter(AffectedTeam::waitsForAnswer)
-                .forEach(team -> all.add(new Audience(
-                        new TreeSet<>(team.calledNames()), team.route().severity(), team)));
-        all.sort(Comparator.comparing(Audience::severity).reversed());
-        return all;
+        return intervals;
+    }
+
+    /** Whether quiet hours hold a receiver back now. */
+    boolean isQuiet(String receiver) {
+        return quietUntil(receiver, now) != null;
+    }
+
+    /** The end of the quiet hours that hold a receiver back at an instant or after its delay from then; null if none do. */
+    Instant morning(String receiver, Instant from) {
+        Instant morning = quietUntil(receiver, from);
+        return morning == null ? quietUntil(receiver, from.plus(delay(receiver))) : morning;
+    }
+
+    /** The end of the quiet hours that hold a receiver back at an instant; null if none do. */
+    Instant quietUntil(String receiver, Instant at) {
+        PersonSettings.QuietHours hours =
+                severity == Severity.CRITICAL ? null : recipients.quietHours(receiver, names.contains(receiver));
+        return hours == null || hours.passUnknownImpact() && severity == Severity.WARNING && UnknownImpact.of(alert)
+                ? null
+                : hours.endAfter(at);
     }
 }

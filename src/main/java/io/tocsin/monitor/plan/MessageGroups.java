@@ -64,7 +64,7 @@ public final class MessageGroups {
         }
         if (one.reason() == Reason.MAINTENANCE_OVER) {
             // it shares a message with the alerts that ended meanwhile
-            return notBefore(one, NotificationPlanner.summaryAt(one.createdAt()));
+            return notBefore(one, UnannouncedEnds.summaryAt(one.createdAt()));
         }
         if (one.reason() == Reason.RELEASED || updatingReceivers.contains(one.receiver())) {
             return one;

@@ -8,17 +8,13 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Suppression;
-import io.tocsin.model.Tracking;
 import io.tocsin.model.Transition;
+import io.tocsin.monitor.plan.Notice.News;
+import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.DeliveryPlan;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,22 +22,24 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides which receivers are notified of an alert's changes in one step. Each receiver gets at most one notification a
- * step.
+ * Says who is to hear of the changes of an alert in one step, and of its reminders. Most changes go to its own route. Its
+ * acknowledgement and its end go to all who know it.
  *
  * <p>While an alert is suppressed, receivers that know it are notified of its acknowledgement and its end. Other
  * notifications are skipped: they are in the history with the reason, and receivers do not count as notified. Of an alert
  * that flaps, receivers are notified of the change with which it begins to flap.
  */
 public final class NotificationPlanner {
-    /** After a maintenance, receivers of messages are notified this much later, of all alerts in one message. */
-    static final Duration SUMMARY_DELAY = Duration.ofSeconds(5);
 
     private static final String NEWLY_ROUTED = "the rules now route the alert to this receiver";
+
+    /** For a receiver that does not know the alert, as after a hand-over, the alert begins with it. */
+    private static final News REMINDER = new News(ChangeKind.FIRED, "reminder: still not acknowledged");
 
     private static final Set<ChangeKind> OUTWEIGH_A_FALL =
             EnumSet.of(ChangeKind.ESCALATED, ChangeKind.ACKNOWLEDGED, ChangeKind.ACK_EXPIRED);
 
+    private final Notices notices;
     private final Life life;
     private final List<Transition> transitions;
 
@@ -63,36 +61,32 @@ public final class NotificationPlanner {
     private final Suppression skippedBy;
 
     /** The names that the rules route or escalate the alert to. */
-    private final Set<String> names;
-
-    private final PersonalTimes times;
+    private final Audience own;
 
     /** The receivers that an alert is newly routed to while it flaps. They get a first message, as the others did. */
     private final Set<String> newWhileFlapping;
 
-    private NotificationPlanner(
-            Life life,
-            List<Transition> transitions,
-            Transition main,
-            Set<String> routes,
-            Set<String> stepNames,
-            Recipients recipients,
-            Instant now) {
-        this.life = life;
+    /**
+     * For one alert in one step.
+     *
+     * @param transitions what happened to it in the step
+     * @param stepNames the names in the steps of rows, to which alone an escalation goes; null if it goes to all who know the alert
+     */
+    public NotificationPlanner(Notices notices, List<Transition> transitions, Set<String> stepNames) {
+        this.notices = notices;
+        this.life = notices.life;
         this.transitions = transitions;
-        this.main = main;
-        this.routes = routes;
+        this.main = transitionToNotify(transitions, life.alert().suppression() != null);
+        this.routes = notices.routes;
         this.stepNames = transitions.stream().allMatch(NotificationPlanner::isOnlyAStep) ? stepNames : null;
-        this.recipients = recipients;
-        this.now = now;
+        this.recipients = notices.recipients;
+        this.now = notices.now;
         Suppression suppression = life.alert().suppression();
         this.beginsToFlap = suppression != null
                 && suppression.kind() == Suppression.Kind.FLAPPING
                 && transitions.stream().anyMatch(one -> one.at().equals(suppression.since()));
         this.skippedBy = needsNoAction() || beginsToFlap ? null : suppression;
-        this.names = new TreeSet<>(routes);
-        this.names.addAll(life.tracking().escalatedTo());
-        this.times = new PersonalTimes(life.alert(), names, recipients, now);
+        this.own = notices.audiences.own();
         boolean flaps = skippedBy != null
                 && skippedBy.kind() == Suppression.Kind.FLAPPING
                 && life.alert().state() == AlertState.FIRING
@@ -101,64 +95,14 @@ public final class NotificationPlanner {
     }
 
     /**
-     * The notifications to send.
+     * Adds its notices.
      *
-     * @param life the alert after the step; its tracking includes the receivers that are notified now
-     * @param notifications one for each receiver that is notified
-     * @param reminded the receivers whose notification only repeats an earlier one
-     */
-    public record Plan(Life life, List<Notification> notifications, Set<String> reminded) {
-        /** Without reminders. */
-        public Plan(Life life, List<Notification> notifications) {
-            this(life, notifications, Set.of());
-        }
-    }
-
-    /**
-     * Plans the notifications of one alert.
-     *
-     * @param life the alert after the step
-     * @param transitions what happened to it in the step
-     * @param routes the names that the rules route the alert to
-     * @param recipients the receivers behind names; any other name is an address that is only displayed
+     * @param delayed the names in the alert's rows with a delay; for them the alert fires when they first hear of it
      * @param updatingReceivers names of the receivers that show further consequences in place
      * @param incidentReceivers names of the receivers at which an alert stays open until its end is delivered
      */
-    public static Plan plan(
-            Life life,
-            List<Transition> transitions,
-            Set<String> routes,
-            Recipients recipients,
-            Set<String> updatingReceivers,
-            Set<String> incidentReceivers,
-            Instant now) {
-        return plan(life, transitions, routes, null, Set.of(), recipients, updatingReceivers, incidentReceivers, now);
-    }
-
-    /**
-     * The same for an alert that rows of tables of routes may have escalated.
-     *
-     * @param stepNames the names in their steps, to which alone the escalation goes; null if it goes to all who know the alert
-     * @param delayed the receivers of its rows with a delay; for them the alert fires when they first hear of it
-     */
-    public static Plan plan(
-            Life life,
-            List<Transition> transitions,
-            Set<String> routes,
-            Set<String> stepNames,
-            Set<String> delayed,
-            Recipients recipients,
-            Set<String> updatingReceivers,
-            Set<String> incidentReceivers,
-            Instant now) {
-        Transition main = transitionToNotify(transitions, life.alert().suppression() != null);
-        return main == null && life.alert().state() == AlertState.PENDING
-                ? new Plan(life, List.of())
-                : new NotificationPlanner(life, transitions, main, routes, stepNames, recipients, now)
-                        .plan(delayed, updatingReceivers, incidentReceivers);
-    }
-
-    private Plan plan(Set<String> delayed, Set<String> updatingReceivers, Set<String> incidentReceivers) {
+    public void plan(Set<String> delayed, Set<String> updatingReceivers, Set<String> incidentReceivers) {
+        notices.stopReminders(one -> needsNoAction() || hasPassedOn(one));
         Set<String> receivers = new TreeSet<>(receivers(updatingReceivers));
         receivers.addAll(newWhileFlapping);
         if (needsNoAction()) {
@@ -167,34 +111,53 @@ public final class NotificationPlanner {
         } else {
             receivers.retainAll(recipients.receivers());
         }
-        Set<String> reminded = reminded(receivers);
-        if (receivers.isEmpty() && reminded.isEmpty()) {
-            return new Plan(lifeAfter(Set.of(), List.of()), List.of());
+        if (!receivers.isEmpty()) {
+            tell(receivers, delayed, incidentReceivers);
         }
+        for (String receiver : reminded(receivers)) {
+            notices.add(new Notice(receiver, notices.audiences.waitingFor(receiver), REMINDER, Occasion.REMINDER));
+            receivers.add(receiver);
+        }
+        if (!receivers.isEmpty() && !needsNoAction()) {
+            notices.countAsTold(own, skippedBy == null ? receivers : newWhileFlapping);
+        }
+    }
+
+    private void tell(Set<String> receivers, Set<String> delayed, Set<String> incidentReceivers) {
         ChangeKind kind = main == null ? ChangeKind.ROUTED : main.kind();
         if (main != null && kind == ChangeKind.ROUTED && !isGrowth(main)) {
             // the suppression is over: for receivers the alert begins now
             kind = ChangeKind.FIRED;
         }
-        String detail = detail(kind, main == null ? NEWLY_ROUTED : reason());
+        News change = new News(
+                kind, main == null ? null : main.reason(), detail(kind, main == null ? NEWLY_ROUTED : reason()));
+        // further consequences are no news for a receiver to which the alert is routed in the same step
+        News first = isGrowth(main) ? new News(kind, NEWLY_ROUTED) : change;
         Set<String> late = announcedLate(delayed, kind);
-        List<Notification> notifications = new ArrayList<>(receivers.size());
         for (String receiver : receivers) {
-            // there an acknowledgement or end wakes no one, and holding it back would leave the alert standing
-            boolean inPlace = updatingReceivers.contains(receiver) || incidentReceivers.contains(receiver);
-            Instant due = inPlace && needsNoAction() ? now : due(receiver, kind);
-            Notification one = notification(receiver, kind, detail, due, whySkipped(receiver, incidentReceivers));
-            notifications.add(
-                    one.first() && late.contains(receiver)
-                            ? one.as(
-                                    ChangeKind.FIRED,
-                                    detail(ChangeKind.FIRED, life.alert().message()))
-                            : one);
+            News news = change;
+            if (!life.tracking().heard().contains(receiver)) {
+                news = late.contains(receiver)
+                        ? new News(
+                                ChangeKind.FIRED,
+                                first.reason(),
+                                detail(ChangeKind.FIRED, life.alert().message()))
+                        : first;
+            }
+            String skipped = whySkipped(receiver, incidentReceivers);
+            Audience audience = skipped == null ? notices.audiences.of(receiver) : own;
+            notices.add(new Notice(receiver, audience, news, occasion(receiver, kind)).skipped(skipped));
         }
-        reminded.forEach(receiver -> notifications.add(reminder(receiver)));
-        receivers.addAll(reminded);
-        return new Plan(
-                lifeAfter(skippedBy == null ? receivers : newWhileFlapping, notifications), notifications, reminded);
+    }
+
+    private Occasion occasion(String receiver, ChangeKind kind) {
+        if (skippedBy != null && !newWhileFlapping.contains(receiver)) {
+            return Occasion.SUPPRESSED;
+        }
+        boolean askedFor = kind == ChangeKind.ESCALATED
+                && main.by() != null
+                && own.named(main.to()).receivers().contains(receiver);
+        return askedFor ? Occasion.REQUEST : Occasion.CHANGE;
     }
 
     /** The receivers behind delayed names, if a change concerns them only because their delay is over. */
@@ -202,10 +165,9 @@ public final class NotificationPlanner {
         if (delayed.isEmpty() || kind != ChangeKind.ROUTED && kind != ChangeKind.ESCALATED) {
             return Set.of();
         }
-        Set<String> late =
-                new HashSet<>(recipients.of(life.alert(), delayed, now).keySet());
+        Set<String> late = new HashSet<>(own.named(delayed).receivers());
         if (kind == ChangeKind.ESCALATED) {
-            late.removeAll(recipients.of(life.alert(), main.to(), now).keySet());
+            late.removeAll(own.named(main.to()).receivers());
         }
         return late;
     }
@@ -228,22 +190,6 @@ public final class NotificationPlanner {
                 && recipients.belongsTo(receiver, main.by());
     }
 
-    /** For a receiver that does not know the alert, as after a hand-over, the alert begins now. */
-    private Notification reminder(String receiver) {
-        boolean first = !life.tracking().heard().contains(receiver);
-        return new Notification(
-                life.alert(),
-                receiver,
-                ChangeKind.FIRED,
-                "reminder: still not acknowledged",
-                first,
-                now,
-                NotificationState.PENDING,
-                null,
-                times.due(receiver, first),
-                List.of());
-    }
-
     /** The receivers that the transition concerns. */
     private Set<String> receivers(Set<String> updatingReceivers) {
         Set<String> heard = life.tracking().heard();
@@ -253,7 +199,7 @@ public final class NotificationPlanner {
             Set<String> receivers = new TreeSet<>(firing ? heard : Set.of());
             receivers.retainAll(updatingReceivers);
             // a further notification would replace one that still waits for an acknowledgement
-            receivers.removeIf(one -> !times.delay(one).isZero());
+            receivers.removeIf(one -> !own.delay(one).isZero());
             withoutOtherRoutes(receivers).addAll(firing && skippedBy == null ? newlyRouted() : Set.of());
             return receivers;
         }
@@ -261,29 +207,26 @@ public final class NotificationPlanner {
             if (!firing || skippedBy != null) {
                 return Set.of();
             }
-            return main == null
-                    ? newlyRouted()
-                    : recipients.of(life.alert(), routes, now).keySet();
+            return main == null ? newlyRouted() : own.named(routes).receivers();
         }
         if (needsNoAction()) {
             return heard;
         }
         if (main.kind() == ChangeKind.ESCALATED && stepNames != null) {
             Set<String> receivers = newlyRouted();
-            receivers.addAll(recipients.of(life.alert(), stepNames, now).keySet());
+            receivers.addAll(own.named(stepNames).receivers());
             receivers.removeIf(this::hasPassedOn);
             return receivers;
         }
         Set<String> receivers = withoutOtherRoutes(new TreeSet<>(heard));
         // a person who is no longer on call is only notified of an acknowledgement and of the end
-        receivers.removeIf(
-                one -> recipients.isPersonal(one) && !times.addressed().contains(one));
+        receivers.removeIf(one -> recipients.isPersonal(one) && !own.receivers().contains(one));
         if (main.kind() == ChangeKind.FELL) {
             // a fall replaces what waits for an acknowledgement only to move that behind the quiet hours
-            receivers.removeIf(one -> !times.delay(one).isZero() && !times.isQuiet(one));
+            receivers.removeIf(one -> !own.delay(one).isZero() && !own.isQuiet(one));
             receivers.addAll(firing && skippedBy == null ? newlyRouted() : Set.of());
         } else {
-            receivers.addAll(times.addressed());
+            receivers.addAll(own.receivers());
         }
         receivers.removeIf(this::hasPassedOn);
         return receivers;
@@ -312,7 +255,7 @@ public final class NotificationPlanner {
             teams.forEach(team -> gone.addAll(team.route().names()));
             others.retainAll(recipients.possibleReceivers(life.alert(), gone));
         }
-        others.removeAll(times.addressed());
+        others.removeAll(own.receivers());
         receivers.removeAll(others);
         return receivers;
     }
@@ -334,8 +277,7 @@ public final class NotificationPlanner {
         Set<String> heard = life.tracking().heard();
         Set<String> unheard = new TreeSet<>(routes);
         unheard.removeIf(name -> recipients.isOnCall(name) && heard.contains(name));
-        Set<String> receivers =
-                new TreeSet<>(recipients.of(life.alert(), unheard, now).keySet());
+        Set<String> receivers = new TreeSet<>(own.named(unheard).receivers());
         receivers.removeAll(heard);
         return receivers;
     }
@@ -345,81 +287,12 @@ public final class NotificationPlanner {
         return main != null && !DeliveryPlan.callsForAction(main.kind());
     }
 
-    private Instant due(String receiver, ChangeKind kind) {
-        boolean known = life.tracking().heard().contains(receiver);
-        // an escalation or a rise does not postpone what an earlier change has not sent yet
-        boolean waits = !needsNoAction() && !(known && (kind == ChangeKind.ESCALATED || kind == ChangeKind.RAISED));
-        boolean askedFor = kind == ChangeKind.ESCALATED
-                && main.by() != null
-                && recipients.of(life.alert(), main.to(), now).containsKey(receiver);
-        return (askedFor ? times.atAnyHour() : times).due(receiver, waits);
-    }
-
-    /** A receiver that may still have waited for the acknowledgement gets it only if it was notified before. */
-    private boolean isRouted(String receiver, ChangeKind kind) {
-        return times.addressed().contains(receiver)
-                && (kind != ChangeKind.ACKNOWLEDGED || times.delay(receiver).isZero() && !times.isQuiet(receiver));
-    }
-
-    private Notification notification(String receiver, ChangeKind kind, String detail, Instant due, String skipped) {
-        boolean known = life.tracking().heard().contains(receiver);
-        // further consequences are no news for a receiver to which the alert is routed in the same step
-        boolean onlyRouted = main == null || isGrowth(main) && !known;
-        boolean absent = !recipients.receivers().contains(receiver);
-        return new Notification(
-                life.alert(),
-                receiver,
-                kind,
-                onlyRouted ? null : main.reason(),
-                onlyRouted && main != null ? NEWLY_ROUTED : detail,
-                !known,
-                false,
-                isRouted(receiver, kind),
-                skippedBy != null && !newWhileFlapping.contains(receiver),
-                now,
-                skipped == null ? NotificationState.PENDING : NotificationState.SKIPPED,
-                skipped == null && absent && !DeliveryPlan.callsForAction(kind)
-                        ? DeliveryPlan.RECEIVER_ABSENT
-                        : skipped,
-                skipped == null ? due : null,
-                List.of());
-    }
-
     /** Why a receiver's notification is skipped; null if it is sent. A removed receiver still gets the ends of its incidents. */
     private String whySkipped(String receiver, Set<String> incidentReceivers) {
         if (!recipients.receivers().contains(receiver) && !incidentReceivers.contains(receiver)) {
             return receiver + " is not configured";
         }
         return skippedBy == null || newWhileFlapping.contains(receiver) ? null : skippedBy.notSent();
-    }
-
-    /** The alert that remembers the receivers that are notified, when they are reminded, and the names that lead to none. */
-    private Life lifeAfter(Set<String> notified, List<Notification> notifications) {
-        Tracking old = life.tracking();
-        Map<String, Instant> reminders = needsNoAction() ? Map.of() : times.reminders(old.reminders(), notifications);
-        if (reminders.keySet().stream().anyMatch(this::hasPassedOn)) {
-            reminders = new HashMap<>(reminders);
-            reminders.keySet().removeIf(this::hasPassedOn);
-        }
-        Set<String> heard = new HashSet<>(notified);
-        if (!notified.isEmpty() && !needsNoAction()) {
-            names.stream()
-                    .filter(recipients::isOnCall)
-                    .filter(name -> !Collections.disjoint(
-                            recipients.of(life.alert(), Set.of(name), now).keySet(), notified))
-                    .forEach(heard::add);
-        }
-        Set<String> unreached =
-                life.alert().state() == AlertState.PENDING ? Set.of() : recipients.unreached(routes, now);
-        if (old.heard().containsAll(heard)
-                && old.passedOver().containsAll(unreached)
-                && old.reminders().equals(reminders)) {
-            return life;
-        }
-        heard.addAll(old.heard());
-        Set<String> passedOver = new TreeSet<>(old.passedOver());
-        passedOver.addAll(unreached);
-        return new Life(life.alert(), old.withReceivers(heard, passedOver, reminders), life.because());
     }
 
     private String detail(ChangeKind kind, String reason) {
@@ -431,7 +304,7 @@ public final class NotificationPlanner {
         if (needsNoAction() || kind == ChangeKind.ESCALATED) {
             return detail;
         }
-        List<String> vacant = recipients.unreached(names, now).stream()
+        List<String> vacant = recipients.unreached(own.names(), now).stream()
                 .filter(recipients::isOnCall)
                 .toList();
         return vacant.isEmpty() ? detail : detail + " (to " + recipients.text(vacant, now) + ")";
@@ -460,43 +333,6 @@ public final class NotificationPlanner {
             return detail;
         }
         return kind == ChangeKind.FIRED ? detail + " (" + recovery + ")" : detail + "; " + recovery;
-    }
-
-    /**
-     * The notifications of an alert that fired and was back to normal during a maintenance. They count as created when they are
-     * due: until then they are no backlog.
-     *
-     * @param life the alert after its end
-     * @param receivers names of the receivers to notify
-     * @param over when nothing suppresses the alert any longer
-     */
-    public static List<Notification> afterMaintenance(Life life, Set<String> receivers, Instant over) {
-        Suppression maintenance = life.alert().suppression();
-        Instant at = summaryAt(over);
-        return receivers.stream()
-                .sorted()
-                .map(receiver -> new Notification(
-                        life.alert(),
-                        receiver,
-                        ChangeKind.RESOLVED,
-                        Reason.DURING_MAINTENANCE,
-                        Suppression.DURING + maintenance.id() + ": "
-                                + life.alert().resolution().because(),
-                        true,
-                        false,
-                        true,
-                        false,
-                        at,
-                        NotificationState.PENDING,
-                        null,
-                        at,
-                        List.of()))
-                .toList();
-    }
-
-    /** When the message about a maintenance is due that is over at an instant. */
-    static Instant summaryAt(Instant over) {
-        return over.truncatedTo(ChronoUnit.SECONDS).plus(SUMMARY_DELAY);
     }
 
     /** The transition to notify of: the last one that receivers are notified of, unless an earlier one outweighs it. */

@@ -24,11 +24,12 @@ public final class PagingUpdate {
     /**
      * The alert after a step; the same object if nothing changes.
      *
-     * @param routes the names that the rules route it to
+     * @param notices from which the notifications were made
      * @param planned all its notifications of the step, with their final times
      */
-    public static Life after(
-            Life life, Set<String> routes, List<Notification> planned, Recipients recipients, Instant now) {
+    public static Life after(Life life, Notices notices, List<Notification> planned) {
+        Recipients recipients = notices.recipients;
+        Instant now = notices.now;
         Paging old = life.tracking().paging();
         if (planned.isEmpty()
                 || !recipients.hasPeople() && life.tracking().affected().isEmpty() && old.equals(Paging.NONE)) {
@@ -48,8 +49,7 @@ public final class PagingUpdate {
         }
         Alert alert = life.alert();
         Set<String> passedOver = new HashSet<>(old.passedOver());
-        for (Audience audience : Audience.of(life, routes)) {
-            Map<String, Duration> delays = recipients.of(alert, audience.severity(), audience.names(), now);
+        for (Audience audience : notices.audiences.waiting()) {
             for (String name : audience.names()) {
                 String person = recipients.isOnCall(name) ? recipients.person(name, audience.severity(), now) : null;
                 passedOver.addAll(recipients.unreachable(name, now));
@@ -59,15 +59,13 @@ public final class PagingUpdate {
                             .ifPresent(one -> people.putIfAbsent(name, one));
                     continue;
                 }
-                for (String receiver : recipients
-                        .of(alert, audience.severity(), Set.of(person), now)
-                        .keySet()) {
+                for (String receiver : audience.named(person).receivers()) {
                     Instant at = due.get(receiver);
                     if (at != null) {
                         people.put(name, person);
                     }
                     if (at != null && at.isAfter(now)) {
-                        Duration delay = delays.getOrDefault(receiver, Duration.ZERO);
+                        Duration delay = audience.delay(receiver);
                         waiting.putIfAbsent(receiver, new Paging.Wait(person, at.minus(delay), at));
                     }
                 }
@@ -90,7 +88,7 @@ public final class PagingUpdate {
     }
 
     /** Whether a notification is going to be sent, and asks people to act. */
-    static boolean asksForAnswer(Notification one) {
+    private static boolean asksForAnswer(Notification one) {
         return one.state() == NotificationState.PENDING
                 && DeliveryPlan.callsForAction(one.change())
                 && DeliveryPlan.standsForOtherChanges(one.reason());

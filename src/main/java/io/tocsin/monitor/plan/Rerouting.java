@@ -83,8 +83,9 @@ public final class Rerouting {
             // otherwise a rota counts as told, whoever is on call by now
             known.removeIf(recipients::isOnCall);
         }
-        NotificationPlanner.Plan plan =
-                NotificationPlanner.plan(knownTo(life, known), List.of(), names, recipients, Set.of(), Set.of(), now);
+        Notices notices = new Notices(knownTo(life, known), names, recipients, now);
+        new NotificationPlanner(notices, List.of(), null).plan(Set.of(), Set.of(), Set.of());
+        Addressing.Addressed plan = Addressing.address(notices, any -> false, (cause, team) -> cause);
         heard.addAll(plan.life().tracking().heard());
         reminders.putAll(plan.life().tracking().reminders());
         plan.notifications().forEach(one -> starts.add(one.as(ChangeKind.FIRED, startDetail())));
@@ -177,8 +178,7 @@ public final class Rerouting {
     }
 
     private Notification notification(Alert alert, String receiver, ChangeKind change, String detail, boolean first) {
-        return new Notification(
-                alert, receiver, change, detail, first, now, NotificationState.PENDING, null, now, List.of());
+        return Addressing.atOnce(alert, new Notice(receiver, new Notice.News(change, detail)), first, now);
     }
 
     private Life knownTo(Life alert, Set<String> receivers) {

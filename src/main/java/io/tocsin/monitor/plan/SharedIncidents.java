@@ -180,17 +180,17 @@ public final class SharedIncidents {
     }
 
     /** The notifications of one alert in a step, as its incident requires. */
-    public List<Notification> plan(NotificationPlanner.Plan plan) {
-        Alert alert = plan.life().alert();
+    public List<Notification> plan(Life life, List<Notification> notifications) {
+        Alert alert = life.alert();
         Members group = members.get(alert.incidentId());
         if (group == null) {
-            return plan.notifications();
+            return notifications;
         }
         List<Notification> planned =
-                plan.notifications().stream().map(one -> plan(one, group)).toList();
+                notifications.stream().map(one -> plan(one, group)).toList();
         if (alert.open()) {
             // also a cause, which takes the incident over without joining it
-            group.put(plan.life());
+            group.put(life);
         } else if (group.byId.isEmpty()) {
             members.remove(alert.incidentId());
         }

@@ -1,14 +1,12 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
-import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Tracking;
+import io.tocsin.monitor.plan.Notice.News;
+import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.HashMap;
@@ -20,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 
 /**
  * Compares the people on whom an alert counts with those who can answer it now, and plans the difference.
@@ -37,6 +34,7 @@ import java.util.function.BiFunction;
  * A hand-over changes nothing for an alert of which no notification waits.
  */
 public final class StandIns {
+    private final Notices notices;
     private final Life life;
     private final Alert alert;
     private final List<Audience> audiences;
@@ -50,35 +48,33 @@ public final class StandIns {
     /** The receivers that the alert is addressed to now. */
     private final Set<String> addressed = new HashSet<>();
 
-    private final Map<String, Addition> additions = new LinkedHashMap<>();
+    private final Map<String, Notice> additions = new LinkedHashMap<>();
     private final Map<String, String> withdrawn = new TreeMap<>();
 
     /** What has changed, for the history of the alert. */
     private final Set<String> news = new LinkedHashSet<>();
 
-    /** A notification that takes the place of another. */
-    private record Addition(Audience audience, ChangeKind kind, String detail, Instant due) {}
-
     /**
      * Decides for one alert.
      *
-     * @param routes the names that the rules route it to
+     * @param notices with those of its own route and its teams
      * @param incidentReceivers the names of the receivers that keep incidents; they are told no reasons
      */
-    public StandIns(Life life, Set<String> routes, Recipients recipients, Set<String> incidentReceivers, Instant now) {
-        this.life = life;
+    public StandIns(Notices notices, Set<String> incidentReceivers) {
+        this.notices = notices;
+        this.life = notices.life;
         this.alert = life.alert();
-        this.audiences = Audience.of(life, routes);
-        this.recipients = recipients;
+        this.audiences = notices.audiences.waiting();
+        this.recipients = notices.recipients;
         this.incidentReceivers = incidentReceivers;
-        this.now = now;
+        this.now = notices.now;
         this.people = new HashMap<>(life.tracking().paging().people());
         life.tracking().paging().waiting().forEach((receiver, wait) -> {
             if (!wait.due().isBefore(now)) {
                 waiting.put(receiver, wait);
             }
         });
-        audiences.forEach(one -> addressed.addAll(times(one, one.names(), now).addressed()));
+        audiences.forEach(one -> addressed.addAll(one.receivers()));
         for (Audience audience : audiences) {
             for (String name : audience.names()) {
                 String before = life.tracking().paging().people().get(name);
@@ -147,16 +143,15 @@ public final class StandIns {
                 .anyMatch(other -> present.equals(people.get(other)));
         Set<String> names = new TreeSet<>(recipients.unreachable(name, now));
         // those who were passed over are tried too, once
-        names.removeIf(one -> times(audience, Set.of(one), now).addressed().stream()
-                .anyMatch(life.tracking().heard()::contains));
+        names.removeIf(one -> audience.named(one).receivers().stream().anyMatch(notices.heard()::contains));
         people.put(name, present);
         news.add(detail);
         if (!known) {
             names.add(present);
-            PersonalTimes times = times(audience, names, start);
-            for (String receiver : times.addressed()) {
+            Audience standIns = audience.named(names);
+            for (String receiver : standIns.receivers()) {
                 additions.putIfAbsent(
-                        receiver, new Addition(only(audience, names), kind, detail, times.due(receiver, true)));
+                        receiver, replacement(receiver, standIns, kind, detail).countingFrom(start));
             }
         }
     }
@@ -165,14 +160,14 @@ public final class StandIns {
         if (waiting.isEmpty()) {
             return;
         }
-        PersonalTimes times = times(audience, Set.of(person), now);
+        Audience methods = audience.named(person);
         waiting.forEach((receiver, wait) -> {
-            Instant due = wait.from().plus(times.delay(receiver));
-            due = due.isBefore(now) ? now : due;
-            if (times.addressed().contains(receiver) && due.isBefore(wait.due())) {
+            boolean sooner = now.isBefore(wait.due())
+                    && wait.from().plus(methods.delay(receiver)).isBefore(wait.due());
+            if (sooner && methods.receivers().contains(receiver)) {
                 String detail = "the earlier contact methods of " + person + " are not waited for";
-                additions.putIfAbsent(
-                        receiver, new Addition(only(audience, Set.of(person)), kind(audience), detail, due));
+                Notice notice = new Notice(receiver, methods, new News(kind(audience), detail), Occasion.MOVED_UP);
+                additions.putIfAbsent(receiver, notice.countingFrom(wait.from()));
                 news.add(detail);
             }
         });
@@ -192,32 +187,26 @@ public final class StandIns {
             if (person == null) {
                 continue;
             }
-            PersonalTimes critical = times(audience, Set.of(person), now);
-            PersonalTimes warning = new PersonalTimes(alert, Severity.WARNING, Set.of(person), recipients, now);
-            for (String receiver : critical.addressed()) {
+            Audience critical = audience.named(person);
+            Audience warning = critical.ofWarning();
+            for (String receiver : critical.receivers()) {
                 Paging.Wait wait = waiting.get(receiver);
-                Instant morning = warning.morning(receiver);
+                Instant morning = warning.morning(receiver, now);
                 boolean held = wait != null && morning != null && wait.from().equals(morning);
                 boolean leftOut = person.equals(people.get(name))
-                        && !warning.addressed().contains(receiver)
-                        && !life.tracking().heard().contains(receiver);
+                        && !warning.receivers().contains(receiver)
+                        && !notices.heard().contains(receiver);
                 if ((held || leftOut) && !additions.containsKey(receiver)) {
                     String detail = "the alert is critical for " + person + " now";
-                    additions.put(
-                            receiver,
-                            new Addition(
-                                    only(audience, Set.of(person)),
-                                    kind(audience),
-                                    detail,
-                                    critical.due(receiver, true)));
+                    additions.put(receiver, replacement(receiver, critical, kind(audience), detail));
                     news.add(detail);
                 }
             }
         }
     }
 
-    private static Audience only(Audience audience, Set<String> names) {
-        return new Audience(names, audience.severity(), audience.team());
+    private static Notice replacement(String receiver, Audience audience, ChangeKind kind, String detail) {
+        return new Notice(receiver, audience, new News(kind, detail), Occasion.REPLACEMENT);
     }
 
     private ChangeKind kind(Audience audience) {
@@ -229,39 +218,33 @@ public final class StandIns {
         return recipients.whyUnreachable(person) + (standIn == null ? "" : ", so " + standIn + " is notified instead");
     }
 
-    private PersonalTimes times(Audience audience, Set<String> names, Instant at) {
-        return new PersonalTimes(alert, audience.severity(), names, recipients, at);
-    }
-
     /** One line for the history of the alert, which needs a new revision for the notifications; null if there are none to plan. */
     public String news() {
         Set<String> all = new LinkedHashSet<>(news);
-        reports(life.tracking().heard(), Set.of()).values().forEach(one -> all.add(one.detail));
+        reports().values().forEach(one -> all.add(one.news().detail()));
         if (all.isEmpty()) {
             all.addAll(withdrawn.values());
         }
         return all.isEmpty() ? null : String.join("; ", all);
     }
 
-    /**
-     * What shared receivers have not been told yet of people who cannot be reached.
-     *
-     * @param heard the receivers that know the alert
-     * @param notified the receivers that the step notifies anyway
-     */
-    private Map<Paging.Report, Addition> reports(Set<String> heard, Set<String> notified) {
-        Map<Paging.Report, Addition> reports = new LinkedHashMap<>();
+    /** What shared receivers have not been told yet of people who cannot be reached. */
+    private Map<Paging.Report, Notice> reports() {
+        Map<Paging.Report, Notice> reports = new LinkedHashMap<>();
         for (Audience audience : audiences) {
             if (audience.severity() != Severity.CRITICAL || life.tracking().isNormal() || !recipients.hasFailures()) {
                 continue;
             }
             Set<String> shared = recipients.withoutPeople(alert, audience.names());
-            shared.removeIf(one -> incidentReceivers.contains(one) || !heard.contains(one));
+            shared.removeIf(
+                    one -> incidentReceivers.contains(one) || !notices.heard().contains(one));
             for (String name : audience.names()) {
                 String present = recipients.leadsToReceiver(name, now) ? recipients.person(name, now) : null;
-                for (String person : missed(name, notified)) {
-                    Addition told = new Addition(audience, ChangeKind.ESCALATED, reason(person, present), now);
-                    shared.forEach(receiver -> reports.putIfAbsent(new Paging.Report(receiver, person), told));
+                for (String person : missed(audience, name)) {
+                    String why = reason(person, present);
+                    shared.forEach(receiver -> reports.putIfAbsent(
+                            new Paging.Report(receiver, person),
+                            replacement(receiver, audience, ChangeKind.ESCALATED, why)));
                 }
             }
         }
@@ -270,7 +253,7 @@ public final class StandIns {
     }
 
     /** The unreachable people whom the alert has tried for a name, or tries now. One who has only come on call meanwhile is not. */
-    private Set<String> missed(String name, Set<String> notified) {
+    private Set<String> missed(Audience audience, String name) {
         String before = life.tracking().paging().people().get(name);
         Set<String> missed = new LinkedHashSet<>();
         if (before != null && recipients.isOnCall(name) && recipients.isUnreachable(before)) {
@@ -278,85 +261,31 @@ public final class StandIns {
         }
         if (before == null
                 || !before.equals(people.get(name))
-                || recipients.of(alert, Set.of(name), now).keySet().stream().anyMatch(notified::contains)) {
+                || audience.named(name).receivers().stream().anyMatch(notices::asksForAnswer)) {
             missed.addAll(recipients.unreachable(name, now));
         }
         return missed;
     }
 
-    /**
-     * A plan with the stand-ins. What it has for a receiver already comes first, as a receiver gets one notification a step.
-     *
-     * @param plan that of the step, for the same alert
-     * @param shown gives a cause as the messages of an affected team show it
-     */
-    public NotificationPlanner.Plan addTo(NotificationPlanner.Plan plan, BiFunction<Alert, AffectedTeam, Alert> shown) {
-        Tracking old = plan.life().tracking();
-        Map<String, Notification> planned = new LinkedHashMap<>();
-        plan.notifications().forEach(one -> planned.put(one.receiver(), one));
-        Set<String> heard = new HashSet<>(old.heard());
-        Set<String> ungrouped = new HashSet<>(plan.reminded());
-        Map<String, Instant> reminders = old.reminders();
-        Set<String> notified = new HashSet<>(planned.keySet());
-        notified.removeIf(receiver -> !PagingUpdate.asksForAnswer(planned.get(receiver)));
-
-        Map<String, Addition> all = new LinkedHashMap<>(additions);
-        Set<Paging.Report> reported = new HashSet<>(old.paging().reported());
-        reports(heard, notified).forEach((report, told) -> {
-            reported.add(report);
-            if (notified.contains(report.receiver())) {
-                planned.compute(
-                        report.receiver(), (any, one) -> one.as(one.change(), one.detail() + "; " + told.detail));
+    /** Adds its notices. */
+    public void plan() {
+        Paging old = notices.paging();
+        Map<Paging.Report, Notice> reports = reports();
+        additions.values().forEach(notices::addPage);
+        for (Notice report : reports.values()) {
+            if (notices.asksForAnswer(report.receiver())) {
+                notices.mention(report.receiver(), report.news().detail());
             } else {
-                all.merge(report.receiver(), told, StandIns::both);
+                notices.addPage(report);
             }
-        });
-        all.keySet().removeAll(notified);
-        for (Map.Entry<String, Addition> one : all.entrySet()) {
-            Audience audience = one.getValue().audience;
-            Alert seen = audience.team() == null ? alert : shown.apply(alert, audience.team());
-            Notification added = notification(seen, one.getKey(), one.getValue(), heard.add(one.getKey()));
-            planned.put(one.getKey(), added);
-            ungrouped.add(one.getKey());
-            reminders = times(audience, audience.names(), now).reminders(reminders, List.of(added));
         }
-        withdrawn.forEach((receiver, why) -> planned.putIfAbsent(receiver, withdrawal(receiver, why)));
-        reminders = new HashMap<>(reminders);
-        reminders.keySet().removeAll(withdrawn.keySet());
-        Tracking after = old.withReceivers(heard, old.passedOver(), reminders)
-                .with(new Paging(
-                        people,
-                        old.paging().waiting(),
-                        reported,
-                        old.paging().passedOver(),
-                        old.paging().relieved()));
-        return new NotificationPlanner.Plan(
-                after.equals(old) ? plan.life() : new Life(alert, after, life.because()),
-                List.copyOf(planned.values()),
-                ungrouped);
-    }
-
-    private static Addition both(Addition one, Addition other) {
-        return new Addition(one.audience, one.kind, one.detail + "; " + other.detail, one.due);
-    }
-
-    private Notification notification(Alert seen, String receiver, Addition what, boolean first) {
-        return new Notification(
-                seen,
-                receiver,
-                what.kind,
-                what.detail,
-                first,
-                now,
-                NotificationState.PENDING,
-                null,
-                what.due,
-                List.of());
-    }
-
-    /** An end that is skipped supersedes all that waits for the receiver, as in {@link Rerouting}. */
-    private Notification withdrawal(String receiver, String why) {
-        return new Notification(
-                alert, receiver, ChangeKind.RESOLVED, why, false, now, NotificationState.SKIPPED, why, null, List.of());
+        // an end that is skipped supersedes all that waits for the receiver, as in Rerouting
+        withdrawn.forEach(
+                (receiver, why) -> notices.add(replacement(receiver, notices.audiences.own(), ChangeKind.RESOLVED, why)
+                        .skipped(why)));
+        notices.stopReminders(withdrawn::containsKey);
+        Set<Paging.Report> reported = new HashSet<>(old.reported());
+        reported.addAll(reports.keySet());
+        notices.countOn(new Paging(people, old.waiting(), reported, old.passedOver(), old.relieved()));
     }
 }

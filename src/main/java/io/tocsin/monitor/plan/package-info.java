@@ -1,17 +1,20 @@
 /**
- * Decides who is notified of each change of an alert. This package has no SQL, threads or clock, and may import only
- * {@code model}, {@code oncall} and {@code store.outbox}.
+ * Decides who is notified of each change of an alert, and when. {@code monitor.NotificationPipeline} lists the order in which these
+ * classes run. This package has no SQL, threads or clock, and may import only {@code model}, {@code oncall} and {@code store.outbox}.
  *
  * <h2>Where things are</h2>
  *
  * <ul>
- *   <li>{@link NotificationPlanner} addresses a change to receivers, and {@link TeamNotifications} to the teams that a
- *       cause affects.
+ *   <li>{@link Audiences} finds the receivers behind an alert's own route and behind each team that it affects.
+ *   <li>Planners add to {@link Notices} who is to hear what: {@link NotificationPlanner} for the changes of the alert,
+ *       {@link TeamNotifications} for those of its teams, and {@link StandIns} for people who cannot be reached or go off duty.
+ *   <li>{@link Addressing} alone applies people's delays, quiet hours and intervals, and builds the notifications.
  *   <li>{@link MessageGroups} plans the messages of a group of alerts, and {@link SharedIncidents} the incident that
  *       they share.
  *   <li>{@link IncidentTable} keeps one incident for a cause and its consequences.
- *   <li>{@link PersonalTimes} decides which notifications wait for a person's delays and quiet hours.
- *   <li>{@link Rerouting} handles open alerts when receivers are added or removed.
+ *   <li>{@link PagingUpdate} notes with the alert on which people it counts.
+ *   <li>{@link Rerouting} handles open alerts when receivers are added or removed, and {@link UnannouncedEnds} alerts that were
+ *       over before anybody heard of them.
  * </ul>
  */
 package io.tocsin.monitor.plan;

@@ -40,14 +40,21 @@ class NotificationPlannerTest {
     private static final Set<String> NONE = Set.of();
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private static NotificationPlanner.Plan plan(Life life, Set<String> routes, ChangeKind... kinds) {
+    private static Addressing.Addressed plan(Life life, Set<String> routes, ChangeKind... kinds) {
         List<Transition> transitions = new ArrayList<>();
         for (ChangeKind kind : kinds) {
             long revision = transitions.size() + 1;
             List<String> to = kind == ESCALATED ? List.of("pagerduty", "boss@example.org") : List.of();
             transitions.add(new Transition(life.alert().id(), revision, kind, NOW, Cause.READING, "why", null, to));
         }
-        return NotificationPlanner.plan(life, transitions, routes, CONFIGURED, Set.of(), Set.of(), NOW);
+        return address(life, transitions, routes, CONFIGURED, Set.of());
+    }
+
+    private static Addressing.Addressed address(
+            Life life, List<Transition> transitions, Set<String> routes, Recipients recipients, Set<String> updating) {
+        Notices notices = new Notices(life, routes, recipients, NOW);
+        new NotificationPlanner(notices, transitions, null).plan(NONE, updating, NONE);
+        return Addressing.address(notices, updating::contains, (cause, team) -> cause);
     }
 
     private static List<String> notified(Life life, Set<String> routes, ChangeKind... kinds) {
@@ -80,7 +87,7 @@ class NotificationPlannerTest {
     @Test
     void escalationNotifiesNewAndPreviousReceivers() {
         Life life = heard(firing(), Set.of("log"), Set.of("pagerduty", "boss@example.org"));
-        NotificationPlanner.Plan plan = plan(life, Set.of("log"), ESCALATED);
+        Addressing.Addressed plan = plan(life, Set.of("log"), ESCALATED);
         assertThat(plan.notifications().stream().map(Notification::receiver)).containsExactly("log", "pagerduty");
         assertThat(plan.notifications())
                 .allSatisfy(one -> assertThat(one.detail()).contains("why", "boss@example.org"));
@@ -129,7 +136,7 @@ class NotificationPlannerTest {
     @Test
     void receiverGetsOneNotificationAStep() {
         Life life = heard(firing(), NONE, Set.of("pagerduty"));
-        NotificationPlanner.Plan plan = plan(life, Set.of("log"), PENDING, FIRED, STALE, ESCALATED);
+        Addressing.Addressed plan = plan(life, Set.of("log"), PENDING, FIRED, STALE, ESCALATED);
         assertThat(plan.notifications().stream().map(n -> n.receiver() + " " + n.change()))
                 .containsExactly("log FIRED", "pagerduty FIRED");
         assertThat(plan.notifications().get(0).detail()).contains("escalated at once");
@@ -157,8 +164,7 @@ class NotificationPlannerTest {
         Life life = heard(firing(), NONE, Set.of("slack"));
         List<Transition> fired =
                 List.of(new Transition(life.alert().id(), 1, FIRED, NOW, Cause.READING, "why", null, List.of()));
-        NotificationPlanner.Plan plan =
-                NotificationPlanner.plan(life, fired, Set.of("log", "slack"), mail, Set.of(), Set.of(), NOW);
+        Addressing.Addressed plan = address(life, fired, Set.of("log", "slack"), mail, Set.of());
         assertThat(plan.notifications())
                 .extracting(one -> one.receiver() + " " + one.routed())
                 .containsExactly("log true", "mail true");
@@ -183,10 +189,7 @@ class NotificationPlannerTest {
 
     private static List<String> due(Life life, ChangeKind kind, Reason reason, Recipients recipients) {
         Transition one = new Transition(life.alert().id(), 1, kind, reason, NOW, Cause.READING, "why", null, List.of());
-        return NotificationPlanner.plan(
-                        life, List.of(one), Set.of("ann"), recipients, Set.of("phone", "mail"), Set.of(), NOW)
-                .notifications()
-                .stream()
+        return address(life, List.of(one), Set.of("ann"), recipients, Set.of("phone", "mail")).notifications().stream()
                 .map(n -> n.receiver() + " "
                         + Duration.between(NOW, n.nextAttemptAt()).toSeconds())
                 .toList();

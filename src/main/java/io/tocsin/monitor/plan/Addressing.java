@@ -1,0 +1,187 @@
+package io.tocsin.monitor.plan;
+
+import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Life;
+import io.tocsin.model.Notification;
+import io.tocsin.model.NotificationState;
+import io.tocsin.model.Tracking;
+import io.tocsin.monitor.plan.Notice.Occasion;
+import io.tocsin.store.outbox.DeliveryPlan;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/**
+ * Turns {@link Notices} into notifications, with their due times and reminders. It is the only place that applies people's delays, quiet
+ * hours and intervals, and it does so alike for the own route and for teams. The first row that fits a notice applies:
+ *
+ * <pre>
+ * notice                                                     waits for its delay   waits for the end of quiet hours
+ * ---------------------------------------------------------  -------------------   --------------------------------
+ * acknowledges or ends an incident, or a message in place    no                    no
+ * any other acknowledgement or end                           no                    yes
+ * moves up behind a contact method that has failed           for what is left      no
+ * replaces another notification                              yes                   yes
+ * an escalation that a colleague has asked for               if it is the first    no
+ * any other escalation, a rise of severity, or a reminder    if it is the first    yes
+ * anything else                                              yes                   yes
+ * </pre>
+ *
+ * Quiet hours hold back nothing that is critical for its audience. After them, a person's contact methods follow each other with their
+ * delays. A method with an interval is reminded that long after each notification that asks for an answer.
+ */
+public final class Addressing {
+    private Addressing() {}
+
+    /**
+     * The notifications of one alert in a step.
+     *
+     * @param life the alert with the receivers that know it now, and their reminders; the same object if nothing has changed
+     * @param notifications one for each receiver
+     * @param ungrouped the receivers whose notification waits for no group: their reminders are due together as it is, and a
+     *     stand-in is late already
+     */
+    public record Addressed(Life life, List<Notification> notifications, Set<String> ungrouped) {}
+
+    /**
+     * Addresses the notices of one alert.
+     *
+     * @param inPlace whether a receiver keeps incidents or updates its messages
+     * @param shown gives a cause as the messages of an affected team show it
+     */
+    public static Addressed address(
+            Notices notices, Predicate<String> inPlace, BiFunction<Alert, AffectedTeam, Alert> shown) {
+        Life life = notices.life;
+        List<Notification> notifications = new ArrayList<>();
+        Map<String, Instant> reminders = new HashMap<>(notices.reminders());
+        Set<String> ungrouped = new HashSet<>();
+        for (Notice notice : notices.all()) {
+            String receiver = notice.receiver();
+            AffectedTeam team = notice.audience().team();
+            Alert alert = team == null ? life.alert() : shown.apply(life.alert(), team);
+            boolean first = !life.tracking().heard().contains(receiver);
+            Instant due = due(notice, first, inPlace.test(receiver), notices.now);
+            String note = notices.recipients.receivers().contains(receiver) ? null : DeliveryPlan.RECEIVER_ABSENT;
+            notifications.add(notification(alert, notice, first, notices.now, due, note));
+            Duration interval = interval(notice);
+            if (interval != null) {
+                reminders.put(receiver, due.plus(interval));
+            }
+            if (notice.occasion().followsUp()) {
+                ungrouped.add(receiver);
+            }
+        }
+        return new Addressed(lifeAfter(notices, reminders), notifications, ungrouped);
+    }
+
+    /** The notification of a notice without an audience, such as the end of an incident at a receiver that was removed. */
+    static Notification atOnce(Alert alert, Notice notice, boolean first, Instant now) {
+        return notification(alert, notice, first, now, now, null);
+    }
+
+    private static Instant due(Notice notice, boolean first, boolean inPlace, Instant now) {
+        if (inPlace && !first && !DeliveryPlan.callsForAction(notice.news().kind())) {
+            // there it wakes no one, and holding it back would leave the alert standing
+            return now;
+        }
+        Audience audience = notice.audience();
+        String receiver = notice.receiver();
+        Instant from = notice.from() == null ? now : notice.from();
+        boolean waits = waitsForItsDelay(notice, first);
+        if (notice.occasion() != Occasion.REQUEST && notice.occasion() != Occasion.MOVED_UP) {
+            Instant morning = waits ? audience.morning(receiver, from) : audience.quietUntil(receiver, from);
+            if (morning != null) {
+                return morning.plus(audience.delay(receiver));
+            }
+        }
+        Instant due = waits ? from.plus(audience.delay(receiver)) : from;
+        return due.isBefore(now) ? now : due;
+    }
+
+    private static boolean waitsForItsDelay(Notice notice, boolean first) {
+        ChangeKind kind = notice.news().kind();
+        return DeliveryPlan.callsForAction(kind)
+                && switch (notice.occasion()) {
+                    case REPLACEMENT, MOVED_UP -> true;
+                    case REMINDER -> first;
+                    // an escalation or a rise does not postpone what an earlier change has not sent yet
+                    case CHANGE, REQUEST, SUPPRESSED ->
+                        first || kind != ChangeKind.ESCALATED && kind != ChangeKind.RAISED;
+                };
+    }
+
+    /** How long after a notice its receiver is reminded; null if the notice leaves the reminders as they are. */
+    private static Duration interval(Notice notice) {
+        // a fall moves the next reminder only to put it behind the quiet hours
+        boolean counts = notice.asksForAnswer()
+                && (notice.news().kind() != ChangeKind.FELL || notice.audience().isQuiet(notice.receiver()));
+        return counts ? notice.audience().intervals().get(notice.receiver()) : null;
+    }
+
+    /** As {@link Notification#routed}. A receiver that may still have waited for the acknowledgement gets it only if it was notified. */
+    private static boolean isRouted(Notice notice, boolean first) {
+        Audience audience = notice.audience();
+        String receiver = notice.receiver();
+        if (audience == null || notice.occasion().followsUp()) {
+            return true;
+        }
+        return (audience.team() == null || audience.team().running())
+                && audience.receivers().contains(receiver)
+                && (notice.news().kind() != ChangeKind.ACKNOWLEDGED
+                        || first
+                        || audience.delay(receiver).isZero() && !audience.isQuiet(receiver));
+    }
+
+    private static Notification notification(
+            Alert alert, Notice notice, boolean first, Instant now, Instant due, String note) {
+        Notice.News news = notice.news();
+        boolean sent = notice.skipped() == null;
+        return new Notification(
+                news.ack() == null ? alert : alert.acknowledged(news.ack()),
+                notice.receiver(),
+                news.kind(),
+                news.reason(),
+                news.detail(),
+                first,
+                false,
+                isRouted(notice, first),
+                notice.occasion() == Occasion.SUPPRESSED,
+                now,
+                sent ? NotificationState.PENDING : NotificationState.SKIPPED,
+                sent ? note : notice.skipped(),
+                sent ? due : null,
+                List.of());
+    }
+
+    /** The alert that remembers who knows it, when they are reminded, and which of its names have led to no receiver. */
+    private static Life lifeAfter(Notices notices, Map<String, Instant> reminders) {
+        Life life = notices.life;
+        Tracking old = life.tracking();
+        Set<String> passedOver = new TreeSet<>(old.passedOver());
+        if (life.alert().state() != AlertState.PENDING) {
+            passedOver.addAll(notices.recipients.unreached(notices.routes, notices.now));
+        }
+        boolean same = old.heard().equals(notices.heard())
+                && old.passedOver().equals(passedOver)
+                && old.reminders().equals(reminders)
+                && old.paging().equals(notices.paging());
+        return same
+                ? life
+                : new Life(
+                        life.alert(),
+                        old.withReceivers(notices.heard(), passedOver, reminders)
+                                .with(notices.paging()),
+                        life.because());
+    }
+}

@@ -1,0 +1,116 @@
+package io.tocsin.monitor.plan;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Life;
+import io.tocsin.model.Suppression;
+import io.tocsin.oncall.Recipients;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The {@link Audience} of an alert's own route and that of each team that it affects, at one instant. */
+public final class Audiences {
+    private static final Comparator<Audience> MOST_SEVERE_FIRST =
+            Comparator.comparing(Audience::severity).reversed();
+
+    private final Life life;
+    private final Recipients recipients;
+    private final Instant now;
+    private final Audience own;
+    private final List<Audience> teams;
+    private final Map<Audience, Set<String>> receiversSoFar = new HashMap<>();
+
+    /**
+     * For one alert.
+     *
+     * @param routes the names that the rules route it to
+     */
+    public Audiences(Life life, Set<String> routes, Recipients recipients, Instant now) {
+        this.life = life;
+        this.recipients = recipients;
+        this.now = now;
+        Alert alert = life.alert();
+        List<String> names = new ArrayList<>(routes);
+        names.addAll(life.tracking().escalatedTo());
+        this.own = new Audience(alert, names, alert.severity(), null, recipients, now);
+        this.teams = life.tracking().affected().stream()
+                .map(team ->
+                        new Audience(alert, team.calledNames(), team.route().severity(), team, recipients, now))
+                .sorted(Comparator.comparing((Audience one) -> !one.team().running())
+                        .thenComparing(one -> one.team().ack() != null)
+                        .thenComparing(MOST_SEVERE_FIRST))
+                .toList();
+    }
+
+    /** The names that the alert itself is routed or escalated to. */
+    Audience own() {
+        return own;
+    }
+
+    /**
+     * All teams that it has affected. Those that need an answer come first, and of these the most severe, so that a receiver of
+     * several is held back neither by the acknowledgement of another team nor by the quiet hours of a lesser one.
+     */
+    List<Audience> teams() {
+        return teams;
+    }
+
+    /** Those from which the alert waits for an acknowledgement, the most severe first; none unless it fires and may notify. */
+    public List<Audience> waiting() {
+        Suppression suppression = life.alert().suppression();
+        if (life.alert().state() != AlertState.FIRING
+                || suppression != null && suppression.kind() != Suppression.Kind.FLAPPING) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.ofNullable(life.alert().escalationPaused() ? null : own),
+                        teams.stream().filter(one -> one.team().waitsForAnswer()))
+                .sorted(MOST_SEVERE_FIRST)
+                .toList();
+    }
+
+    /** The audience for which a receiver is reminded. */
+    Audience waitingFor(String receiver) {
+        return waiting().stream()
+                .filter(one -> one.receivers().contains(receiver))
+                .findFirst()
+                .orElse(own);
+    }
+
+    /**
+     * The audience as which a receiver hears of a change of the whole alert. It is the own route if that leads there, or else the
+     * most severe team that has done so.
+     */
+    Audience of(String receiver) {
+        return teams.isEmpty() || own.receivers().contains(receiver)
+                ? own
+                : teams.stream()
+                        .sorted(MOST_SEVERE_FIRST)
+                        .filter(team -> receiversSoFar(team).contains(receiver))
+                        .findFirst()
+                        .orElse(own);
+    }
+
+    /** The receivers that an audience may have led to: those of all people of its rotas, and of those who have covered a shift. */
+    Set<String> receiversSoFar(Audience audience) {
+        return receiversSoFar.computeIfAbsent(audience, any -> {
+            Set<String> names = new HashSet<>(audience.names());
+            names.addAll(recipients.coveredBy(audience.names(), now));
+            audience.names().stream()
+                    .map(life.tracking().paging().people()::get)
+                    .filter(Objects::nonNull)
+                    .forEach(names::add);
+            Set<String> receivers = recipients.possibleReceivers(life.alert(), names);
+            receivers.addAll(audience.receivers());
+            return receivers;
+        });
+    }
+}

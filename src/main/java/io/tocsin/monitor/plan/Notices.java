@@ -1,0 +1,123 @@
+package io.tocsin.monitor.plan;
+
+import io.tocsin.model.Life;
+import io.tocsin.model.Paging;
+import io.tocsin.oncall.Recipients;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Who is to hear what of one alert in one step. Planners add to it in turn, and {@link Addressing} reads it. A receiver gets one
+ * {@link Notice} a step at most, and the first one stands.
+ */
+public final class Notices {
+    /** The alert after the changes of the step, with the receivers that knew it before. */
+    final Life life;
+
+    /** The names that the rules route it to. */
+    final Set<String> routes;
+
+    final Audiences audiences;
+    final Recipients recipients;
+    final Instant now;
+
+    private final Map<String, Notice> byReceiver = new LinkedHashMap<>();
+    private final Set<String> heard;
+    private final Map<String, Instant> reminders;
+    private Paging paging;
+
+    /**
+     * None so far.
+     *
+     * @param life the alert after the changes of the step
+     * @param routes the names that the rules route it to
+     * @param recipients the receivers behind names; any other name is an address that is only displayed
+     */
+    public Notices(Life life, Set<String> routes, Recipients recipients, Instant now) {
+        this.life = life;
+        this.routes = routes;
+        this.recipients = recipients;
+        this.now = now;
+        this.audiences = new Audiences(life, routes, recipients, now);
+        this.heard = new HashSet<>(life.tracking().heard());
+        this.reminders = new HashMap<>(life.tracking().reminders());
+        this.paging = life.tracking().paging();
+    }
+
+    /** Adds a notice, unless its receiver has one. */
+    void add(Notice notice) {
+        if (!byReceiver.containsKey(notice.receiver())) {
+            put(notice);
+        }
+    }
+
+    /** Adds a page that must not be lost. It takes the place of a notice that asks for no answer. */
+    void addPage(Notice page) {
+        if (!asksForAnswer(page.receiver())) {
+            put(page);
+        }
+    }
+
+    private void put(Notice notice) {
+        byReceiver.put(notice.receiver(), notice);
+        if (notice.skipped() == null) {
+            heard.add(notice.receiver());
+        }
+    }
+
+    /** Adds a clause to the notice that a receiver has. */
+    void mention(String receiver, String clause) {
+        byReceiver.computeIfPresent(receiver, (any, notice) -> notice.adding(clause));
+    }
+
+    /** Whether a receiver has a notice that asks for an answer. */
+    boolean asksForAnswer(String receiver) {
+        Notice notice = byReceiver.get(receiver);
+        return notice != null && notice.asksForAnswer();
+    }
+
+    Collection<Notice> all() {
+        return byReceiver.values();
+    }
+
+    /** The receivers, rotas and people that know the alert, or will by these notices. */
+    Set<String> heard() {
+        return Collections.unmodifiableSet(heard);
+    }
+
+    /** Counts the rotas and people of an audience as told if they lead to one of some receivers, so that a hand-over notifies no one. */
+    void countAsTold(Audience audience, Set<String> receivers) {
+        for (String name : audience.names()) {
+            if (recipients.isOnCall(name)
+                    && !Collections.disjoint(audience.named(name).receivers(), receivers)) {
+                heard.add(name);
+            }
+        }
+    }
+
+    /** Ends the reminders that earlier steps have planned for some receivers. */
+    void stopReminders(Predicate<String> receivers) {
+        reminders.keySet().removeIf(receivers);
+    }
+
+    /** The reminders of earlier steps that go on, by receiver. */
+    Map<String, Instant> reminders() {
+        return Collections.unmodifiableMap(reminders);
+    }
+
+    /** Sets on which people the alert counts from now on. */
+    void countOn(Paging others) {
+        paging = others;
+    }
+
+    Paging paging() {
+        return paging;
+    }
+}
