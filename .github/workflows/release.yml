@@ -1,4 +1,4 @@
-# Builds the release files from a tag such as v0.2.0, and attaches them to a draft, which a person then publishes.
+# Tests a tag such as v0.2.0, builds and starts its release files, and attaches them to a draft, which a person then publishes.
 # This workflow has been checked with actionlint, but has not run on GitHub yet.
 name: Release
 
@@ -7,10 +7,16 @@ on:
     tags: ['v*']
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   release:
+    needs: test
+    permissions:
+      contents: write
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
@@ -34,7 +40,20 @@ jobs:
         env:
           MAINTAINER: ${{ vars.DEB_MAINTAINER }}
         run: mvn -B package -Prelease -DskipTests ${MAINTAINER:+"-Ddeb.maintainer=$MAINTAINER"}
-      - name: Attach them to a draft
+      - name: Start both archives
+        run: |
+          .ci/try-archive "target/tocsin-${GITHUB_REF_NAME#v}-linux-x64.tar.gz"
+          .ci/try-archive "target/tocsin-${GITHUB_REF_NAME#v}.tar.gz"
+      - name: Install the Debian package and wait for its service
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y ./target/tocsin_*_all.deb
+          if ! curl --fail --silent --show-error --retry 120 --retry-delay 1 --retry-all-errors http://127.0.0.1:8626/-/ready; then
+            sudo journalctl -u tocsin --no-pager
+            exit 1
+          fi
+          sudo apt-get purge -y tocsin
+      - name: Attach the files to a draft
         working-directory: target
         env:
           GH_TOKEN: ${{ github.token }}
