@@ -4,19 +4,19 @@
 # The image holds the release archive and a Java runtime. Compilers and sources stay in the first stage, as Drools brings its own
 # compiler for rules. The base image is named by tag, so that a rebuild gets its fixes. For repeatable builds, pin it by digest.
 
-FROM debian:12-slim AS build
+FROM debian:13-slim AS build
 # The runtime is made here, from Debian's JDK for the processor of the image: x86-64 or ARM64.
-RUN apt-get update && apt-get install -y --no-install-recommends openjdk-17-jdk-headless
+RUN apt-get update && apt-get install -y --no-install-recommends openjdk-21-jdk-headless
 ADD target/package/tocsin.tar.gz /opt/
 # A new image replaces config/tocsin.yaml, so that file says "defaults: 1": an upgrade must not change who is called when.
 # The class archives halve the time of a start. They are valid only for this path and this runtime.
 RUN mv /opt/tocsin-* /opt/tocsin \
  && cd /opt/tocsin \
- && sh lib/make-runtime.sh "/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)" runtime \
+ && sh lib/make-runtime.sh "/usr/lib/jvm/java-21-openjdk-$(dpkg --print-architecture)" runtime \
  && sed -i -E 's/^defaults: [0-9]+$/defaults: 1/' config/tocsin.yaml \
  && for each in run commands; do sh lib/archive-classes.sh runtime/bin/java /opt/tocsin/lib/tocsin.jar rules $each lib; done
 
-FROM debian:12-slim
+FROM debian:13-slim
 WORKDIR /opt/tocsin
 # Rules are code, so root owns them and the process cannot write them.
 COPY --from=build /opt/tocsin /opt/tocsin
