@@ -17,8 +17,10 @@ final class RejectedCertificateException extends CertificateException {
     private static final long serialVersionUID = 1;
 
     /** Java has no exception of its own for this. */
-    private static final Pattern WRONG_NAME =
-            Pattern.compile("No name matching|No subject alternative|Illegal given domain name");
+    private static final Pattern WRONG_NAME = Pattern.compile("No name matching|No subject alternative");
+
+    /** Java refuses such a name before it compares it with those of the certificate. */
+    private static final String ILLEGAL_NAME = "Illegal given domain name";
 
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
@@ -42,6 +44,12 @@ final class RejectedCertificateException extends CertificateException {
     static RejectedCertificateException of(
             CertificateException cause, List<X509Certificate> sent, List<X509Certificate> trusted, String host) {
         X509Certificate server = sent.get(0);
+        if (String.valueOf(cause.getMessage()).startsWith(ILLEGAL_NAME)) {
+            String reason = "no certificate is valid for " + host
+                    + ", as a name in TLS may only have letters, digits, hyphens and dots";
+            return new RejectedCertificateException(
+                    reason, "give the certificate such a name, and put that in tls.server_name", null, cause);
+        }
         if (WRONG_NAME.matcher(String.valueOf(cause.getMessage())).lookingAt()) {
             String reason = "the certificate has the wrong name: it is for " + names(server) + ", not for " + host;
             return new RejectedCertificateException(

@@ -26,7 +26,7 @@ import java.util.Set;
  */
 record QueryClient(Vertx vertx, Connector connector, CollectorContext collector) {
     /** The statuses with which servers explain an error in the body. */
-    private static final Set<Integer> READ = Set.of(200, 400, 422, 429, 500, 503);
+    private static final Set<Integer> READ = Set.of(200, 400, 401, 422, 429, 500, 503);
 
     /** An expression that costs nothing, in PromQL and in Loki's LogQL. */
     private static final String TRIVIAL = "vector(1)";

@@ -236,6 +236,20 @@ class TlsProbeTest {
         assertThat(left.value()).isCloseTo(value, within(0.011));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"https", "tcp"})
+    void nameWithAnUnderscoreSaysWhatToDo(String kind) throws Exception {
+        TlsServer server = serve(CA.server("my_svc.test", -1, 89), CA);
+        assertFails(
+                probe(kind, "my_svc.test", server.port()),
+                "no certificate is valid for my_svc.test, as a name in TLS may only have letters, digits, hyphens and"
+                        + " dots; give the certificate such a name, and put that in tls.server_name");
+
+        server.present(SHOP, CA);
+        trust = new ClientTlsSettings(trust.ca(), null, null, HOST);
+        assertPasses(probe(kind, "my_svc.test", server.port()), SHOP);
+    }
+
     private void trust(IssuedCertificate root, IssuedCertificate... others) {
         trust = new ClientTlsSettings(root.write(folder.resolve("ca.pem"), others), null, null, null);
     }
@@ -261,11 +275,15 @@ class TlsProbeTest {
     }
 
     private Probe probe(String kind, int port) {
+        return probe(kind, HOST, port);
+    }
+
+    private Probe probe(String kind, String host, int port) {
         Connector connector = new Connector(
                 vertx, "test-lookup", proxies, name -> new InetAddress[] {InetAddress.getByName("127.0.0.1")});
-        URI url = URI.create("https://" + HOST + ":" + port + "/");
+        URI url = URI.create("https://" + host + ":" + port + "/");
         return kind.equals("tcp")
-                ? new TcpProbe(vertx, connector, new ProbeSettings.Tcp(HOST, port, trust), PATIENT)
+                ? new TcpProbe(vertx, connector, new ProbeSettings.Tcp(host, port, trust), PATIENT)
                 : new HttpProbe(vertx, connector, new ProbeSettings.Http(url, 0, null, Map.of(), trust), PATIENT);
     }
 

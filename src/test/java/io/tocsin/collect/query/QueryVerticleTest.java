@@ -351,7 +351,7 @@ class QueryVerticleTest {
                         "query many fails: more than 1 results, the limit result_limit; aggregate them, as with sum by"
                                 + " (service), or select fewer",
                         "query large fails: the answer has more than 1024 bytes, the limit body_size_limit",
-                        "query denied fails: returned status 401, expected 200");
+                        "query denied fails: returned status 401: Unauthorized");
         assertThat(everRaised()).containsExactly("query_failed");
         assertThat(course()).isEmpty();
     }
