@@ -16,7 +16,9 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.exception.FlywayValidateException;
+import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 
 /** Migrates the schema of a database with the scripts under {@code db/migration}. */
 final class Schema {
@@ -101,7 +103,7 @@ final class Schema {
     }
 
     /**
-     * Applies the missing scripts.
+     * Applies the missing scripts in one transaction, so a failure or a kill leaves the database to the version that it had.
      *
      * @param name the database's name in messages
      * @param settings statements that set up each connection; may be empty
@@ -113,16 +115,28 @@ final class Schema {
             refuseNewer(flyway, name);
             flyway.migrate();
         } catch (FlywayException fault) {
+            List<String> leftovers = SqlErrors.contradictsSchema(fault) ? LeftoverTables.of(database) : List.of();
+            String hint = leftovers.isEmpty()
+                    ? hint(fault)
+                    : "it has tables of a later version than its own, as pg_restore --clean leaves them;"
+                            + " make a dump, run this in psql, and start again: DROP TABLE "
+                            + String.join(", ", leftovers) + ";";
             throw new StoreException(
-                    name + ": the schema cannot be migrated (" + SqlErrors.text(fault) + "): " + hint(fault), fault);
+                    name + ": the schema cannot be migrated (" + SqlErrors.text(fault) + "): " + hint, fault);
         }
     }
 
     private static Flyway flyway(DataSource database, String settings) {
-        return Flyway.configure(Schema.class.getClassLoader())
+        FluentConfiguration configuration = Flyway.configure(Schema.class.getClassLoader());
+        // with its default lock, Flyway writes the history in another transaction than the tables
+        configuration
+                .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
+                .setTransactionalLock(false);
+        return configuration
                 .dataSource(database)
                 .locations("classpath:db/migration")
                 .table(HISTORY)
+                .group(true)
                 .callbacks(new AfterConnect(settings))
                 .loggers(QuietFlywayLog.class.getName())
                 .load();
