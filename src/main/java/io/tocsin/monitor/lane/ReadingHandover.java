@@ -32,6 +32,11 @@ public interface ReadingHandover {
     /** Whether there is another member that could become the next owner. */
     boolean hasReaders();
 
+    /** The same, but also counts a member that is still starting. Does not block. */
+    default boolean mayGetReaders() {
+        return hasReaders();
+    }
+
     /** Writes a block of the owner with this epoch, in place of its previous one with the same number; false on failure. */
     boolean write(String cluster, long epoch, int number, byte[] block);
 

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
+import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.AlertEvidence;
 import io.tocsin.monitor.ClusterMonitor;
@@ -20,8 +21,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +47,9 @@ final class ReadingReplicator {
     private final Map<String, List<String>> removed = new HashMap<>();
     /** Used only on the writer's thread. */
     private final Map<String, ReplicatedCluster> clusters = new HashMap<>();
+
+    /** The clusters whose copies were emptied, and have stayed so, as no other member takes part. */
+    private final Set<String> emptied = new HashSet<>();
 
     private boolean writing;
     /** Whether the last write left blocks that could not be written. */
@@ -68,15 +74,28 @@ final class ReadingReplicator {
         this.invalidBlocks = registry.counter("tocsin_shelf_dropped_total", "reason", "not packed by a member");
     }
 
-    /** The previous owner's readings, except those that a resolved alert has superseded. Blocks for a moment. */
+    /**
+     * The previous owner's readings, except those that the store knows to be superseded. The copy can be of any age, for example after
+     * a network partition, so it is compared with all that was stored since its newest reading. Blocks for a moment.
+     */
     List<Telemetry> readingsOfPreviousOwner(String cluster, ClusterSnapshot stored, Store store, Instant now) {
         // also on a single member: it may be the last of several
         List<Telemetry> readings = read(cluster, stored.epoch());
-        if (readings.isEmpty()) {
-            return readings;
+        Instant newest = readings.stream()
+                .map(Telemetry::receivedAt)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        Set<String> reportedSince = stored.sources().stream()
+                .filter(source -> source.lastSeen().isAfter(newest.plus(MAX_LAG)))
+                .map(SeenSource::node)
+                .collect(Collectors.toSet());
+        readings.removeIf(reading -> reportedSince.contains(reading.node()));
+        if (readings.isEmpty() || newest.isBefore(now.minus(staleAfter))) {
+            return List.of();
         }
+        Instant copiedAt = newest.isBefore(now) ? newest : now;
         List<Life> lives = new ArrayList<>(stored.open());
-        lives.addAll(store.history().endedSince(cluster, now.minus(MAX_LAG)));
+        lives.addAll(store.history().endedSince(cluster, copiedAt.minus(MAX_LAG)));
         return AlertEvidence.withoutCleared(readings, lives);
     }
 
@@ -106,22 +125,17 @@ final class ReadingReplicator {
     /** Ends the replication of a cluster without a last write. */
     void discard(String cluster) {
         removed.remove(cluster);
+        emptied.remove(cluster);
         writer.executeBlocking(() -> clusters.remove(cluster));
     }
 
     /** Writes what changed. While a write is in progress, the changes wait for the next call. */
     void write(Collection<ClusterMonitor> monitors, Instant now) {
-        if (!handover.hasReaders()) {
-            // the first write after a member joins is complete again
-            monitors.forEach(monitor -> monitor.session().series().stopTrackingChanges());
-            removed.clear();
-            return;
-        }
         if (writing) {
             return;
         }
         List<Changes> changes = monitors.stream()
-                .map(this::drainChanges)
+                .map(handover.hasReaders() ? this::drainChanges : this::emptyCopy)
                 .filter(one -> !one.isEmpty())
                 .toList();
         if (changes.isEmpty() && !incomplete) {
@@ -141,8 +155,8 @@ final class ReadingReplicator {
 
     /** Writes the last changes of a cluster; completes when the next owner can read them. */
     Future<Void> writeLast(ClusterMonitor monitor, Instant now) {
-        if (!handover.hasReaders()) {
-            removed.remove(monitor.cluster());
+        if (!handover.mayGetReaders()) {
+            discard(monitor.cluster());
             return Future.succeededFuture();
         }
         Changes last = drainChanges(monitor);
@@ -158,6 +172,7 @@ final class ReadingReplicator {
 
     /** Deletes the readings of a cluster of which nothing is left. */
     Future<Void> delete(ClusterMonitor monitor) {
+        emptied.remove(monitor.cluster());
         removed.remove(monitor.cluster());
         return writer.executeBlocking(() -> {
             clusters.remove(monitor.cluster());
@@ -166,7 +181,15 @@ final class ReadingReplicator {
         });
     }
 
+    /** Empties a copy that is no longer kept up to date. The first write after a member joins is complete again. */
+    private Changes emptyCopy(ClusterMonitor monitor) {
+        monitor.session().series().stopTrackingChanges();
+        removed.remove(monitor.cluster());
+        return new Changes(monitor.cluster(), monitor.epoch(), List.of(), List.of(), emptied.add(monitor.cluster()));
+    }
+
     private Changes drainChanges(ClusterMonitor monitor) {
+        emptied.remove(monitor.cluster());
         List<String> series = removed.remove(monitor.cluster());
         List<Reading> changed = monitor.session().series().drainChanged();
         boolean complete = changed == null;

@@ -1,7 +1,6 @@
 package io.tocsin.monitor.lane;
 
 import io.tocsin.membership.Membership;
-import io.tocsin.membership.Ownership;
 import io.tocsin.membership.ReplicatedBlocks;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -12,22 +11,27 @@ public final class ReplicatedReadings implements ReadingHandover {
     private static final long OWNERS_BACK = 4;
 
     private final ReplicatedBlocks blocks;
-    private final Ownership ownership;
+    private final Membership members;
 
-    private ReplicatedReadings(ReplicatedBlocks blocks, Ownership ownership) {
+    private ReplicatedReadings(ReplicatedBlocks blocks, Membership members) {
         this.blocks = blocks;
-        this.ownership = ownership;
+        this.members = members;
     }
 
     /** Without other members nothing is kept. */
     public static ReadingHandover of(Membership members) {
         ReplicatedBlocks blocks = members.blocks();
-        return blocks == null ? ReadingHandover.NONE : new ReplicatedReadings(blocks, members.ownership());
+        return blocks == null ? ReadingHandover.NONE : new ReplicatedReadings(blocks, members);
     }
 
     @Override
     public boolean hasReaders() {
-        return ownership.hasOthers();
+        return members.ownership().hasOthers();
+    }
+
+    @Override
+    public boolean mayGetReaders() {
+        return hasReaders() || members.size() > 1;
     }
 
     @Override

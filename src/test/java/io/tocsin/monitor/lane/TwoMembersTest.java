@@ -64,6 +64,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two members on one store. Each forwards what it receives to the owner of the cluster. Their processes are shared by all
@@ -608,12 +610,46 @@ class TwoMembersTest {
         east.send(memory("c1", "n2", 50));
         await().until(() -> blocks.containsKey("c10")
                 && PackedTelemetry.read(blocks.get("c10")).size() == 2);
+        handoverFails = true;
         ownership.assign("c1", "absent:1");
         others = false;
 
         ownership.assign("c1", west.name());
 
         await().untilAsserted(() -> assertThat(west.ask(query)).hasSize(2));
+    }
+
+    @Test
+    void memberThatIsLeftAloneEmptiesItsCopy() throws Exception {
+        ownership.assign("c1", east.name());
+        east.send(memory("c1", "n1", 99));
+        await().until(() -> PackedTelemetry.read(blocks.getOrDefault("c10", PackedTelemetry.of(List.of())))
+                        .size()
+                == 1);
+
+        others = false;
+
+        await().until(() -> PackedTelemetry.read(blocks.get("c10")).isEmpty());
+    }
+
+    /** An earlier release leaves such a copy. The node recovers soon after it was made, or much later. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 120})
+    void oldCopyDoesNotReplaceALaterReading(int seconds) throws Exception {
+        ownership.assign("c1", east.name());
+        east.send(memory("c1", "n1", 99), memory("c1", "n2", 40));
+        await().until(() -> blocks.containsKey("c10")
+                && PackedTelemetry.read(blocks.get("c10")).size() == 2);
+        handoverFails = true;
+        advanceTime(Duration.ofSeconds(seconds), east, "c1");
+        east.send(new ResourceUsage(
+                SampleTelemetry.head("c1", "n1", now.get(), Duration.ofHours(1)), ResourceType.MEMORY, 40, null, null));
+        advanceTime(Duration.ofMinutes(3), east, "c1");
+
+        ownership.assign("c1", west.name());
+
+        await().untilAsserted(() -> assertThat(west.ask(Query.readings("c1"))).hasSize(1));
+        assertThat(alerts()).singleElement().matches(alert -> !alert.open());
     }
 
     @Test
