@@ -441,7 +441,8 @@ public final class Appliance implements AutoCloseable {
     private void scheduleUpkeep() {
         vertx.setPeriodic(
                 STORE_EVERY.toMillis(),
-                any -> problems.report("store", store.problem().orElse(null)));
+                any -> problems.report(
+                        "store", store.problem().or(store.rewinds()::problem).orElse(null)));
         vertx.setPeriodic(
                 SeriesCapacity.CHECK_EVERY.toMillis(),
                 any -> problems.report("series", capacity.problem(registry, clock.instant())));

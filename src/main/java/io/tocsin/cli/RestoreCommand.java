@@ -86,7 +86,7 @@ final class RestoreCommand extends Subcommand {
         reply.note("this is the state of " + backup.created() + ", saved by Tocsin " + backup.version());
         if (locations.onServer()) {
             reply.note(
-                    "the database is on a server: restore it with pg_restore, see docs/operations/backup.md#back-up-postgresql");
+                    "the database is on a server: restore it with pg_restore, see docs/operations/backup.md#restore-postgresql");
         }
     }
 }

@@ -26,6 +26,8 @@ final class LeaseClaims {
         private final String takeIfUnchanged;
         private final String release;
         private final String releaseOwn;
+        private final String add;
+        private final String restore;
 
         Kind(String key, String table, String insert) {
             this.read = "SELECT epoch, holder, released FROM " + table + " WHERE " + key + " = ?";
@@ -36,6 +38,9 @@ final class LeaseClaims {
             this.takeIfUnchanged =
                     raised + " WHERE " + table + ".holder = excluded.holder OR " + table + ".epoch = ? RETURNING epoch";
             this.release = "UPDATE " + table + " SET released = ? WHERE " + key + " = ? AND epoch = ?";
+            this.add = insert + " ON CONFLICT (" + key + ") DO NOTHING";
+            this.restore =
+                    "UPDATE " + table + " SET epoch = ?, holder = ?, released = ? WHERE " + key + " = ? AND epoch <= ?";
             this.releaseOwn =
                     "UPDATE " + table + " SET released = 1 WHERE " + key + " = ? AND holder = ? AND released = 0";
         }
@@ -136,6 +141,16 @@ final class LeaseClaims {
     /** Releases a lease, for good if it is retired; does nothing if the epoch has changed. */
     static int release(Connection connection, Kind kind, String name, long epoch, boolean retired) throws SQLException {
         return StatementBatch.update(connection, kind.release, retired ? RETIRED : RELEASED, name, epoch);
+    }
+
+    /**
+     * Sets a lease that the database has lost, unless it has a later epoch by now.
+     *
+     * @param holder null for a released one
+     */
+    static void restore(Connection connection, Kind kind, String name, long epoch, String holder) throws SQLException {
+        StatementBatch.update(connection, kind.add, name, holder);
+        StatementBatch.update(connection, kind.restore, epoch, holder, holder == null ? RELEASED : HELD, name, epoch);
     }
 
     /** Releases a lease if this process holds it, at any epoch: a failed claim may have taken it at an unknown one. */

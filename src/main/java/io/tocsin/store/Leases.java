@@ -4,12 +4,17 @@ import static io.tocsin.store.LeaseClaims.Kind.CLUSTER;
 import static io.tocsin.store.LeaseClaims.Kind.RECEIVER;
 
 import io.tocsin.store.LeaseClaims.Kind;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +38,16 @@ public final class Leases {
     volatile Map<String, Integer> schemas = Map.of();
 
     /** A lease; {@code holder} is null if it was released. */
-    private record Row(String name, long epoch, String holder) {}
+    private record Row(String name, long epoch, String holder) {
+        Row(ResultSet row) throws SQLException {
+            this(row.getString(1), row.getLong(2), row.getString(3));
+        }
+
+        /** Whether it is a later state of the lease: epochs rise, and a release ends one. */
+        boolean isAfter(Row other) {
+            return epoch > other.epoch || epoch == other.epoch && holder == null && other.holder != null;
+        }
+    }
 
     Leases(SharedStoreMode mode, ReadPool reader) {
         this.mode = mode;
@@ -138,17 +152,52 @@ public final class Leases {
     private Map<Kind, List<Row>> read(Handle handle) {
         Map<Kind, List<Row>> all = new EnumMap<>(Kind.class);
         for (Kind kind : Kind.values()) {
-            all.put(
-                    kind,
-                    ReadPool.list(
-                            handle, kind.all(), row -> new Row(row.getString(1), row.getLong(2), row.getString(3))));
+            all.put(kind, ReadPool.list(handle, kind.all(), Row::new));
         }
         return all;
     }
 
     /** A result that was read before a claim of this process and arrives after it must not replace the claim. */
     private void put(Kind kind, Row row) {
-        rows.get(kind).merge(row.name, row, (before, now) -> now.epoch >= before.epoch ? now : before);
+        rows.get(kind).merge(row.name, row, (before, now) -> before.isAfter(now) ? before : now);
+    }
+
+    /** The epochs of the clusters that this process holds, as far as it knows. */
+    Map<String, Long> heldClusters() {
+        return rows.get(CLUSTER).values().stream()
+                .filter(row -> mode.self().name().equals(row.holder))
+                .collect(Collectors.toMap(Row::name, Row::epoch));
+    }
+
+    /**
+     * Writes the leases that this process has seen to a database that has gone back. Owners so keep their clusters, former owners stay
+     * fenced, and the next claim gets an epoch that was never used.
+     *
+     * @return the clusters that were claimed since this process last read them, whose owners may not know what it has written
+     */
+    Set<String> restore(Connection connection) throws SQLException {
+        Set<String> takenOver = restore(connection, CLUSTER);
+        restore(connection, RECEIVER);
+        return takenOver;
+    }
+
+    private Set<String> restore(Connection connection, Kind kind) throws SQLException {
+        Map<String, Row> stored = new HashMap<>();
+        StatementBatch.query(connection, kind.all(), Row::new).forEach(row -> stored.put(row.name, row));
+        Set<String> takenOver = new HashSet<>();
+        // sorted, so that two members cannot deadlock
+        for (Row seen : new TreeMap<>(rows.get(kind)).values()) {
+            Row found = stored.get(seen.name);
+            if (found == null || seen.epoch > found.epoch) {
+                LeaseClaims.restore(connection, kind, seen.name, seen.epoch, seen.holder);
+            } else if (found.epoch > seen.epoch) {
+                takenOver.add(seen.name);
+            } else if (found.holder != null && !found.holder.equals(seen.holder)) {
+                // a member that has just started may have got the same epoch again, so both holders are fenced
+                LeaseClaims.restore(connection, kind, seen.name, seen.epoch + 1, null);
+            }
+        }
+        return takenOver;
     }
 
     /** This process has taken a lease. */

@@ -38,8 +38,8 @@ public final class PhoneStore {
     private final DegradedMode degradedMode;
 
     PhoneStore(
+            DocumentStore logs,
             ReadPool reader,
-            WriteThread writer,
             History history,
             Outbox outbox,
             MessageLog messages,
@@ -48,7 +48,7 @@ public final class PhoneStore {
         this.outbox = outbox;
         this.degradedMode = degradedMode;
         this.reader = reader;
-        this.logs = new SqlDocuments(DocumentKind.PHONE_LOGS, reader, writer);
+        this.logs = logs;
         this.history = history;
     }
 

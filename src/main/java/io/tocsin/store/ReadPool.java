@@ -3,6 +3,7 @@ package io.tocsin.store;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.tocsin.store.StatementBatch.RowReader;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
@@ -32,11 +33,22 @@ final class ReadPool implements AutoCloseable {
 
     private final HikariDataSource pool;
     private final Jdbi jdbi;
+    private final Check check;
     private final ThreadPoolExecutor threads;
     private final AtomicBoolean probing = new AtomicBoolean();
     private volatile boolean works = true;
 
+    /** Decides whether a connection may be read from. */
+    interface Check {
+        void accept(Connection connection) throws SQLException;
+    }
+
     ReadPool(Database database) {
+        this(database, any -> {});
+    }
+
+    ReadPool(Database database, Check check) {
+        this.check = check;
         HikariConfig config = new HikariConfig();
         config.setDataSource(database.readers());
         config.setPoolName("tocsin-store");
@@ -99,8 +111,8 @@ final class ReadPool implements AutoCloseable {
     }
 
     private <T> T once(Reading<T> reading) throws SQLException {
-        try (Handle handle = jdbi.open()) {
-            return reading.of(handle);
+        try {
+            return checked(reading);
         } catch (UnableToExecuteStatementException | SQLException fault) {
             if (!SqlErrors.sessionEnded(fault)) {
                 throw fault;
@@ -108,7 +120,12 @@ final class ReadPool implements AutoCloseable {
         }
         // the server had ended an idle session of the pool, and probably all of them
         pool.getHikariPoolMXBean().softEvictConnections();
+        return checked(reading);
+    }
+
+    private <T> T checked(Reading<T> reading) throws SQLException {
         try (Handle handle = jdbi.open()) {
+            check.accept(handle.getConnection());
             return reading.of(handle);
         }
     }

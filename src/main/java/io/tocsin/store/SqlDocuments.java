@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
@@ -28,14 +29,22 @@ final class SqlDocuments implements DocumentStore {
             SELECT %4$s ?, ?, 1 WHERE (SELECT COUNT(*) FROM %1$s WHERE %2$s) < ?
             ON CONFLICT (%3$s name) DO NOTHING""";
 
+    private static final String RESTORE = """
+            INSERT INTO %1$s (%3$s name, document, version) VALUES (%4$s ?, ?, ?)
+            ON CONFLICT (%3$s name) DO UPDATE SET document = excluded.document, version = excluded.version
+            WHERE excluded.version > %1$s.version""";
+    private static final String REMOVE_AGAIN = "DELETE FROM %1$s WHERE %2$s AND name = ? AND version < ?";
+
     /** Attempts before the update fails because other members keep changing the same document. */
     private static final int MOST_ATTEMPTS = 20;
 
     private final ReadPool reader;
     private final WriteThread writer;
+    private final Rewinds rewinds;
     private final DocumentKind kind;
 
-    SqlDocuments(DocumentKind kind, ReadPool reader, WriteThread writer) {
+    SqlDocuments(DocumentKind kind, ReadPool reader, WriteThread writer, Rewinds rewinds) {
+        this.rewinds = rewinds;
         this.kind = kind;
         this.reader = reader;
         this.writer = writer;
@@ -56,16 +65,38 @@ final class SqlDocuments implements DocumentStore {
 
     @Override
     public CompletionStage<String> update(String name, boolean limited, UnaryOperator<String> change) {
+        CompletableFuture<String> done = new CompletableFuture<>();
+        store(name, limited, change).whenComplete((stored, fault) -> {
+            if (fault == null) {
+                repeatIfLost(name, stored);
+                done.complete(stored.document);
+            } else {
+                done.completeExceptionally(fault);
+            }
+        });
+        return done;
+    }
+
+    /** A check-in that the database loses would page about a job that has run. */
+    private void repeatIfLost(String name, Stored stored) {
+        if (kind.equals(DocumentKind.CHECK_INS)) {
+            rewinds.repeatIfLost(c -> stored.document == null
+                    ? StatementBatch.update(c, sql(REMOVE_AGAIN), name, stored.version)
+                    : StatementBatch.update(c, sql(RESTORE), name, stored.document, stored.version));
+        }
+    }
+
+    private CompletionStage<Stored> store(String name, boolean limited, UnaryOperator<String> change) {
         return writer.run("storing a " + kind.noun(), c -> {
             for (int i = 0; i < MOST_ATTEMPTS; i++) {
                 Stored before = read(c, name);
                 String after = change.apply(before.document);
                 if (after == null && before.document == null
                         || write(c, name, before, after, limited ? MOST : Integer.MAX_VALUE) > 0) {
-                    return after;
+                    return new Stored(after, before.version + 1);
                 }
                 if (before.document == null && read(c, name).document == null) {
-                    return null;
+                    return before;
                 }
             }
             throw new StoreException(

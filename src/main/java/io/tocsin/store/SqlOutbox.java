@@ -11,6 +11,7 @@ import io.tocsin.store.outbox.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -57,6 +58,7 @@ final class SqlOutbox implements Outbox {
     private final StoreMeters meters;
     private final Clock clock;
     private final boolean alone;
+    private final Rewinds rewinds;
 
     /** The receivers with notifications that were {@linkplain #reopen reopened}, and are not in their queue yet. */
     private final Set<String> reopened = ConcurrentHashMap.newKeySet();
@@ -75,7 +77,9 @@ final class SqlOutbox implements Outbox {
             Rows rows,
             StoreMeters meters,
             Clock clock,
+            Rewinds rewinds,
             boolean alone) {
+        this.rewinds = rewinds;
         this.leases = leases;
         this.reader = reader;
         this.writer = writer;
@@ -131,7 +135,11 @@ final class SqlOutbox implements Outbox {
         if (leases.epoch(receiver) < 0) {
             return CompletableFuture.failedFuture(FencedException.ofReceiver(receiver));
         }
-        return upToDate(receiver)
+        if (rewinds.outboxUnsettled()) {
+            return confirm(receiver, now, limit, inFlight).thenApply(confirmed -> take(receiver, now, limit, inFlight));
+        }
+        return rewinds.settleOutbox(writer)
+                .thenCompose(settled -> upToDate(receiver))
                 .thenCompose(read -> {
                     queues.update(receiver, queue -> queue.skipSuperseded(inFlight));
                     return writeSkipped(receiver);
@@ -201,13 +209,20 @@ final class SqlOutbox implements Outbox {
 
     private List<Notification> take(String receiver, Instant now, int limit, Set<String> inFlight) {
         boolean databaseUnavailable = degradedMode.servesFromMemory();
-        return degradedMode.marked(ask(
+        List<Notification> due = ask(
                 receiver,
                 queue -> {
                     queue.skipSuperseded(inFlight);
                     return queue.due(now, limit, inFlight, databaseUnavailable);
                 },
-                List.of()));
+                List.of());
+        List<Notification> unsent = new ArrayList<>(due.size());
+        for (Notification n : due) {
+            rewinds.lostOutcome(n)
+                    .ifPresentOrElse(
+                            lost -> record(n, lost.attempt(), lost.state(), lost.detail(), null), () -> unsent.add(n));
+        }
+        return degradedMode.marked(unsent);
     }
 
     private CompletionStage<Void> upToDate(String receiver) {
@@ -289,6 +304,7 @@ final class SqlOutbox implements Outbox {
     /** Writes what the queue has skipped, in slices. */
     private CompletionStage<Void> writeSkipped(String receiver) {
         List<Outcome> skipped = ask(receiver, queue -> queue.skipped(OutcomeWriter.SLICE), List.of());
+        skipped.forEach(rewinds::remember);
         return skipped.isEmpty()
                 ? DONE
                 : skip(receiver, c -> OutcomeWriter.skip(c, skipped)).thenCompose(written -> {
@@ -345,6 +361,7 @@ final class SqlOutbox implements Outbox {
                 leases.epoch(notification.receiver()),
                 new CompletableFuture<>());
         queues.update(delivery.receiver(), queue -> queue.record(delivery.outcome()));
+        rewinds.remember(delivery.outcome());
         writer.submit(delivery);
         return delivery.done();
     }

@@ -5,11 +5,14 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -37,6 +40,9 @@ final class SqlRecords<T> implements RecordStore<T> {
     /** The keys of records that cannot be read, each of which is logged once. */
     private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
 
+    /** The records that were read last, by key; null unless they are {@linkplain #restoredBy restored}. */
+    private volatile Map<Object, T> known;
+
     SqlRecords(RecordTable<T> table, ReadPool reader, WriteThread writer) {
         this.table = table;
         this.reader = reader;
@@ -48,9 +54,48 @@ final class SqlRecords<T> implements RecordStore<T> {
                 .formatted(table.name(), columns, ", ?".repeat(table.columns().size() - 1), table.key());
     }
 
+    /**
+     * Has the records that this member has read or saved stored again if the database goes back. That suits a table with {@code
+     * updated_at} whose records end but are not removed.
+     */
+    SqlRecords<T> restoredBy(Rewinds rewinds) {
+        if (rewinds.onRewind(this::saveKnown)) {
+            known = new ConcurrentSkipListMap<>();
+        }
+        return this;
+    }
+
+    private int saveKnown(Connection connection) throws SQLException {
+        try (StatementBatch batch = new StatementBatch(connection, upsert())) {
+            // in the order of the keys, so that two members cannot deadlock
+            for (T record : known.values()) {
+                batch.add(table.values().apply(record).toArray());
+            }
+            return batch.execute();
+        }
+    }
+
+    private Object key(T record) {
+        return table.values().apply(record).get(0);
+    }
+
+    private void remember(T record) {
+        if (known != null) {
+            known.put(key(record), record);
+        }
+    }
+
+    private boolean rememberIf(boolean stored, List<T> records) {
+        if (stored) {
+            records.forEach(this::remember);
+        }
+        return stored;
+    }
+
     @Override
     public CompletionStage<Void> save(T record) {
-        return write("storing", upsert(), table.values().apply(record).toArray());
+        return write("storing", upsert(), table.values().apply(record).toArray())
+                .thenRun(() -> remember(record));
     }
 
     private String upsert() {
@@ -67,16 +112,19 @@ final class SqlRecords<T> implements RecordStore<T> {
     @Override
     public CompletionStage<Boolean> saveAllIf(List<T> records, Predicate<List<T>> condition) {
         return writer.run("storing " + table.kind() + "s", c -> {
-            lock(c, records.get(0));
-            List<Optional<T>> stored = StatementBatch.query(c, select, this::valid);
-            if (!condition.test(stored.stream().flatMap(Optional::stream).toList())) {
-                return false;
-            }
-            for (T record : records) {
-                StatementBatch.update(c, upsert(), table.values().apply(record).toArray());
-            }
-            return true;
-        });
+                    lock(c, records.get(0));
+                    List<Optional<T>> stored = StatementBatch.query(c, select, this::valid);
+                    if (!condition.test(
+                            stored.stream().flatMap(Optional::stream).toList())) {
+                        return false;
+                    }
+                    for (T record : records) {
+                        StatementBatch.update(
+                                c, upsert(), table.values().apply(record).toArray());
+                    }
+                    return true;
+                })
+                .thenApply(stored -> rememberIf(stored, records));
     }
 
     /** Holds the lock of {@link #LOCK_KEY} until the transaction ends; any record fills the other columns. */
@@ -100,11 +148,12 @@ final class SqlRecords<T> implements RecordStore<T> {
         Object[] values = table.values().apply(record).toArray();
         String count = "SELECT count(*) FROM " + table.name() + " WHERE " + table.expiry() + " > ?";
         return writer.run("storing a " + table.kind(), c -> {
-            lock(c, record);
-            long present = StatementBatch.first(c, count, row -> row.getLong(1), MicrosColumn.of(now))
-                    .orElseThrow();
-            return present < most && StatementBatch.update(c, insert + "NOTHING", values) > 0;
-        });
+                    lock(c, record);
+                    long present = StatementBatch.first(c, count, row -> row.getLong(1), MicrosColumn.of(now))
+                            .orElseThrow();
+                    return present < most && StatementBatch.update(c, insert + "NOTHING", values) > 0;
+                })
+                .thenApply(stored -> rememberIf(stored, List.of(record)));
     }
 
     @Override
@@ -128,14 +177,25 @@ final class SqlRecords<T> implements RecordStore<T> {
     }
 
     private Optional<T> find(Connection connection, Object key) throws SQLException {
-        return StatementBatch.first(connection, select + byKey, table.reader(), key);
+        Optional<T> found = StatementBatch.first(connection, select + byKey, table.reader(), key);
+        found.ifPresent(this::remember);
+        return found;
     }
 
     @Override
     public List<T> all() {
         String sql = select + " ORDER BY " + table.order() + ", " + table.key();
+        Set<Object> deleted = known == null ? null : new HashSet<>(known.keySet());
         List<Optional<T>> rows = reader.list("reading the " + table.kind() + "s", sql, this::valid);
-        return rows.stream().flatMap(Optional::stream).toList();
+        List<T> all = rows.stream().flatMap(Optional::stream).toList();
+        if (deleted != null) {
+            for (T record : all) {
+                deleted.remove(key(record));
+                remember(record);
+            }
+            deleted.forEach(known::remove);
+        }
+        return all;
     }
 
     /** Empty for a row that is no valid record, so that the others stay in force. */

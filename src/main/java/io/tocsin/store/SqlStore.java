@@ -2,9 +2,11 @@ package io.tocsin.store;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.model.Life;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Takeover;
+import io.tocsin.model.Text;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -18,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +53,7 @@ public final class SqlStore implements Store {
     private final WriteThread writer;
     private final ReadPool reader;
     private final Leases leases;
+    private final Rewinds rewinds;
     private final ClusterLeases clusters;
     private final SeriesStates states;
     private final Heartbeat heartbeat;
@@ -90,8 +94,14 @@ public final class SqlStore implements Store {
         this.resources = resources;
         Rows rows = new Rows();
         this.outage = new Outage(database.toString(), clock);
-        this.reader = new ReadPool(database);
+        WriteCounter counter = settings.shared()
+                ? new WriteCounter(settings.data(), mode.self().place())
+                : null;
+        this.rewinds = new Rewinds(counter, mode.nanos(), clock);
+        resources.push(rewinds::upkeep);
+        this.reader = new ReadPool(database, rewinds::checkReader);
         resources.push(reader);
+        this.leases = new Leases(mode, reader);
         CompletionThread completions = new CompletionThread();
         DeliveryQueues queues = new DeliveryQueues();
         DegradedMode degradedMode = new DegradedMode(
@@ -103,9 +113,14 @@ public final class SqlStore implements Store {
                 queues,
                 () -> fileProblem.get().isPresent());
         this.writer = new WriteThread(
-                new WriterConnection(database), new GroupWriter(), queue, degradedMode, completions, outage, meters);
+                new WriterConnection(database, rewinds, leases),
+                new GroupWriter(),
+                queue,
+                degradedMode,
+                completions,
+                outage,
+                meters);
         resources.push(writer);
-        this.leases = new Leases(mode, reader);
         this.clusters = new ClusterLeases(leases, writer, reader, rows, outage, clock);
         this.states = new SeriesStates(database, writer);
         this.heartbeat = new Heartbeat(leases, writer, outage, clock);
@@ -120,6 +135,7 @@ public final class SqlStore implements Store {
                 rows,
                 meters,
                 clock,
+                rewinds,
                 mode.alone());
         this.history = new SqlHistory(reader, degradedMode, rows);
         this.summaries = new AlertSummaries(reader, writer, rows);
@@ -128,9 +144,10 @@ public final class SqlStore implements Store {
         this.duties = new DutyLog(reader, writer);
         this.audit = new SqlAudit(reader, writer);
         this.notes = new SqlNotes(reader, writer);
-        this.silences = new SqlRecords<>(RecordTable.SILENCES, reader, writer);
-        this.takeovers = new SqlRecords<>(RecordTable.TAKEOVERS, reader, writer);
-        this.phone = new PhoneStore(reader, writer, history, outbox, messages, degradedMode);
+        this.silences = new SqlRecords<>(RecordTable.SILENCES, reader, writer).restoredBy(rewinds);
+        this.takeovers = new SqlRecords<>(RecordTable.TAKEOVERS, reader, writer).restoredBy(rewinds);
+        this.phone =
+                new PhoneStore(documents(DocumentKind.PHONE_LOGS), reader, history, outbox, messages, degradedMode);
         this.usedLinks = new SqlRecords<>(RecordTable.USED_LINKS, reader, writer);
         this.serviceIncidents = new SqlRecords<>(RecordTable.SERVICE_INCIDENTS, reader, writer);
         this.retention = new Retention(settings.keep(), writer, reader, heartbeat, meters);
@@ -243,7 +260,7 @@ public final class SqlStore implements Store {
 
     @Override
     public DocumentStore documents(DocumentKind kind) {
-        return new SqlDocuments(kind, reader, writer);
+        return new SqlDocuments(kind, reader, writer, rewinds);
     }
 
     @Override
@@ -264,6 +281,25 @@ public final class SqlStore implements Store {
     @Override
     public Leases leases() {
         return leases;
+    }
+
+    @Override
+    public Rewinds rewinds() {
+        return rewinds;
+    }
+
+    @Override
+    public CompletionStage<Boolean> storeAgain(String cluster, ClusterSnapshot held, Function<Life, Transaction> end) {
+        ClusterRewrite rewrite = new ClusterRewrite(cluster, held, end, this::packed, clock.instant());
+        return writer.run("storing cluster " + Text.clean(cluster) + " again", rewrite::write)
+                .whenComplete((written, fault) -> {
+                    if (fault != null) {
+                        LOG.warn(LogFamily.FAILURE, "❌ {}", fault.getMessage());
+                        if (outage.ongoing() || SqlErrors.unavailable(fault)) {
+                            rewinds.requestState(cluster, held.epoch());
+                        }
+                    }
+                });
     }
 
     @Override

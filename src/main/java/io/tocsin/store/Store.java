@@ -1,5 +1,6 @@
 package io.tocsin.store;
 
+import io.tocsin.model.Life;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Takeover;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The durable state of the product. The result of one step of a cluster's monitor is one {@link Transaction}; nothing of it
@@ -56,6 +58,18 @@ public interface Store extends AutoCloseable {
 
     /** Which process holds which cluster and receiver. */
     Leases leases();
+
+    /** Whether the database has gone back in time. */
+    Rewinds rewinds();
+
+    /**
+     * Stores the whole state of a cluster after all earlier writes, as the database has gone back. The stage says whether the epoch was
+     * still the cluster's, and fails with a {@link StoreException} if the store is unavailable.
+     *
+     * @param held the alerts and sources of the owner, after its last commit
+     * @param end ends an alert that is open in the database only, whose waiting triggers are cancelled; runs on a thread of the store
+     */
+    CompletionStage<Boolean> storeAgain(String cluster, ClusterSnapshot held, Function<Life, Transaction> end);
 
     /**
      * Takes the lease on a monitored cluster: raises its epoch and reads what is stored of it, after all earlier writes.

@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +17,7 @@ public final class StoreUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(StoreUpkeep.class);
     private static final Duration PURGE_EVERY = Duration.ofHours(1);
     private static final Duration TRIM_EVERY = Duration.ofMinutes(1);
+    private static final Duration SAVE_COUNT_EVERY = Duration.ofSeconds(5);
 
     private final Vertx vertx;
     private final Store store;
@@ -35,6 +37,8 @@ public final class StoreUpkeep {
         vertx.setPeriodic(soon, soon, any -> repeated(store::packOldAlerts));
         vertx.setPeriodic(soon, soon, any -> repeated(store::summarizeOldAlerts));
         vertx.setPeriodic(soon, PURGE_EVERY.toMillis(), any -> purge());
+        vertx.setPeriodic(
+                SAVE_COUNT_EVERY.toMillis(), any -> vertx.executeBlocking(Executors.callable(store.rewinds()::upkeep)));
     }
 
     /** The next attempt follows within a minute, and the hourly one logs a failure that lasts. */

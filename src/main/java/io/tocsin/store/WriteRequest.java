@@ -31,6 +31,11 @@ sealed interface WriteRequest {
             CompletableFuture<Void> done)
             implements WriteRequest {
 
+        /** One without diagnostics that is written within another request, so that nobody waits for it. */
+        static Commit unqueued(Transaction transaction, List<byte[]> packed) {
+            return new Commit(transaction, packed, 0, () -> {}, new CompletableFuture<>());
+        }
+
         /** The owner that it must be written for. */
         Owner owner() {
             return new Owner(transaction.cluster(), transaction.epoch());

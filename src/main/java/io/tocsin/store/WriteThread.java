@@ -225,7 +225,9 @@ final class WriteThread implements AutoCloseable {
     private boolean writtenOrFailed(List<WriteRequest> group, Instant begun) {
         try {
             long start = System.nanoTime();
-            Set<WriteRequest> fenced = groups.write(connection.get(), group, degradedMode::withCurrentState);
+            Set<WriteRequest> fenced = groups.write(connection.begin(), group, degradedMode::withCurrentState);
+            connection.committed(
+                    group.stream().filter(request -> !fenced.contains(request)).toList());
             Duration took = Duration.ofNanos(System.nanoTime() - start);
             meters.commit.record(took);
             hasWritten = true;
@@ -323,9 +325,10 @@ final class WriteThread implements AutoCloseable {
             Connection open = connection.get();
             boolean committing = false;
             try {
-                T result = step.run(open);
+                T result = step.run(connection.begin());
                 committing = true;
                 open.commit();
+                connection.committed(List.of());
                 return result;
             } catch (SQLException | RuntimeException fault) {
                 if (repeats == MOST_REPEATS || !(committing ? SqlErrors.endedWhileIdle(fault) : aborted(fault))) {

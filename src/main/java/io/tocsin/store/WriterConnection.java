@@ -3,6 +3,7 @@ package io.tocsin.store;
 import io.tocsin.bus.LogFamily;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,9 +12,13 @@ final class WriterConnection {
     private static final Logger LOG = LoggerFactory.getLogger(WriterConnection.class);
 
     private final Database database;
+    private final Rewinds rewinds;
+    private final Leases leases;
     private Connection connection;
 
-    WriterConnection(Database database) {
+    WriterConnection(Database database, Rewinds rewinds, Leases leases) {
+        this.rewinds = rewinds;
+        this.leases = leases;
         this.database = database;
     }
 
@@ -44,6 +49,17 @@ final class WriterConnection {
             connection = database.writer();
         }
         return connection;
+    }
+
+    /** Begins a transaction in a database that has all earlier ones of this process; see {@link Rewinds}. */
+    Connection begin() throws SQLException {
+        rewinds.begin(get(), leases);
+        return connection;
+    }
+
+    /** The transaction has committed, with these commits and outcomes. */
+    void committed(List<WriteRequest> requests) {
+        rewinds.committed(requests);
     }
 
     /** Rolls back; closes a connection that fails even at that. */

@@ -20,6 +20,7 @@
  *   <li>{@link AlertSummaries}, {@link MessageLog} and {@link DutyLog} have what reports read.
  *   <li>{@link Retention} deletes what is too old.
  *   <li>{@link DegradedMode} goes on without the database, and {@link TemporaryDatabase} without a writable folder.
+ *   <li>{@link Rewinds} notices that PostgreSQL has gone back in time, and stores again what it has lost.
  *   <li>{@link SqliteFile} and {@link OverwriteDetector} notice a deleted or overwritten SQLite file.
  *   <li>{@link StoreMeters} exports the metrics of the store.
  * </ul>

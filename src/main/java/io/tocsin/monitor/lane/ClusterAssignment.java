@@ -92,6 +92,7 @@ final class ClusterAssignment {
     /** Closes monitors whose clusters were taken over, moved to another member or are empty, and begins to open others. */
     void update(Instant now) {
         List.copyOf(monitors.byCluster().values()).forEach(monitor -> closeIfObsolete(monitor, now));
+        monitors.byCluster().values().forEach(monitors::storeAgainIfLost);
         updateExpiry(now);
         openClusters();
     }

@@ -512,6 +512,15 @@ final class ClusterMonitors {
         return saver.lastSavesEnded();
     }
 
+    /** Stores all that a monitor holds, if the database has gone back in time. */
+    void storeAgainIfLost(ClusterMonitor monitor) {
+        if (store.reachable() && store.rewinds().takeRequestForState(monitor.cluster(), monitor.epoch())) {
+            store.storeAgain(
+                    monitor.cluster(), PresentState.snapshot(monitor), new LostEnds(monitor, clock.now())::end);
+            saver.saveAllSoon(monitor);
+        }
+    }
+
     /** Closes a monitor whose cluster another owner has claimed. An idle monitor commits nothing, so no fence stops it. */
     boolean closeIfTakenOver(String cluster) {
         boolean takenOver =
@@ -534,6 +543,7 @@ final class ClusterMonitors {
             if (!worker.replaced()) {
                 open.storeFigures();
                 finishStep(open);
+                storeAgainIfLost(open);
             }
         } catch (RuntimeException | StackOverflowError failure) {
             // the next owner restores what is stored

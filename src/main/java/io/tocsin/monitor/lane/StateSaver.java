@@ -120,6 +120,13 @@ final class StateSaver {
         }
     }
 
+    /** Has the whole state of an open cluster saved with the next {@link #saveDue}, as the database has lost some of it. */
+    void saveAllSoon(ClusterMonitor monitor) {
+        Schedule schedule = schedules.get(monitor.cluster());
+        schedule.blocks.markAllChanged();
+        schedule.next = clock.steady();
+    }
+
     /** Begins the saves that are due. Call it about once a second. */
     void saveDue() {
         Instant steady = clock.steady();
