@@ -1,5 +1,6 @@
 package io.tocsin.cli.backup;
 
+import io.tocsin.config.share.FolderOrigin;
 import io.tocsin.platform.files.FileErrors;
 import io.tocsin.platform.files.FileOwner;
 import io.tocsin.store.StoreException;
@@ -194,6 +195,10 @@ public final class Restore implements AutoCloseable {
             }
             for (RestoredFile file : files) {
                 file.replace(former(file.place(), file.isRule()));
+            }
+            if (backup.files().stream().noneMatch(entry -> entry.name().equals(FileLocations.DATABASE))) {
+                // the database is on a server, where the shared rules may be newer than these files
+                FolderOrigin.RESTORED.write(locations.store().data());
             }
             store.endRestore();
         } catch (IOException fault) {

@@ -5,7 +5,6 @@ import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
 import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -51,14 +50,7 @@ public final class DefaultFiles {
         for (Area area : Area.values()) {
             ShippedFiles.read(area.prefix).forEach((name, bytes) -> texts.put(name, textOf(bytes)));
         }
-        try (InputStream list = DefaultFiles.class.getResourceAsStream("released-files.txt")) {
-            return new DefaultFiles(
-                    textOf(list.readAllBytes())
-                            .lines()
-                            .filter(line -> !line.startsWith("#"))
-                            .toList(),
-                    texts);
-        }
+        return new DefaultFiles(ShippedFiles.released(), texts);
     }
 
     private void add(String name, String hash, int release) {

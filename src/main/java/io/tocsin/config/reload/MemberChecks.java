@@ -13,21 +13,17 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Says which members hold up an edit of the shared rules, and why. Not thread-safe. */
-final class MemberChecks {
+/**
+ * Says which members hold up an edit of the shared rules, and why.
+ *
+ * @param waited how long they have had to answer
+ */
+record MemberChecks(SharingView view, Duration waited) {
     /** How long an edit waits for a member that shows no sign of having seen it. */
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
     /** How long it waits for a member that is checking it. */
     private static final Duration LONGEST_CHECK = Duration.ofMinutes(2);
-
-    private final SharingMembers members;
-    private String waitingId;
-    private long waitingSince;
-
-    MemberChecks(SharingMembers members) {
-        this.members = members;
-    }
 
     /**
      * Why a member must not go from some files to a revision: notifications that the editing member sends would be lost here.
@@ -43,31 +39,22 @@ final class MemberChecks {
                 unknown.stream().filter(name -> !before.contains(name)).toList();
         return lacking.isEmpty()
                 ? null
-                : "its configuration lacks the receiver, rota or person " + RuleSharing.listed(lacking) + "; "
+                : "its configuration lacks the receiver, rota or person " + SharingReport.listed(lacking) + "; "
                         + ReloadDecision.Objection.FORCE;
     }
 
-    /** Gives the members their whole time again, as nobody could answer. */
-    void restart() {
-        waitingId = null;
-    }
-
     /** The members that hold the waiting edit up, each with its reason. */
-    Map<String, String> open(RuleLedger ledger) {
+    Map<String, String> open() {
         Map<String, String> reasons = new TreeMap<>();
-        if (!ledger.waits()) {
+        if (!view.waits()) {
             return reasons;
         }
-        if (!ledger.latest().id().equals(waitingId)) {
-            waitingId = ledger.latest().id();
-            waitingSince = members.nanos();
-        }
-        long waited = members.nanos() - waitingSince;
-        Set<String> answering = members.answering();
-        for (String member : members.ready()) {
+        RuleLedger ledger = view.ledger();
+        Set<String> answering = view.members().answering();
+        for (String member : view.members().ready()) {
             String result = ledger.checks().get(member);
             if (result == null || result.equals(RuleLedger.CHECKING)) {
-                if (waited < (result != null && answering.contains(member) ? LONGEST_CHECK : SILENCE).toNanos()) {
+                if (waited.compareTo(result != null && answering.contains(member) ? LONGEST_CHECK : SILENCE) < 0) {
                     reasons.put(member, RuleLedger.CHECKING);
                 }
             } else if (RuleLedger.objects(result) && !ledger.latest().forced()) {
@@ -78,19 +65,20 @@ final class MemberChecks {
     }
 
     /** Whether a member cannot run the waiting edit. */
-    boolean anyObjects(RuleLedger ledger) {
-        return open(ledger).values().stream().anyMatch(RuleLedger::objects);
+    boolean anyObjects() {
+        return open().values().stream().anyMatch(RuleLedger::objects);
     }
 
     /** What the latest edit waits for, in one line; null if none waits. */
-    String text(Snapshot shared) {
-        if (shared == null || !shared.ledger().waits()) {
+    String text() {
+        if (!view.waits()) {
             return null;
         }
-        String reasons = open(shared.ledger()).entrySet().stream()
+        Snapshot shared = view.shared();
+        String reasons = open().entrySet().stream()
                 .map(one -> one.getKey() + (RuleLedger.objects(one.getValue()) ? ": " : " ") + one.getValue())
                 .collect(Collectors.joining("; "));
-        return Text.clean("the edit of " + RuleSharing.listed(shared.latest().differences(shared.inForce())) + " on "
+        return Text.clean("the edit of " + SharingReport.listed(shared.latest().differences(shared.inForce())) + " on "
                 + shared.ledger().latest().member() + " waits for the members"
                 + (reasons.isEmpty() ? "" : ": " + reasons));
     }

@@ -65,7 +65,7 @@ final class ReloadRun {
     Future<Map<Part, Long>> read(Set<Part> parts) {
         return worker.executeBlocking(() -> {
             if (rules.shared() != null && readFolder && parts.contains(Part.CONFIGURATION)) {
-                rules.shared().sharing().checkAgain();
+                rules.shared().sharing().on(new SharingEvent.Reconfigured());
             }
             if (parts.contains(Part.RULES)) {
                 versions.put(Part.RULES, rules.watcher().version());
@@ -124,7 +124,7 @@ final class ReloadRun {
             prepared.discard();
             prepared = null;
             if (rules.shared() != null) {
-                rules.shared().sharing().dropped(readFolder);
+                rules.shared().sharing().on(new SharingEvent.Dropped(readFolder));
             }
         }
         read = parts.contains(Part.CONFIGURATION) ? read : null;

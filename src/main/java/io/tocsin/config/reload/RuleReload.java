@@ -5,6 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.RuleReloads;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
+import io.tocsin.config.share.DefaultRules;
+import io.tocsin.config.share.FolderOrigin;
 import io.tocsin.config.share.RuleLedgerStore;
 import io.tocsin.config.share.RuleTree;
 import io.tocsin.evaluate.RuleSet;
@@ -18,9 +20,9 @@ import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.monitor.scenario.CaseThreads;
 import io.tocsin.monitor.scenario.ReloadScenarios;
 import io.tocsin.platform.call.Port;
+import io.tocsin.platform.files.FileErrors;
 import io.tocsin.platform.settings.ShippedFiles;
 import io.tocsin.store.Store;
-import io.tocsin.store.StoreException;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
@@ -59,6 +61,7 @@ public final class RuleReload implements AutoCloseable {
     private final FileWatcher folder;
     private final CaseThreads threads;
     private final ReloadScenarios scenarios;
+    private final FolderOrigin origin;
     private ActiveRuleSet activeRules;
     private List<RuleProblem> refused = List.of();
     private boolean shipped;
@@ -69,13 +72,26 @@ public final class RuleReload implements AutoCloseable {
     private SharingMembers members;
     private boolean startedShared;
 
-    /** Reads the state of the folder, so that every later change is noticed. Blocks. */
+    /** Reads the state of the folder, so that every later change is noticed. Create it before the store is opened. Blocks. */
     public RuleReload(Settings settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
         this.threads = new CaseThreads(settings.rules().stuckAfter());
         this.scenarios = new ReloadScenarios(SCENARIO_LIMIT, threads);
         this.folder = FileWatcher.ofRules(settings.rules().path(), clock::instant);
+        this.origin = shares() ? FolderOrigin.read(settings.store().data()) : FolderOrigin.KEPT;
+        remember(origin);
+    }
+
+    private void remember(FolderOrigin present) {
+        try {
+            present.write(settings.store().data());
+        } catch (IOException fault) {
+            LOG.warn(
+                    LogFamily.FAILURE,
+                    "⚠️ the data folder cannot be written, so the next start may hold changed rules back: {}",
+                    FileErrors.text(fault));
+        }
     }
 
     /** Reads and compiles the rules for the start. Blocks. */
@@ -143,25 +159,29 @@ public final class RuleReload implements AutoCloseable {
             return own;
         }
         members = new SharingMembers(settings, address, store, nanos);
-        sharing = new RuleSharing(store, members, clock);
+        sharing = new RuleSharing(
+                new RuleLedgerStore(store.documents(RuleLedgerStore.DOCUMENTS)), members::now, clock, this::remember);
         RuleTree folder = usableFolder();
-        sharing.runs(folder != null && folder.rules().equals(own.texts()) ? folder : new RuleTree(own.texts()));
+        RuleTree alone = folder != null && folder.rules().equals(own.texts()) ? folder : new RuleTree(own.texts());
+        SharingView view =
+                sharing.start(folder, alone, origin, DefaultRules.of(shippedTree(), ShippedFiles.released()));
         try {
-            RuleLedgerStore.Snapshot shared = sharing.atStart(folder);
-            if (shared != null) {
-                SharedStart start = new SharedStart(shared, members.name(), receivers, Guards::allow);
-                startWith(
-                        folder != null && members.isSingle()
-                                ? start.single(folder)
-                                : start.among(sharing.running(), sharing.editedAtStart()));
+            if (view.shared() != null) {
+                startWith(new SharedStart(view.shared(), view.self(), receivers, Guards::allow).files(sharing.state()));
+            } else if (view.paused() != null) {
+                logUnusable(view.paused());
             }
-        } catch (RuleProblems | StoreException unusable) {
-            LOG.error(
-                    LogFamily.FAILURE,
-                    "❌ the shared rules cannot be used, so this member starts with its own: {}",
-                    Text.clean(Text.cut(unusable.getMessage(), 300)));
+        } catch (RuleProblems unusable) {
+            logUnusable(unusable.getMessage());
         }
         return activeRules.current();
+    }
+
+    private static void logUnusable(String reason) {
+        LOG.error(
+                LogFamily.FAILURE,
+                "❌ the shared rules cannot be used, so this member starts with its own: {}",
+                Text.clean(Text.cut(reason, 300)));
     }
 
     private void startWith(RuleTree files) throws RuleProblems {
@@ -169,7 +189,7 @@ public final class RuleReload implements AutoCloseable {
             activeRules.replace(RuleSet.of(files.rules()), true, true);
             startedShared = true;
         }
-        sharing.runs(files);
+        sharing.on(new SharingEvent.Runs(files));
     }
 
     private boolean shares() {

@@ -9,6 +9,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ final class SharedRulesWatch {
     private final Runnable reload;
     private final Runnable announce;
     private Promise<Void> settled = Promise.promise();
+    private List<String> warned = List.of();
     private Runnable cancel;
     private boolean looking;
     private boolean again;
@@ -102,6 +104,10 @@ final class SharedRulesWatch {
     }
 
     private void act(RuleSharing.Look look) {
+        look.warnings().stream()
+                .filter(line -> !warned.contains(line))
+                .forEach(line -> LOG.warn(LogFamily.ACTION, "⚠️ {}", line));
+        warned = look.warnings();
         if (look.wrote()) {
             ownership.members().stream()
                     .filter(member -> !member.equals(ownership.self()))

@@ -2,6 +2,7 @@ package io.tocsin.config.reload;
 
 import io.tocsin.config.share.RuleLedger;
 import io.tocsin.config.share.RuleLedgerStore.Snapshot;
+import io.tocsin.config.share.RuleMerge.Mode;
 import io.tocsin.config.share.RuleTree;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -17,9 +18,15 @@ import java.util.stream.Collectors;
  */
 record SharedStart(
         Snapshot shared, String member, Predicate<String> known, BiPredicate<RuleTree, RuleTree> keepsGuards) {
-    /** A single member runs its folder. */
-    RuleTree single(RuleTree folder) {
-        return ifGuarded(folder);
+    /** The files for a member in its first state. A single member runs its folder. */
+    RuleTree files(SharingState state) {
+        RuleTree folder = state.edit().files();
+        if (folder != null && state.view().members().single()) {
+            return ifGuarded(folder);
+        }
+        return among(
+                state.running().files(),
+                folder == null ? shared.latest() : state.merge(Mode.CHANGED).merged());
     }
 
     /**
@@ -28,7 +35,7 @@ record SharedStart(
      * @param own the rules that it would run alone
      * @param edited the latest shared files with its edit
      */
-    RuleTree among(RuleTree own, RuleTree edited) {
+    private RuleTree among(RuleTree own, RuleTree edited) {
         if (!edited.equals(shared.inForce())) {
             Set<String> before = unknown(shared.inForce());
             Set<String> after = unknown(edited);

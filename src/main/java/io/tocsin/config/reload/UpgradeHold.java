@@ -1,6 +1,5 @@
 package io.tocsin.config.reload;
 
-import io.tocsin.config.reload.RuleSharing.Step;
 import io.tocsin.config.share.RuleLedger;
 import io.tocsin.config.share.RuleMerge.Mode;
 import io.tocsin.config.share.RuleTree;
@@ -17,7 +16,7 @@ import java.util.regex.Pattern;
  * @param edit the step that would have published it
  * @param forced whether it was forced
  */
-record UpgradeHold(Step edit, boolean forced) {
+record UpgradeHold(SharingStep edit, boolean forced) {
     /** Digits within a name, as in {@code p99}, are no number. */
     private static final Pattern NUMBER = Pattern.compile("\\b\\d+(\\.\\d+)?");
 
@@ -42,10 +41,11 @@ record UpgradeHold(Step edit, boolean forced) {
 
     /** What it waits for, in one line. */
     static String text(List<String> files, List<String> olderMembers) {
-        return "the edit of " + RuleSharing.listed(files) + " waits until all members are upgraded"
+        return "the edit of " + SharingReport.listed(files) + " waits until all members are upgraded"
                 + (olderMembers.isEmpty()
                         ? ""
-                        : ", as the earlier release on " + RuleSharing.listed(olderMembers) + " may not understand it")
+                        : ", as the earlier release on " + SharingReport.listed(olderMembers)
+                                + " may not understand it")
                 + "; it then goes into force by itself";
     }
 }

@@ -12,6 +12,8 @@
  *   <li>{@link Reconfiguration} hands the reloaded settings to the parts.
  *   <li>{@link RemovedReceivers} keeps a removed receiver running until open alerts have left it.
  *   <li>{@link FormerReceivers} remembers the incidents of receivers that were renamed or removed before a restart.
+ *   <li>{@link SharingProtocol} decides how members share their rules, from a {@link SharingState} and a {@link SharingEvent}.
+ *       {@link RuleSharing} runs it against the database, and {@link SharingReport} words its state.
  * </ul>
  */
 package io.tocsin.config.reload;

@@ -1,9 +1,12 @@
 package io.tocsin.platform.settings;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -16,8 +19,25 @@ import java.util.stream.Stream;
 /** The files that come with Tocsin and are meant to be edited: rules with their scenarios, runbooks, configuration. */
 public final class ShippedFiles {
     private static final String ROOT = "/io/tocsin/shipped";
+    private static final String RELEASED = "/io/tocsin/cli/update/released-files.txt";
 
     private ShippedFiles() {}
+
+    /**
+     * Each version of a file that an earlier release has shipped, as {@code RELEASE HASH NAME}, the oldest release first. Blocks.
+     *
+     * @throws UncheckedIOException if the program's own file cannot be read
+     */
+    public static List<String> released() {
+        try (InputStream list = ShippedFiles.class.getResourceAsStream(RELEASED)) {
+            return new String(list.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
 
     /**
      * The shipped files below a folder, by their path with slashes.
