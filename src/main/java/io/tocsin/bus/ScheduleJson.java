@@ -44,13 +44,15 @@ final class ScheduleJson {
                         .put("done_ms", row.doneMillis())
                         .put("spared", sorted(row.spared()))
                         .put("waits", row.waits())));
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("origin", Times.text(schedule.origin()))
                 .put("rows", rows)
                 .put("escalated", json(schedule.escalated()))
                 .put("left", json(schedule.left()))
                 .put("ladder_behind", schedule.ladder().behind())
                 .put("ladder_since", Times.text(schedule.ladder().since()));
+        Schedule.Rise rise = schedule.rise();
+        return rise == null ? json : json.put("risen_from", rise.from().wire()).put("risen_at", Times.text(rise.at()));
     }
 
     private static JsonObject json(AffectedTeam team) {
@@ -109,7 +111,10 @@ final class ScheduleJson {
                 rows,
                 times(f, "escalated"),
                 times(f, "left"),
-                new Schedule.Ladder(f.required("ladder_behind").intValue(), f.time("ladder_since")));
+                new Schedule.Ladder(f.required("ladder_behind").intValue(), f.time("ladder_since")),
+                f.get("risen_at") == null
+                        ? null
+                        : new Schedule.Rise(f.choice("risen_from", SEVERITY), f.time("risen_at")));
     }
 
     /** The teams in the stored form of a tracking. */

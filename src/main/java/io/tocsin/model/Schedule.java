@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -19,9 +20,15 @@ import java.util.stream.Stream;
  * @param escalated when each name was last notified by a step
  * @param left the names of rows that apply no longer, each with since when
  * @param ladder how far the shipped escalation lags behind the level
+ * @param rise the last change of the severity if that was a rise; otherwise null
  */
 public record Schedule(
-        Instant origin, List<Row> rows, Map<String, Instant> escalated, Map<String, Instant> left, Ladder ladder) {
+        Instant origin,
+        List<Row> rows,
+        Map<String, Instant> escalated,
+        Map<String, Instant> left,
+        Ladder ladder,
+        Rise rise) {
     /** Of an alert that has no rows and has not escalated. */
     public static final Schedule NONE = new Schedule(null, List.of(), Map.of(), Map.of(), Ladder.LEVEL);
 
@@ -30,6 +37,20 @@ public record Schedule(
         escalated = Map.copyOf(escalated);
         left = Map.copyOf(left);
     }
+
+    /** One without a {@link #rise}. */
+    public Schedule(
+            Instant origin, List<Row> rows, Map<String, Instant> escalated, Map<String, Instant> left, Ladder ladder) {
+        this(origin, rows, escalated, left, ladder, null);
+    }
+
+    /**
+     * A rise of the severity. The delay of a row that it has made apply counts from then.
+     *
+     * @param from the severity before it
+     * @param at when it happened
+     */
+    public record Rise(Severity from, Instant at) {}
 
     /**
      * The progress of one row.
@@ -80,7 +101,12 @@ public record Schedule(
 
     /** The same with another {@link #ladder}. */
     public Schedule with(Ladder other) {
-        return new Schedule(origin, rows, escalated, left, other);
+        return new Schedule(origin, rows, escalated, left, other, rise);
+    }
+
+    /** The same with another {@link #rise}; the same object if it has that one. */
+    public Schedule withRise(Rise other) {
+        return Objects.equals(rise, other) ? this : new Schedule(origin, rows, escalated, left, ladder, other);
     }
 
     /** One whose steps count from an instant. */
@@ -122,7 +148,7 @@ public record Schedule(
         List<Row> anew = rows.stream()
                 .map(row -> row.waits ? row : new Row(row.key, row.names, now, Row.NOTHING_DONE, Set.of()))
                 .toList();
-        return new Schedule(origin == null && rows.isEmpty() ? null : now, anew, Map.of(), left, Ladder.LEVEL);
+        return new Schedule(origin == null && rows.isEmpty() ? null : now, anew, Map.of(), left, Ladder.LEVEL, rise);
     }
 
     /** The same after a fall of the severity. Its rows go on, and what the fall puts in force counts from then. */
@@ -141,17 +167,17 @@ public record Schedule(
                 .min(Instant::compareTo)
                 .orElse(now);
         return new Schedule(
-                origin == null ? null : earliest, waiting, escalated, left, new Ladder(ladder.behind, null));
+                origin == null ? null : earliest, waiting, escalated, left, new Ladder(ladder.behind, null), rise);
     }
 
     /** The same with another {@link #origin}. */
     public Schedule withOrigin(Instant other) {
-        return new Schedule(other, rows, escalated, left, ladder);
+        return new Schedule(other, rows, escalated, left, ladder, rise);
     }
 
     /** The same with other progress of its rows. */
     public Schedule withRows(List<Row> others) {
-        return new Schedule(origin, others, escalated, left, ladder);
+        return new Schedule(origin, others, escalated, left, ladder, rise);
     }
 
     /** The same with a further row, as far as that has got in another schedule. */
@@ -159,12 +185,12 @@ public record Schedule(
         Map<String, Instant> all = new HashMap<>(other.escalated);
         all.keySet().retainAll(row.names);
         all.putAll(escalated);
-        return new Schedule(origin, Stream.concat(rows.stream(), Stream.of(row)).toList(), all, left, ladder);
+        return new Schedule(origin, Stream.concat(rows.stream(), Stream.of(row)).toList(), all, left, ladder, rise);
     }
 
     /** The same with other {@link #escalated}. */
     public Schedule withEscalated(Map<String, Instant> other) {
-        return new Schedule(origin, rows, other, left, ladder);
+        return new Schedule(origin, rows, other, left, ladder, rise);
     }
 
     /** The same after a step has notified names. */
@@ -173,7 +199,7 @@ public record Schedule(
         names.forEach(name -> all.put(name, at));
         Map<String, Instant> stillLeft = new HashMap<>(left);
         stillLeft.keySet().removeAll(names);
-        return new Schedule(origin, rows, all, stillLeft, ladder);
+        return new Schedule(origin, rows, all, stillLeft, ladder, rise);
     }
 
     /** The same with each instant replaced, as after a jump of the clock. */
@@ -183,7 +209,8 @@ public record Schedule(
                 rows.stream().map(row -> moved(row, move)).toList(),
                 moved(escalated, move),
                 moved(left, move),
-                new Ladder(ladder.behind, ladder.since == null ? null : move.apply(ladder.since)));
+                new Ladder(ladder.behind, ladder.since == null ? null : move.apply(ladder.since)),
+                rise == null ? null : new Rise(rise.from, move.apply(rise.at)));
     }
 
     /** The end of a delay is in the future, where {@code move} takes no instant, so it keeps its distance from the origin. */

@@ -578,7 +578,7 @@ final class AffectedTeams {
                     escalatesByRules(members),
                     team.level(),
                     team.levelSince(),
-                    team.schedule(),
+                    team.schedule().withRise(sample.tracking().schedule().rise()),
                     team.schedule().escalated().keySet(),
                     cause.tracking().isNormal() || sample.tracking().isNormal());
         }

@@ -68,6 +68,31 @@ class RowDelaysTest extends SchedulesFixture {
     }
 
     @Test
+    void rowKeepsItsTimeIfItsReceiverChangesAfterASuppression() {
+        String table = PAGER + ",,,nobody,,never,\n";
+        start(table, "pager", "phone");
+        put(0, "server", "n1", "db", CRITICAL);
+        put(2, "move", "n2", "ops", CRITICAL);
+        put(4, "move", "n2", "ops", 0);
+        put(5, "server", "n1", "db", CRITICAL);
+        fixture.reload(at(7), with(table.replace("pager", "phone")));
+        assertThat(sent(60)).containsExactly("10 phone FIRED server");
+    }
+
+    @Test
+    void rowsKeepTheirTimesIfTheirReceiversChangeAfterARiseAndAnAcknowledgement() {
+        String table = HEAD + ",,,chat,10m,never,yes\n,critical,,pager,10m,never,\n";
+        start(table, "chat", "pager", "room", "phone");
+        put(0, "app", "n1", "db", WARNING);
+        put(3, "app", "n1", "db", CRITICAL);
+        ack(4, "app", "ann", null, Duration.ofMinutes(2));
+        Tracking tracking = fixture.life(fixture.alert("app").id()).tracking();
+        assertThat(new LifeJson().tracking(new LifeJson().tracking(tracking))).isEqualTo(tracking);
+        fixture.reload(at(7), with(table.replace("pager", "phone").replace("chat", "room")));
+        assertThat(sent(60)).containsExactly("10 room FIRED app", "13 phone FIRED app");
+    }
+
+    @Test
     void acknowledgedAlertIsAnnouncedOnlyWhenTheAcknowledgementExpires() {
         start(PAGER, "pager");
         put(0, "app", "n1", "db", CRITICAL);

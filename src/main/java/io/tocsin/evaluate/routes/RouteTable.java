@@ -75,6 +75,11 @@ public final class RouteTable {
         return ofEachLabelSet(alert, labels -> applyingTo(labels, alert.severity(), inHours));
     }
 
+    /** The rows that would apply to an alert if it had another severity. */
+    List<RouteRow> applyingAs(Severity severity, Alert alert, Predicate<RowHours> inHours) {
+        return ofEachLabelSet(alert, labels -> applyingTo(labels, severity, inHours));
+    }
+
     private List<RouteRow> ofEachLabelSet(Alert alert, Function<UnaryOperator<String>, List<RouteRow>> search) {
         List<Alert> sets = alert.perLabelSet();
         if (sets.size() == 1) {

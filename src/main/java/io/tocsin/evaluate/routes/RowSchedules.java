@@ -73,7 +73,7 @@ public final class RowSchedules {
         Map<String, Instant> left = new HashMap<>(before.left());
         gone.forEach(name -> left.putIfAbsent(name, now));
         rows.forEach(row -> left.keySet().removeAll(row.names()));
-        return new Schedule(before.origin(), rows, before.escalated(), left, before.ladder());
+        return new Schedule(before.origin(), rows, before.escalated(), left, before.ladder(), before.rise());
     }
 
     private Schedule.Row begin(Schedule schedule, Alert alert, RowTarget target, boolean normal, Instant now) {
@@ -82,7 +82,8 @@ public final class RowSchedules {
                 alert, rows -> rows.stream().anyMatch(one -> one.key().equals(key)), schedule.origin(), now);
         boolean delayed = !target.delay().isZero();
         Instant since = delayed
-                ? Collections.max(List.of(applies, delayStart(schedule, alert).plus(target.delay())))
+                ? Collections.max(List.of(
+                        applies, delayStart(schedule.rise(), alert, key, now).plus(target.delay())))
                 : applies;
         if (delayed && (normal || since.isAfter(now))) {
             return new Schedule.Row(key, target.names(), since, Schedule.Row.NOTHING_DONE, Set.of(), true);
@@ -101,11 +102,18 @@ public final class RowSchedules {
     }
 
     /**
-     * From when the delay of a new row counts: from the firing, or from a rise of the severity. It does not count from a fall, or an
-     * alert that alternates between two delayed rows would never be announced.
+     * From when the delay of a new row counts: from the firing, or from the rise of the severity that has made it apply. It does not
+     * count from a fall, or an alert that alternates between two delayed rows would never be announced.
      */
-    private static Instant delayStart(Schedule schedule, Alert alert) {
-        return schedule.origin().equals(alert.levelSince()) ? schedule.origin() : alert.firedAt();
+    private Instant delayStart(Schedule.Rise rise, Alert alert, String key, Instant now) {
+        if (rise == null || rise.at().isBefore(alert.firedAt())) {
+            return alert.firedAt();
+        }
+        // a row may also begin to apply by a label that changes with the rise
+        boolean appliedBefore = rise.at().isBefore(now)
+                && table.applyingAs(rise.from(), alert, hours -> hours.include(now, zone)).stream()
+                        .anyMatch(row -> row.target().key().equals(key));
+        return appliedBefore ? alert.firedAt() : rise.at();
     }
 
     /**

@@ -14,6 +14,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Reason;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
+import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Standing;
 import io.tocsin.model.StateHistory;
@@ -355,6 +356,7 @@ public final class Lifecycle {
             update.state = AlertState.FIRING;
             update.ack = null;
             update.restartEscalation();
+            update.schedule = update.schedule.withRise(new Schedule.Rise(before, now));
             update.transition(ChangeKind.RAISED, cause, detail);
         } else if (severity.compareTo(before) < 0) {
             update.schedule = update.schedule.afterFall(now);
