@@ -99,6 +99,11 @@ class ContainerConfigTest {
     }
 
     @Test
+    void podRunsItsOwnRules() throws IOException, ConfigProblems {
+        assertThat(loadAsPod().settings().rules().share()).isFalse();
+    }
+
+    @Test
     void outageOfTheDatabaseNeitherRestartsAPodNorTakesItOutOfTheService() throws IOException {
         for (String probe : List.of("readinessProbe", "livenessProbe")) {
             assertThat(Compose.map(Compose.map(kubernetes(), probe), "httpGet")).containsEntry("path", "/-/healthy");

@@ -1,29 +1,29 @@
 package io.tocsin.it;
 
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.time.Duration;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.Vertx;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.io.TempDir;
-import io.tocsin.config.share.RuleTree;
-import io.tocsin.config.share.FolderOrigin;
-import io.tocsin.fake.FakePagerDuty;
-import io.tocsin.store.PostgresServer;
-import io.tocsin.store.PostgresSettings;
-import io.tocsin.platform.files.TemporaryFolders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.config.share.FolderOrigin;
+import io.tocsin.config.share.RuleTree;
+import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakePagerDuty.State;
+import io.tocsin.platform.files.TemporaryFolders;
+import io.tocsin.store.PostgresServer;
+import io.tocsin.store.PostgresSettings;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Rules are deployed to processes on PostgreSQL, and members are replaced. An incident that is open throughout must not notice. */
 @Tag("fault")
@@ -90,8 +90,10 @@ class RuleDeploysIT {
             members.get(i).set("collect.host.node=new" + i).start();
         }
         awaitStatus(1, "all members have the same files", TABLE, "rules push");
-        await().atMost(Duration.ofMinutes(4)).pollInterval(Duration.ofSeconds(2)).untilAsserted(() ->
-                assertThat(problems()).singleElement().asString().contains("all members have the same files"));
+        await().atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() ->
+                        assertThat(problems()).singleElement().asString().contains("all members have the same files"));
         deploy(1, 110);
         awaitLimit(110);
         await().until(() -> problems().isEmpty());
@@ -125,11 +127,19 @@ class RuleDeploysIT {
         create(2, true);
         int port = members.get(0).busPort();
         for (int i = 0; i < 2; i++) {
-            members.get(i).set("collect.host.node=clone").set("hazelcast.host=127.0.0." + (i + 1)).set("hazelcast.port=" + port)
+            members.get(i)
+                    .set("collect.host.node=clone")
+                    .set("hazelcast.host=127.0.0." + (i + 1))
+                    .set("hazelcast.port=" + port)
                     .set("hazelcast.members=127.0.0.1:" + port + ",127.0.0.2:" + port);
         }
         members.get(0).start();
-        await().until(() -> members.get(0).http().get("/api/v1/rules").json().getJsonObject("sharing", JsonObject.of()).containsKey("revision"));
+        await().until(() -> members.get(0)
+                .http()
+                .get("/api/v1/rules")
+                .json()
+                .getJsonObject("sharing", JsonObject.of())
+                .containsKey("revision"));
         limit(1, 900);
         members.get(1).start();
         awaitStatus(1, "two members are named clone:" + port, "collect.host.node");
@@ -139,16 +149,20 @@ class RuleDeploysIT {
 
     private void create(int count, boolean share) throws Exception {
         PostgresSettings database = PostgresServer.database();
-        String store = "postgresql://" + PostgresServer.USER + ":any@127.0.0.1:" + database.port() + "/" + database.database();
+        String store =
+                "postgresql://" + PostgresServer.USER + ":any@127.0.0.1:" + database.port() + "/" + database.database();
         for (int i = 0; i < count; i++) {
             EditedRules.only(rules(i), "routing/log", "quorum/quorum_lost", "quorum/members_differ");
             try (Stream<Path> files = Files.walk(rules(i))) {
                 // each reload would run them
-                for (Path file : files.filter(one -> RuleTree.isScenario(one.toString())).toList()) {
+                for (Path file :
+                        files.filter(one -> RuleTree.isScenario(one.toString())).toList()) {
                     Files.delete(file);
                 }
             }
-            Files.writeString(rules(i).resolve("routing/teams.csv"), "severity,receivers,escalate,group_wait\ncritical,pager,never,0s\n");
+            Files.writeString(
+                    rules(i).resolve("routing/teams.csv"),
+                    "severity,receivers,escalate,group_wait\ncritical,pager,never,0s\n");
             limit(i, 90);
             members.add(new ProcessAppliance(rules(i).getParent(), rules(i))
                     .config("""
@@ -177,7 +191,8 @@ class RuleDeploysIT {
     private void limit(int member, int limit) throws IOException {
         Files.writeString(
                 rules(member).resolve(TABLE),
-                "metric,node,direction,limit,clear,hold,severity,runbook\norders,*,max," + limit + ",,0s,critical,docs/runbooks/limits.md\n");
+                "metric,node,direction,limit,clear,hold,severity,runbook\norders,*,max," + limit
+                        + ",,0s,critical,docs/runbooks/limits.md\n");
     }
 
     private void deploy(int member, int limit) throws IOException {
@@ -206,7 +221,11 @@ class RuleDeploysIT {
 
     private void awaitLimit(int limit) {
         await().untilAsserted(() -> assertThat(members)
-                .extracting(one -> one.http().get("/api/v1/rule-files").json().getJsonObject("files").getString(TABLE))
+                .extracting(one -> one.http()
+                        .get("/api/v1/rule-files")
+                        .json()
+                        .getJsonObject("files")
+                        .getString(TABLE))
                 .allMatch(table -> table != null && table.contains("," + limit + ",")));
     }
 
@@ -217,9 +236,11 @@ class RuleDeploysIT {
     /** Lets a further node fail. Each node must then have one incident, which was opened once and is still open. */
     private void assertOnlyANewFailurePages() {
         failing++;
-        JsonObject reading = JsonObject.of("type", "metric", "node", "shop" + failing, "name", "orders", "value", 500, "ttl", "1h");
+        JsonObject reading =
+                JsonObject.of("type", "metric", "node", "shop" + failing, "name", "orders", "value", 500, "ttl", "1h");
         HttpCaller http = members.get(failing % members.size()).http();
-        HttpCaller.Answer answer = await().until(() -> http.post("/api/v1/telemetry", reading), one -> one.status() != 503);
+        HttpCaller.Answer answer =
+                await().until(() -> http.post("/api/v1/telemetry", reading), one -> one.status() != 503);
         assertThat(answer.status()).as(answer.body()).isEqualTo(202);
         await().until(() -> pagerDuty.incidents().size() >= failing);
         assertThat(pagerDuty.incidents().values())

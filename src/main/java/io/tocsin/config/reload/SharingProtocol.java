@@ -68,7 +68,9 @@ final class SharingProtocol {
             return Transition.to(
                     state.with(new Running(running.files(), running.source(), running.triedId(), cannot.reason())));
         } else if (event instanceof SharingEvent.Dropped dropped) {
-            LocalEdit edit = dropped.readFolder() && !state.edit().isSettled() ? state.edit().in(new LocalEdit.Outdated()) : state.edit();
+            LocalEdit edit = dropped.readFolder() && !state.edit().isSettled()
+                    ? state.edit().in(new LocalEdit.Outdated())
+                    : state.edit();
             return Transition.to(unchecked(state).with(edit.again()));
         }
         throw new IllegalArgumentException(
@@ -92,7 +94,9 @@ final class SharingProtocol {
     /** A refusal is then reported again, or a reload that waits for its result would take this success for its own. */
     private static SharingState runs(SharingState state, RuleTree files) {
         SharingState next = state.with(new Running(files, state.running().source(), null, null));
-        return state.edit().phase() instanceof LocalEdit.Refused ? next.with(state.edit().again()) : next;
+        return state.edit().phase() instanceof LocalEdit.Refused
+                ? next.with(state.edit().again())
+                : next;
     }
 
     private static SharingState unchecked(SharingState state) {
