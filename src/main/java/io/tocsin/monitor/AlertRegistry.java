@@ -68,7 +68,7 @@ public final class AlertRegistry {
     private final EndedAlerts ended = new EndedAlerts();
     private final Deadlines deadlines = new Deadlines();
     private final AlertSuppressor suppressor;
-    private final NotificationStages notifications;
+    private final AlertNotifications notifications;
     private final FormerSubjects formerSubjects;
     private final AlertLabels labels;
     private final EscalationPlanner escalations;
@@ -95,7 +95,7 @@ public final class AlertRegistry {
         this.escalations = new EscalationPlanner(session, recipients);
         this.delays = new RowDelays(session, recipients);
         this.affected = new AffectedTeams(this, session, escalations, delays, recipients);
-        this.notifications = new NotificationStages(this, session, delays, affected, settings, recipients, restored);
+        this.notifications = new AlertNotifications(this, session, delays, affected, settings, recipients, restored);
         this.suppressor = new AlertSuppressor(
                 this, session, notifications, wait, new InhibitionExpiry(evidence), settings, restored);
         this.formerSubjects = new FormerSubjects(this, session, evidence, restored);
@@ -149,7 +149,7 @@ public final class AlertRegistry {
     }
 
     /** What plans their notifications. */
-    NotificationStages notifications() {
+    AlertNotifications notifications() {
         return notifications;
     }
 

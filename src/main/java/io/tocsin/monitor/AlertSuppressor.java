@@ -33,7 +33,7 @@ public final class AlertSuppressor {
 
     private final AlertRegistry alerts;
     private final RuleSession session;
-    private final NotificationStages notifications;
+    private final AlertNotifications notifications;
     private final InhibitionExpiry expiry;
     private final CauseFinder causeFinder;
     private final SuppressionFinder suppressions;
@@ -41,7 +41,7 @@ public final class AlertSuppressor {
     AlertSuppressor(
             AlertRegistry alerts,
             RuleSession session,
-            NotificationStages notifications,
+            AlertNotifications notifications,
             ConsequenceWait wait,
             InhibitionExpiry expiry,
             MonitorSettings settings,

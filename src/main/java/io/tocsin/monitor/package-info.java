@@ -33,7 +33,7 @@
  *
  * <ul>
  *   <li>{@link NotificationPipeline} lists the stages by which the changes of an alert become notifications.
- *   <li>{@link NotificationStages} runs them, also for reminders, hand-overs and changed receivers.
+ *   <li>{@link AlertNotifications} runs them, also for reminders, hand-overs and changed receivers.
  * </ul>
  *
  * <h2>Causes and silences</h2>

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * Knows when the alerts of one cluster need notifications, and takes them through the {@link NotificationPipeline} at the end of each
  * step. Beside their own changes, these occasions are reminders, hand-overs, changed receivers and the end of a maintenance.
  */
-final class NotificationStages {
+final class AlertNotifications {
     private final AlertRegistry alerts;
 
     private final Reminders reminders;
@@ -44,7 +44,7 @@ final class NotificationStages {
     private final SharedIncidents sharedIncidents;
     private final NotificationPipeline pipeline;
 
-    NotificationStages(
+    AlertNotifications(
             AlertRegistry alerts,
             RuleSession session,
             RowDelays delays,
