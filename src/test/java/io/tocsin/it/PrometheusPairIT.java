@@ -150,6 +150,25 @@ class PrometheusPairIT {
         assertThat(ofTocsin).hasSize(2 * ALERTS.size());
     }
 
+    @Test
+    void replicasWithOneExternalUrlOpenOneIncident() throws Exception {
+        Prometheus a = new Prometheus("a");
+        Prometheus b = new Prometheus("b");
+        b.host = a.host;
+        a.start("Disputed");
+        b.start("Disputed");
+        await().until(() -> a.delivered("Disputed") >= 2 && b.delivered("Disputed") >= 2);
+
+        long ofA = a.delivered("Disputed");
+        long ofB = b.delivered("Disputed");
+        a.reload();
+        await().until(() -> a.delivered("Disputed") >= ofA + 3 && b.delivered("Disputed") >= ofB + 2);
+        assertThat(ofTocsin).containsExactly("Disputed firing");
+
+        b.reload();
+        await().untilAsserted(() -> assertThat(ofTocsin).containsExactly("Disputed firing", "Disputed resolved"));
+    }
+
     private double pendingNotifications() {
         return tocsin.http().metric("tocsin_notification_backlog");
     }
@@ -219,10 +238,12 @@ class PrometheusPairIT {
         private final String name;
         private final Queue<String> delivered = new ConcurrentLinkedQueue<>();
         private volatile Duration clockBehind = Duration.ZERO;
+        private String host;
         private ChildProcess process;
 
         Prometheus(String name) {
             this.name = name;
+            this.host = "prometheus-" + name;
             serve("/" + name + "/api/v2/alerts", body -> forward(body.toJsonArray()));
         }
 
@@ -262,7 +283,7 @@ class PrometheusPairIT {
                     "--config.file=" + config,
                     "--storage.tsdb.path=" + folder.resolve(name),
                     "--web.listen-address=127.0.0.1:" + FreePorts.free(),
-                    "--web.external-url=http://prometheus-" + name + ":9090",
+                    "--web.external-url=http://" + host + ":9090",
                     // it is repeated every 5 s and valid for 16, so a process may stand still for 10
                     "--rules.alert.resend-delay=4s");
         }

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * for that: it sends a firing alert with an {@code endsAt} two to four repetitions ahead, and an ended one with the time of
  * its end. The first moves on with each repetition; the second is a step back, and stays. {@code startsAt} is the same in both.
  *
+ * <p>Two replicas with one external URL have one name. They show themselves by sending each repetition twice, or two beginnings in
+ * turns, and their alert then ends only when both have ended it.
+ *
  * <p>Only what this member has received is known, in memory. Where that does not decide, the verdict is {@link State#DOUBTFUL},
  * and the owner of the cluster decides with what it has stored. Thread-safe.
  */
@@ -54,6 +57,9 @@ final class Repetitions {
 
     /** Scripts end an alert with the present time, again and again; an {@code endsAt} so recent begins no alert. */
     private static final Duration JUST_NOW = Duration.ofSeconds(5);
+
+    /** Scripts also send the same alert twice, but commonly with a longer validity than this, and end it only once. */
+    private static final Duration LONGEST_VALIDITY_OF_A_PAIR = Duration.ofMinutes(20);
 
     /** What a message says of its alert. */
     enum State {
@@ -129,6 +135,9 @@ final class Repetitions {
         /** The {@code startsAt} of the last message that it fires, for {@link #isRepeated}. */
         private Instant startsAt;
 
+        /** Until when the sender counts as a pair of replicas. */
+        private Instant pairUntil = Instant.MIN;
+
         private boolean hasFired;
         private Instant forgetAt;
     }
@@ -181,6 +190,13 @@ final class Repetitions {
             return message.isPast() ? Verdict.ENDED : new Verdict(State.FIRING, message.lead());
         }
         History history = history(alert, Duration.ZERO, now);
+        if (!sender.isEmpty() && isFromTheOtherReplica(history, message)) {
+            history.pairUntil = endsAt;
+        } else if (now.isBefore(history.pairUntil)
+                && message.isPast()
+                && !firesByASlowClock(history, message, sender)) {
+            return endOfOneReplica(history, message);
+        }
         if (message.equalsInTimes(history.end)) {
             return endAgain(history, now);
         }
@@ -198,6 +214,22 @@ final class Repetitions {
         }
         boolean certain = history.firing == null ? message.isJustNow() : movedBack || history.step == null;
         return end(history, message, certain);
+    }
+
+    private static boolean isFromTheOtherReplica(History history, Message message) {
+        Message before = history.firing;
+        return before != null
+                && !message.isPast()
+                && message.lead().compareTo(LONGEST_VALIDITY_OF_A_PAIR) <= 0
+                && (message.equalsInTimes(before) || message.startsAt.isBefore(before.startsAt));
+    }
+
+    /** The first end only casts doubt on the alert. The other replica then repeats it, ends it too, or lets its validity pass. */
+    private static Verdict endOfOneReplica(History history, Message message) {
+        boolean isSecond = !history.firedSinceEnd
+                && (!message.equalsInTimes(history.end) || isCopy(history, history.end, message.at));
+        history.pairUntil = isSecond ? Instant.MIN : history.firing.endsAt;
+        return end(history, message, isSecond);
     }
 
     /** An end whose times have stayed. If the alert was repeated since, two systems have the same name and disagree. */

@@ -477,6 +477,45 @@ class PostedAlertsTest {
         assertThat(fixture.alert("DiskFull").stale()).isTrue();
     }
 
+    /** Replicas evaluate a rule at the same instants, unless their files have different names. */
+    @ParameterizedTest
+    @CsvSource({"0, true, 900", "0, false, 900", "20, true, 920", "20, false, 900"})
+    void pairWithOneAddressHasOneAlertUntilBothHaveEndedIt(int phase, boolean firstEndsFirst, int resolved) {
+        Prometheus twin = new Prometheus("a:9090", phase);
+        servers.add(twin);
+        members = List.of(member(), member());
+        a.finds("DiskFull");
+        twin.finds("DiskFull");
+        runUntil(300);
+        (firstEndsFirst ? a : twin).finds();
+        runUntil(900);
+        (firstEndsFirst ? twin : a).finds();
+        runUntil(3600);
+
+        assertThat(story).containsExactly("0 DiskFull fired", resolved + " DiskFull resolved");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 300", "true, 480"})
+    void pairWithOneAddressEndsTogetherOrWhenTheOtherIsOverdue(boolean twinStops, int resolved) {
+        Prometheus twin = new Prometheus("a:9090", 0);
+        servers.add(twin);
+        a.finds("DiskFull", "Watchdog");
+        twin.finds("DiskFull", "Watchdog");
+        runUntil(300);
+        a.finds("Watchdog");
+        twin.finds("Watchdog");
+        if (twinStops) {
+            twin.stop();
+        }
+        runUntil(3600);
+
+        assertThat(story)
+                .filteredOn(line -> !line.endsWith("stale"))
+                .containsExactly("0 DiskFull fired", resolved + " DiskFull resolved");
+    }
+
+    /** A member that has just started cannot know that there are two. */
     @Test
     void pairWithOneAddressStopsFiringAndResolvingInTurns() {
         Prometheus twin = new Prometheus("a:9090", 20);
@@ -484,11 +523,12 @@ class PostedAlertsTest {
         a.finds("DiskFull");
         twin.finds("DiskFull");
         runUntil(300);
+        members = List.of(member());
         a.finds();
         runUntil(1800);
 
-        assertThat(story).filteredOn(line -> line.endsWith("resolved")).hasSizeLessThanOrEqualTo(2);
-        assertThat(fixture.isOpen("DiskFull")).isTrue();
+        assertThat(open).hasSize(1);
+        assertThat(story).allMatch(line -> Integer.parseInt(line.split(" ")[0]) < 420);
     }
 
     @Test
