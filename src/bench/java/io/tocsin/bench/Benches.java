@@ -141,6 +141,13 @@ public record Benches(
      * @param after time from the start of a process until its CPU time is measured, seconds
      * @param seconds length of that measurement, seconds
      * @param other the jar of another version to measure at the same time; null for none
+     * @param servers how many servers are scraped
+     * @param outage how many of them die and return after the measurement; 0 for no outage
      */
-    public record Idle(int after, int seconds, Path other) {}
+    public record Idle(int after, int seconds, Path other, int servers, int outage) {
+        /** With 30 servers and no outage. */
+        public Idle(int after, int seconds, Path other) {
+            this(after, seconds, other, 30, 0);
+        }
+    }
 }

@@ -13,21 +13,24 @@ import picocli.CommandLine.Option;
 @Command(
         name = "idle",
         description = {
-            "Measure memory and CPU while nothing is wrong.",
-            "Starts an appliance with the shipped rules on this machine, which scrapes 30 healthy servers every 15"
+            "Measure memory and CPU beside Prometheus, at rest and in an outage.",
+            "Starts an appliance with the shipped rules on this machine, which scrapes healthy servers every 15"
                     + " seconds. Prometheus and Alertmanager do the same if they are installed. Takes twelve minutes"
                     + " and stops everything that it started."
         },
         footer = {
             "",
             "Memory, threads and wake-ups are measured on Linux only. Exits with 1 if the",
-            "servers were not scraped without failures.",
+            "servers were not scraped without failures, or if the outage has lost readings.",
+            "TOCSIN_JAVA_OPTS sets the heap of the appliance.",
             "",
-            "Example:",
-            "  ./tocsin bench idle --after 100 --seconds 60"
+            "Examples:",
+            "  ./tocsin bench idle --after 100 --seconds 60",
+            "  ./tocsin bench idle --servers 1000 --outage 300"
         })
 final class BenchIdleCommand implements Callable<Integer> {
     private static final int MAX_SECONDS = 86_400;
+    private static final int MAX_SERVERS = 5000;
 
     private final Terminal terminal;
     private final Benches.Bench<Benches.Idle> idle;
@@ -52,6 +55,16 @@ final class BenchIdleCommand implements Callable<Integer> {
             description = "The tocsin.jar of another version, to measure at the same time.")
     private Path other;
 
+    @Option(names = "--servers", paramLabel = "N", defaultValue = "30", description = "Servers to scrape. Default: 30.")
+    private int servers;
+
+    @Option(
+            names = "--outage",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Servers that then die and return, which takes four more minutes. Default: 0.")
+    private int outage;
+
     @Mixin
     private Output output;
 
@@ -64,7 +77,9 @@ final class BenchIdleCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         BenchOptions.within("--after", after, 1, MAX_SECONDS);
         BenchOptions.within("--seconds", seconds, 1, MAX_SECONDS);
+        BenchOptions.within("--servers", servers, 1, MAX_SERVERS);
+        BenchOptions.within("--outage", outage, 0, servers);
         BenchOptions.otherJar(other);
-        return idle.run(new Benches.Idle(after, seconds, other), terminal, output.options(terminal));
+        return idle.run(new Benches.Idle(after, seconds, other, servers, outage), terminal, output.options(terminal));
     }
 }

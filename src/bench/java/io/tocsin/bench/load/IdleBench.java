@@ -28,12 +28,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code tocsin bench idle}: what a small installation costs while nothing is wrong. An appliance with the shipped rules
- * scrapes 30 servers. Another version, and Prometheus with Alertmanager, do the same at the same time, so that all of them
+ * {@code tocsin bench idle}: what an installation costs while nothing is wrong, and in an outage. An appliance with the shipped rules
+ * scrapes and records servers. Another version, and Prometheus with Alertmanager, do the same at the same time, so that all of them
  * meet the same machine.
  */
 public final class IdleBench {
-    private static final int SERVERS = 30;
+    private static final Duration OUTAGE = Duration.ofSeconds(150);
+    private static final Duration RETURN = Duration.ofSeconds(90);
+    private static final Duration UNRELATED_EVERY = Duration.ofSeconds(2);
     private static final int EVERY_SECONDS = 15;
     private static final int EARLY_SECONDS = 100;
     private static final double MB = 1 << 20;
@@ -45,6 +47,9 @@ public final class IdleBench {
     private static final String WAKE_UPS = "wake_ups_per_sec";
     private static final String THREADS = "threads";
     private static final String FAILED = "failed_scrapes";
+    private static final String OUTAGE_CPU = "outage_cpu_percent";
+    private static final String OUTAGE_RESIDENT = "outage_resident_mb";
+    private static final String RECORDED = "recorded_mb_per_hour";
     private static final String TIMES_OTHER = "_times_other";
     private static final String TIMES_PROMETHEUS = "_times_prometheus";
 
@@ -67,7 +72,7 @@ public final class IdleBench {
         this.earlySeconds = Math.min(EARLY_SECONDS, plan.after());
     }
 
-    /** Measures and prints; returns the exit code: 1 if a scrape has failed. */
+    /** Measures and prints; returns the exit code: 1 if a healthy server was not scraped, or the outage went wrong. */
     public static int run(Benches.Idle plan, Terminal terminal, ProductServices.OutputOptions output)
             throws IOException {
         return BenchContext.run(context -> new IdleBench(context, plan).measure(terminal.env()), terminal, output);
@@ -75,12 +80,12 @@ public final class IdleBench {
 
     private BenchOutput measure(Map<String, String> environment) throws IOException {
         Machine machine = Machine.here();
-        NodeExporters exporters = new NodeExporters();
+        NodeExporters exporters = context.closeAtEnd(new NodeExporters(context.vertx()));
         Path targets = Files.writeString(
                 context.folder("servers").resolve("targets.json"),
-                exporters.start(context.vertx(), SERVERS).encode());
-        String what =
-                SERVERS + " servers with " + exporters.series() + " series each, scraped every " + EVERY_SECONDS + " s";
+                exporters.start(plan.servers()).encode());
+        String what = plan.servers() + " servers with " + exporters.series() + " series each, scraped every "
+                + EVERY_SECONDS + " s";
         List<Product> appliances = new ArrayList<>(List.of(appliance("tocsin", what, null, targets)));
         if (plan.other() != null) {
             appliances.add(appliance("other", "the same with " + plan.other(), plan.other(), targets));
@@ -88,15 +93,15 @@ public final class IdleBench {
         Optional<Product> prometheus = prometheus(environment, targets);
         List<Product> all = new ArrayList<>(appliances);
         prometheus.ifPresent(all::add);
-        observe(all);
-
-        boolean good = true;
+        boolean good = observe(all, appliances);
         for (Product appliance : appliances) {
-            good &= scrapedAll(appliance);
             prometheus.ifPresent(peer -> compare(appliance.result, peer.result, TIMES_PROMETHEUS));
         }
         if (plan.other() != null) {
             compare(appliances.get(0).result, appliances.get(1).result, TIMES_OTHER);
+        }
+        if (plan.outage() > 0) {
+            good &= outage(exporters, all, appliances);
         }
         List<Measurement> rows =
                 new ArrayList<>(all.stream().map(one -> one.result).toList());
@@ -112,6 +117,8 @@ public final class IdleBench {
         Path folder = context.folder(name);
         ApplianceRules.shipped(folder.resolve("rules"), jar);
         Map<String, String> settings = Map.of(
+                "TOCSIN__TELEMETRY__RECORD",
+                "true",
                 "TOCSIN__COLLECT__HOST__ENABLED",
                 "true",
                 "TOCSIN__COLLECT__SCRAPE__NODE__FILES",
@@ -144,8 +151,8 @@ public final class IdleBench {
         return Optional.of(new Product(result, started, List.of(scraper, behind.process())));
     }
 
-    /** Memory is read at the same age of each product, and the later period is the same for all. */
-    private void observe(List<Product> products) throws IOException {
+    /** Memory is read at the same age of each product, and the later period is the same for all. Returns whether all was scraped. */
+    private boolean observe(List<Product> products, List<Product> appliances) throws IOException {
         context.show("waiting until " + plan.after() + " seconds after the start");
         for (Product product : products) {
             product.awaitAge(earlySeconds);
@@ -153,6 +160,7 @@ public final class IdleBench {
         }
         products.get(products.size() - 1).awaitAge(plan.after());
         context.show("measuring for " + plan.seconds() + " seconds");
+        List<Metrics> before = appliances.stream().map(Product::metrics).toList();
         for (Product product : products) {
             product.beginPeriod();
         }
@@ -160,19 +168,61 @@ public final class IdleBench {
         for (Product product : products) {
             product.endPeriod();
         }
+        boolean good = true;
+        for (int i = 0; i < appliances.size(); i++) {
+            good &= scrapedAll(appliances.get(i), before.get(i));
+        }
+        return good;
+    }
+
+    /** Returns whether this version has come through the outage; another one is only measured. */
+    private boolean outage(NodeExporters exporters, List<Product> products, List<Product> appliances)
+            throws IOException {
+        context.show(plan.outage() + " servers are dead for " + OUTAGE.toSeconds() + " seconds");
+        List<OutageWatch> watches = appliances.stream()
+                .map(one -> new OutageWatch(one.processes.get(0), one.result))
+                .toList();
+        for (Product product : products) {
+            product.beginPeriod();
+        }
+        exporters.kill(plan.outage());
+        raiseUnrelatedAlerts(watches, OUTAGE);
+        watches.forEach(OutageWatch::serversReturn);
+        context.show("the servers return");
+        exporters.revive();
+        raiseUnrelatedAlerts(watches, RETURN);
+        for (Product product : products) {
+            add(product.result, OUTAGE_CPU, product.cpuPercent());
+            add(product.result, OUTAGE_RESIDENT, product.resident() / MB);
+        }
+        return watches.stream().map(OutageWatch::end).toList().get(0);
+    }
+
+    private static void raiseUnrelatedAlerts(List<OutageWatch> watches, Duration time) {
+        for (long begin = System.nanoTime(); System.nanoTime() - begin < time.toNanos(); ) {
+            watches.forEach(OutageWatch::raiseUnrelatedAlert);
+            Waits.pause(UNRELATED_EVERY);
+        }
     }
 
     /** An appliance that does not scrape is light for the wrong reason. */
-    private static boolean scrapedAll(Product appliance) {
-        Metrics metrics = appliance.processes.get(0).http().metrics();
+    private boolean scrapedAll(Product appliance, Metrics before) {
+        Metrics metrics = appliance.metrics();
+        add(
+                appliance.result,
+                RECORDED,
+                metrics.since(before, "tocsin_recording_bytes_total") / MB * 3600 / plan.seconds());
+        int due = plan.seconds() / EVERY_SECONDS * plan.servers();
         double failed = metrics.sum("tocsin_scrapes_total{outcome=\"fail\"")
                 + metrics.sum("tocsin_scrapes_total{outcome=\"timeout\"");
         appliance.result.with(FAILED, failed);
-        return failed == 0 && metrics.sum("tocsin_collected_total{source=\"scrape\"") > 0;
+        return failed == 0
+                && metrics.since(before, "tocsin_scrapes_total{outcome=\"pass\"") >= 0.95 * due
+                && metrics.sum("tocsin_collected_total{source=\"scrape\"") > 0;
     }
 
     private static void compare(Measurement own, Measurement peer, String ratio) {
-        for (String figure : List.of(EARLY, CPU)) {
+        for (String figure : List.of(EARLY, CPU, RESIDENT)) {
             add(own, figure + ratio, own.figure(figure) / peer.figure(figure));
         }
     }
@@ -195,8 +245,14 @@ public final class IdleBench {
         labels.put(CPU + TIMES_PROMETHEUS, "  × prometheus");
         labels.put(WAKE_UPS, "wake-ups a second");
         labels.put(THREADS, "threads");
-        labels.put(RESIDENT, "MB resident at the end");
+        labels.put(RESIDENT, "MB resident after that");
+        labels.put(RESIDENT + TIMES_OTHER, "  × other");
+        labels.put(RESIDENT + TIMES_PROMETHEUS, "  × prometheus");
+        labels.put(RECORDED, "MB recorded in an hour");
         labels.put(FAILED, "failed scrapes");
+        labels.put(OUTAGE_CPU, "% of a core in an outage of " + plan.outage());
+        labels.put(OUTAGE_RESIDENT, "MB resident after the outage");
+        OutageWatch.addLabels(labels);
         return labels;
     }
 
@@ -221,6 +277,7 @@ public final class IdleBench {
         }
 
         void beginPeriod() throws IOException {
+            threadsBefore.clear();
             for (MemberProcess process : processes) {
                 threadsBefore.add(ThreadActivity.of(process));
             }
@@ -234,7 +291,7 @@ public final class IdleBench {
             }
             double seconds = (System.nanoTime() - periodBegan) / 1e9;
             add(result, CPU_BEFORE, cpuBefore.toNanos() / 1e9);
-            add(result, CPU, 100 * (cpu().minus(cpuBefore).toNanos() / 1e9) / seconds);
+            add(result, CPU, cpuPercent());
             double wakeUps = 0;
             double threads = 0;
             for (int i = 0; i < processes.size(); i++) {
@@ -245,6 +302,15 @@ public final class IdleBench {
             add(result, WAKE_UPS, wakeUps / seconds);
             add(result, THREADS, threads);
             add(result, RESIDENT, resident() / MB);
+        }
+
+        /** The share of one core since the period began. */
+        double cpuPercent() {
+            return 100.0 * cpu().minus(cpuBefore).toNanos() / (System.nanoTime() - periodBegan);
+        }
+
+        Metrics metrics() {
+            return processes.get(0).http().metrics();
         }
 
         double resident() {

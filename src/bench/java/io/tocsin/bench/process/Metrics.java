@@ -19,8 +19,13 @@ public final class Metrics {
 
     /** The sum of all samples whose name, with its labels, begins with a prefix. */
     public double sum(String prefix) {
+        return sum(prefix, "");
+    }
+
+    /** The same for those that also have a label, such as {@code severity="critical"}. */
+    public double sum(String prefix, String label) {
         return samples.entrySet().stream()
-                .filter(one -> one.getKey().startsWith(prefix))
+                .filter(one -> one.getKey().startsWith(prefix) && one.getKey().contains(label))
                 .mapToDouble(Map.Entry::getValue)
                 .sum();
     }

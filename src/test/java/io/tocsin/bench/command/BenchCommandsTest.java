@@ -82,6 +82,7 @@ class BenchCommandsTest {
         assertThat(refused("ingest", "--other", "none.jar")).contains("--other none.jar: no such file");
         assertThat(refused("latency", "--other", "none.jar")).contains("--other none.jar: no such file");
         assertThat(refused("idle", "--other", "none.jar")).contains("--other none.jar: no such file");
+        assertThat(refused("idle", "--servers", "200", "--outage", "201")).contains("--outage 201: allowed: 0 to 200");
         assertThat(refused("idle", "--after", "0")).contains("--after 0: allowed: 1 to");
         assertThat(refused("ingest", "--only", "xml")).contains("--only xml: allowed: ndjson, array, single");
     }
