@@ -128,7 +128,7 @@ class ArchitectureTest {
             membership | io.vertx.core.. io.vertx.spi.cluster.. io.vertx.micrometer.. com.hazelcast.. io.micrometer..
             connect    | io.vertx.core.. javax.security.auth.x500 io.netty.buffer io.netty.channel io.netty.channel.embedded io.netty.handler.codec io.netty.handler.codec.http io.netty.handler.codec.http.websocketx
             serve      | io.vertx.core.. io.vertx.ext.web..
-            platform   | io.vertx.core.. io.micrometer.. com.fasterxml.jackson.. org.yaml.snakeyaml.. ch.qos.logback.. com.sun.jna com.sun.management
+            platform   | io.vertx.core.. io.micrometer.. com.fasterxml.jackson.. org.yaml.snakeyaml.. ch.qos.logback.. com.sun.jna com.sun.management javax.management
             """)
     void usesOnlyItsLibraries(String area, String libraries) {
         usesOnly(area + "..", List.of(".."), words(libraries), "each library is known to few packages");
