@@ -15,11 +15,18 @@ import java.util.TreeMap;
  * @param senders the systems that have promised to repeat it by an {@code endsAt}: in a message the one that has sent it, in a
  *     fact all that have not ended it, by name. Empty if there is no such promise; an end then counts for all senders
  * @param sent those of the labels {@link SentLabels#FILLED_IN} that it was posted with; null if that is unknown
+ * @param annotations those that it was posted with; null if that is unknown
  */
-public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, Map<String, String> sent) {
+public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, Map<String, String> sent, Map<String, String> annotations) {
     public Posting {
         senders = List.copyOf(senders);
         sent = sent == null ? null : Map.copyOf(sent);
+        annotations = annotations == null ? null : Map.copyOf(annotations);
+    }
+
+    /** One whose annotations are unknown. */
+    public Posting(Instant startsAt, boolean repeated, List<Sender> senders, Map<String, String> sent) {
+        this(startsAt, repeated, senders, sent, null);
     }
 
     /** One of which it is unknown with which labels it was posted. */
@@ -52,9 +59,19 @@ public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, 
         return fact instanceof ExternalAlert alert && alert.posting() != null && alert.posting().repeated;
     }
 
+    /** The annotations of the posted alert of this type among the facts of a rule; null if there is none. */
+    public static Map<String, String> annotationsOf(String alertType, List<Object> facts) {
+        for (Object fact : facts) {
+            if (fact instanceof ExternalAlert alert && alert.posting() != null && alert.alertType().equals(alertType)) {
+                return alert.posting().annotations;
+            }
+        }
+        return null;
+    }
+
     /** The same with other senders. */
     public Posting with(List<Sender> others) {
-        return new Posting(startsAt, repeated, others, sent);
+        return new Posting(startsAt, repeated, others, sent, annotations);
     }
 
     /** The form in which it is stored and recorded: texts, flags, lists and maps. */
@@ -76,6 +93,7 @@ public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, 
         if (sent != null) {
             fields.put("sent", new TreeMap<>(sent));
         }
+if (annotations != null) { fields.put("annotations", new TreeMap<>(annotations)); }
         return fields;
     }
 
@@ -91,7 +109,7 @@ public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, 
             }
         }
         Instant startsAt = fields.get("starts_at") instanceof String text ? Instant.parse(text) : null;
-        return new Posting(startsAt, flag(fields, "repeated"), senders, labels(fields.get("sent")));
+        return new Posting(startsAt, flag(fields, "repeated"), senders, labels(fields.get("sent")), labels(fields.get("annotations")));
     }
 
     private static Map<String, String> labels(Object encoded) {

@@ -18,6 +18,7 @@ import java.util.Map;
  * @param rules the rules of these findings
  * @param sent for an alert of another monitoring system, those of the labels {@link SentLabels#FILLED_IN} that it was sent with;
  *     null for Tocsin's own alerts
+ * @param annotations for an alert that was posted to Alertmanager's API or to a webhook, those that it was sent with; null otherwise
  */
 public record Symptom(
         Severity severity,
@@ -29,11 +30,18 @@ public record Symptom(
         Duration quietFor,
         String runbook,
         List<RuleRef> rules,
-        Map<String, String> sent) {
+        Map<String, String> sent, Map<String, String> annotations) {
     public Symptom {
         context = Values.copy(context);
         rules = List.copyOf(rules);
         sent = sent == null ? null : Map.copyOf(sent);
+        annotations = annotations == null ? null : Map.copyOf(annotations);
+    }
+
+    /** Without annotations. */
+    public Symptom(Severity severity, String message, Double value, Double limit, LimitType limitType, Map<String, Object> context,
+            Duration quietFor, String runbook, List<RuleRef> rules, Map<String, String> sent) {
+        this(severity, message, value, limit, limitType, context, quietFor, runbook, rules, sent, null);
     }
 
     /** That of one of Tocsin's own alerts. */
@@ -52,11 +60,11 @@ public record Symptom(
 
     /** The same with another {@link #sent}. */
     public Symptom withSent(Map<String, String> other) {
-        return new Symptom(severity, message, value, limit, limitType, context, quietFor, runbook, rules, other);
+        return new Symptom(severity, message, value, limit, limitType, context, quietFor, runbook, rules, other, annotations);
     }
 
     /** The same with another {@link #context}. */
     public Symptom withContext(Map<String, Object> other) {
-        return new Symptom(severity, message, value, limit, limitType, other, quietFor, runbook, rules, sent);
+        return new Symptom(severity, message, value, limit, limitType, other, quietFor, runbook, rules, sent, annotations);
     }
 }

@@ -41,6 +41,7 @@ final class DeliveryAttempts {
     private static final int PARTS = 16;
 
     private final Receiver receiver;
+    private final boolean takesEnds;
     private final OutageMessages messages;
     private final DeliveryThrottle throttle;
     private final Supplier<Instant> now;
@@ -60,12 +61,14 @@ final class DeliveryAttempts {
 
     DeliveryAttempts(
             Receiver receiver,
+boolean takesEnds,
             OutageMessages messages,
             DeliveryThrottle throttle,
             Supplier<Instant> now,
             DispatchMeters meters,
             DispatchLog log) {
         this.receiver = receiver;
+this.takesEnds = takesEnds;
         this.messages = messages;
         this.throttle = throttle;
         this.now = now;
@@ -126,6 +129,7 @@ final class DeliveryAttempts {
         if (DeliveryPlan.isSuppressed(one)) {
             return Optional.of(new DeliveryResult.Skip(one.alert().suppression().notSent()));
         }
+if (!takesEnds && !one.alert().open()) { return Optional.of(Receiver.END_NOT_WANTED); }
         boolean callsAboutContact = one.alert().symptom().context().containsKey(HealthCheck.CONTACT)
                 && WayKind.of(one.receiver()).equals(Optional.of(WayKind.CALL));
         return callsAboutContact

@@ -1,5 +1,7 @@
 package io.tocsin.notify;
 
+import java.util.Optional;
+
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Text;
@@ -81,7 +83,9 @@ record DeliveryDecision(
 
     private static DeliveryDecision retry(Notification notification, DeliveryResult.Retry retry, SentMessage message) {
         Duration asked = retry.after().orElse(Duration.ZERO);
-        Instant next = message.ended.plus(asked.compareTo(message.pause) > 0 ? asked : message.pause);
+        Optional<Duration> pause = PartialFailure.is(retry) ? PartialFailure.pause(notification)
+                : Optional.of(asked.compareTo(message.pause) > 0 ? asked : message.pause);
+        Instant next = pause.map(message.ended::plus).orElse(Instant.MAX);
         Instant first = message.begun;
         for (int i = notification.attempts().size() - 1; i >= 0; i--) {
             if (notification.attempts().get(i).gaveUp()) {
@@ -91,7 +95,7 @@ record DeliveryDecision(
         }
         if (next.isAfter(first.plus(GIVE_UP_AFTER))) {
             if (retry.progress().containsKey(Notification.Attempt.PARTLY_DELIVERED)) {
-                // as with an address that refuses for good: the receiver has not failed
+                // as with an address that refuses for good: a failed notification would be sent to the others again
                 return new DeliveryDecision(
                         notification, message.attempt("sent", retry.progress()), NotificationState.SENT, null, null);
             }

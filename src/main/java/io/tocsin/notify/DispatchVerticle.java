@@ -128,7 +128,7 @@ public final class DispatchVerticle extends VerticleBase {
         OutageMessages messages = new OutageMessages(
                 receiver, settings.updatesInPlace(), alertId -> outbox.progress(name, alertId), this::attempted);
         return new DeliveryAttempts(
-                receiver, messages, new DeliveryThrottle(settings.rate()), clock::instant, meters, log);
+                receiver, settings.takesEnds(), messages, new DeliveryThrottle(settings.rate()), clock::instant, meters, log);
     }
 
     /** Enters the messages that the receiver accepts in the record for reports. */

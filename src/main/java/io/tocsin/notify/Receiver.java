@@ -22,6 +22,9 @@ public interface Receiver {
     /** The result of {@link #continueMessage} at a receiver that cannot change a message. */
     DeliveryResult NOT_SENT = new DeliveryResult.Delivered("not sent: the message about a consequence stands for it");
 
+    /** The result for the end of an alert at a receiver that is configured to get none. */
+    DeliveryResult.Skip END_NOT_WANTED = new DeliveryResult.Skip("the receiver has send_resolved: false");
+
     /**
      * Delivers once. The same notification may come again after an unknown result, so it carries the same identity each
      * time. A failed future counts as {@link DeliveryResult.Retry}.

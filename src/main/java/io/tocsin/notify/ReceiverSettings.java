@@ -58,6 +58,11 @@ public interface ReceiverSettings {
         return WordingSettings.BUILT_IN;
     }
 
+    /** Whether the ends of alerts are delivered to it. */
+    default boolean takesEnds() {
+        return wording().sendResolved();
+    }
+
     /** The mistakes in its templates; messages would have the built-in wording. */
     default List<Mistake> mistakes() {
         return wording().mistakes(Map.of());

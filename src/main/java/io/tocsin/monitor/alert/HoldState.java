@@ -217,8 +217,10 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
         Duration quietFor = worst.quietFor();
         List<RuleRef> rules = new ArrayList<>(1);
         Map<String, String> sent = null;
+Map<String, String> annotations = null;
         for (Standing one : findings) {
             sent = sent == null ? SentLabels.of(worst.alertType(), one.facts()) : sent;
+annotations = annotations == null ? Posting.annotationsOf(worst.alertType(), one.facts()) : annotations;
             Duration other = one.finding().quietFor();
             quietFor = other.compareTo(quietFor) > 0 ? other : quietFor;
             if (!rules.contains(one.rule())) {
@@ -235,6 +237,6 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
                 quietFor,
                 worst.runbook(),
                 rules,
-                sent);
+                sent, annotations);
     }
 }

@@ -53,6 +53,6 @@ record UnconfirmedReasons(List<Because> lost) {
                 reason.quietFor(),
                 before.runbook(),
                 lost.stream().map(Because::rule).distinct().toList(),
-                before.sent());
+                before.sent(), before.annotations());
     }
 }

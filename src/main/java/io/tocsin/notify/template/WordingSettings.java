@@ -15,10 +15,16 @@ import java.util.Map;
  * @param text what is wrong, in one or several lines; null for the built-in one
  * @param zone the time zone of its readers
  * @param jobOutput whether a message about a failed job has the end of its output
+ * @param sendResolved whether the end of an alert has a message
  */
-public record WordingSettings(String title, String text, ZoneId zone, boolean jobOutput) {
+public record WordingSettings(String title, String text, ZoneId zone, boolean jobOutput, boolean sendResolved) {
     /** The built-in title and text. */
     public static final WordingSettings BUILT_IN = new WordingSettings(null, null);
+
+    /** With messages about ends. */
+    public WordingSettings(String title, String text, ZoneId zone, boolean jobOutput) {
+        this(title, text, zone, jobOutput, true);
+    }
 
     /** With times in UTC, without the output of jobs. */
     public WordingSettings(String title, String text) {

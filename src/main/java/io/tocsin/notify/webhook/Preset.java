@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param fallback the template of a plain message, if it refuses the other one; null for the text alone
  * @param accepted what the answer contains if the message was accepted, as a regular expression; null for anything
  * @param refused the answers that no repetition and no plain text would change; null if their status tells that as usual
- * @param retried further statuses of HTTP after which a message is repeated
+ * @param partial the statuses of HTTP by which it says that some or all of the services behind it have failed
  * @param transactionPath the template of the path below the address to which messages are PUT, each with an id behind it by which
  *     the service recognizes a repetition; null if they are sent to the address itself
  * @param mentions the signs that would begin a mention although the format is plain, as a regular expression; null for none
@@ -39,7 +39,7 @@ record Preset(
         String fallback,
         String accepted,
         Refused refused,
-        List<Integer> retried,
+        List<Integer> partial,
         @JsonProperty("transaction_path") String transactionPath,
         String mentions,
         Map<String, String> fields,
@@ -128,7 +128,7 @@ record Preset(
     private static final Map<String, Preset> READ = new ConcurrentHashMap<>();
 
     Preset {
-        retried = retried == null ? List.of() : List.copyOf(retried);
+        partial = partial == null ? List.of() : List.copyOf(partial);
         headers = headers == null ? Map.of() : Map.copyOf(headers);
         fields = fields == null ? Map.of() : Map.copyOf(fields);
     }

@@ -1,5 +1,8 @@
 package io.tocsin.notify.webhook;
 
+import io.tocsin.notify.PartialFailure;
+import java.util.function.Function;
+
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
@@ -148,9 +151,10 @@ final class WebhookReceiver implements Receiver {
 
     private Future<DeliveryResult> send(List<Notification> all, Map<String, Object> fields, String id) {
         boolean plain = all.stream().anyMatch(WebhookReceiver::plain);
-        return emergency == null
-                ? send(fields, plain, id, UnaryOperator.identity())
-                : emergency.deliver(all, finish -> send(fields, plain, id, finish));
+        boolean wanted = settings.wording().sendResolved() || all.stream().anyMatch(one -> one.alert().open());
+        Function<UnaryOperator<Message>, Future<DeliveryResult>> send =
+                finish -> wanted ? send(fields, plain, id, finish) : Future.succeededFuture(END_NOT_WANTED);
+        return emergency == null ? send.apply(UnaryOperator.identity()) : emergency.deliver(all, send);
     }
 
     /** Sends again at once if the service answers that the destination has moved. */
@@ -263,7 +267,8 @@ final class WebhookReceiver implements Receiver {
         if (status == 429) {
             return new DeliveryResult.Retry(text, Optional.of(answer.pause().orElse(DEFAULT_RETRY_AFTER)));
         }
-        if (status >= 500 || status == 408 || status == 425 || preset.retried().contains(status)) {
+if (preset.partial().contains(status)) { return PartialFailure.of(text); }
+        if (status >= 500 || status == 408 || status == 425) {
             return new DeliveryResult.Retry(
                     text,
                     answer.retryAfter()

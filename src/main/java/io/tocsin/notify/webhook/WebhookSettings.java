@@ -200,6 +200,12 @@ public record WebhookSettings(
         return Preset.of(preset).emergency() != null || keepsIncidents();
     }
 
+    /** A message that repeats is cancelled at the end of its alert, also if that end has no message. */
+    @Override
+    public boolean takesEnds() {
+        return wording.sendResolved() || Preset.of(preset).emergency() != null;
+    }
+
     @Override
     public boolean keepsIncidents() {
         return "opsgenie".equals(preset);

@@ -14,8 +14,8 @@ mentions: '@(?=all|here|everyone|channel|room)|<(?=[!@#])'
 refused:
   statuses: [204]
   why: Apprise has no configuration under this key, so it has notified nobody
-# one of its services has failed
-retried: [424]
+# at least one of its services has failed
+partial: [424]
 limits:
   source: none; chosen for the chats and phones behind it
   messages: 20
