@@ -23,6 +23,11 @@ public final class AlertLinks {
                 .or(() -> web(symptom.runbook()));
     }
 
+    /** The {@code generatorURL} that the alert was sent with, unchecked; empty if it had none. */
+    public static Optional<String> generator(Alert alert) {
+        return Optional.ofNullable(alert.symptom().context().get("generator_url")).map(Object::toString);
+    }
+
     /** The path of the runbook as its rule names it; empty if there is none, or a {@link #runbookUrl} takes its place. */
     public static Optional<String> runbookFile(Alert alert) {
         return Optional.ofNullable(alert.symptom().runbook())

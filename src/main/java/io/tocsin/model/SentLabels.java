@@ -1,5 +1,8 @@
 package io.tocsin.model;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,15 @@ public final class SentLabels {
             return sent.getOrDefault(name, "");
         }
         return name.startsWith(PREFIX) ? alert.labels().getOrDefault(name, "") : Rules.label(alert, name);
+    }
+
+    /** All labels of an alert with its {@code alertname}, without those that Tocsin has filled in for a sender. */
+    public static SortedMap<String, String> all(Alert alert) {
+        SortedMap<String, String> labels = new TreeMap<>(alert.labels());
+        labels.put("alertname", alert.alertType());
+        FILLED_IN.forEach(name -> labels.put(name, label(alert, name)));
+        labels.values().removeIf(String::isEmpty);
+        return labels;
     }
 
     /** Those of some labels that Tocsin would fill in. */

@@ -173,6 +173,11 @@ if (!takesEnds && !one.alert().open()) { return Optional.of(Receiver.END_NOT_WAN
         if (room <= 0) {
             return List.of();
         }
+        if (receiver instanceof GroupDelivery) {
+            // they are of one group, and a part of them would have the same body as all
+            List<Notification> group = due.stream().filter(one -> skips(one).isEmpty()).toList();
+            return !group.isEmpty() && takeQuota(group) ? List.of(group) : List.of();
+        }
         List<Notification> usual = new ArrayList<>();
         List<Notification> partly = new ArrayList<>();
         List<Notification> refusedTwice = new ArrayList<>();

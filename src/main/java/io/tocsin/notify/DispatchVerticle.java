@@ -116,12 +116,16 @@ public final class DispatchVerticle extends VerticleBase {
             Consumer<ReceiverHealth> health) {
         this.settings = settings;
         this.name = name;
-        this.receiver = receiver;
         this.outbox = outbox;
+        this.receiver = withGroups(receiver);
         this.clock = clock;
         this.meters = new DispatchMeters(registry, name, clock::instant);
         this.log = new DispatchLog(name, receiver.logged(), health);
         this.attempts = attempts();
+    }
+
+    private Receiver withGroups(Receiver plain) {
+        return plain instanceof GroupReceiver grouped ? new GroupDelivery(name, grouped, outbox, some -> refresh.apply(some)) : plain;
     }
 
     private DeliveryAttempts attempts() {
@@ -247,7 +251,7 @@ public final class DispatchVerticle extends VerticleBase {
         context.runOnContext(turn -> {
             Receiver former = receiver;
             settings = changed;
-            receiver = next;
+            receiver = withGroups(next);
             outbox.keepsIncidents(name, changed.keepsIncidents());
             attempts = attempts();
             attempts.limitBy(quota);
@@ -360,12 +364,15 @@ public final class DispatchVerticle extends VerticleBase {
         }
         querying = true;
         queryAgain = false;
+        Receiver asked = receiver;
         outboxClient
                 .call(outbox -> outbox.due(name, at, attempts.capacity(free), Set.copyOf(busy)))
                 .map(due -> settings.keepsIncidents() ? handover.begin(due) : due)
                 .compose(ends::sendable)
+.compose(due -> asked instanceof GroupDelivery groups ? groups.next(due, at) : Future.succeededFuture(due))
                 .compose(refresh)
-                .onSuccess(due -> sendAll(due, at))
+                // what was selected for settings that are replaced by now is queried again
+.onSuccess(due -> sendAll(asked == receiver ? due : List.of(), at))
                 .onFailure(error -> outboxFailed("due", error));
     }
 
@@ -376,6 +383,7 @@ public final class DispatchVerticle extends VerticleBase {
         }
         wakeTimer.cancel();
         querying = true;
+if (receiver instanceof GroupDelivery groups) { groups.outdated(); }
         // a count of the backlog would report what waits for the next member as waiting here
         outboxClient
                 .idle()

@@ -29,6 +29,7 @@
  *       long the next attempt waits.
  *   <li>{@link DeliveryThrottle}, {@link CircuitBreaker} and {@link DailyQuota} limit the rate, the failures and the
  *       daily number of a receiver.
+ *   <li>{@link GroupDelivery} collects the alerts of a group for a webhook that gets them as from Alertmanager.
  *   <li>{@link NotificationText} has the titles and lines that all receivers share, and the subject of a mail.
  *       {@link MessageLinks} has the links.
  *   <li>{@link Answer} lists the responses that people can give, with their captions.

@@ -50,6 +50,14 @@ public interface Outbox {
     CompletionStage<List<Notification>> due(String receiver, Instant now, int limit, Set<String> inFlight);
 
     /**
+     * Further notifications for a message that is about to be sent, whether they are due or not: of each alert the one that {@link
+     * #due} would return next, if it passes a test. Call it right after that method, with nothing in flight. Never blocks.
+     */
+    default List<Notification> joining(String receiver, Predicate<Notification> joins) {
+        return List.of();
+    }
+
+    /**
      * Sets whether a receiver keeps incidents. If so, {@link #due} also orders the events of alerts that share one: the resolve comes
      * after the triggers in flight, and those that still wait are skipped. Never blocks.
      */

@@ -194,6 +194,11 @@ final class SqlOutbox implements Outbox {
     }
 
     @Override
+    public List<Notification> joining(String receiver, Predicate<Notification> joins) {
+        return degradedMode.marked(ask(receiver, queue -> queue.joining(joins), List.of()));
+    }
+
+    @Override
     public void keepsIncidents(String receiver, boolean keeps) {
         queues.keepsIncidents(receiver, keeps);
     }

@@ -1,5 +1,7 @@
 package io.tocsin.api.alertmanager;
 
+import io.tocsin.model.Fingerprint;
+
 import io.tocsin.model.Alert;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.UnknownImpact;
@@ -23,10 +25,6 @@ final class AlertDocument {
     /** Context that is not an annotation but a field. */
     private static final String GENERATOR = "generator_url";
 
-    private static final long OFFSET = 0xcbf29ce484222325L;
-    private static final long PRIME = 0x100000001b3L;
-    private static final byte SEPARATOR = (byte) 0xff;
-
     private AlertDocument() {}
 
     /** The document without its receivers and, for a consequence, with the id of its cause in {@code inhibitedBy}. */
@@ -37,7 +35,7 @@ final class AlertDocument {
                 .put("startsAt", alert.since().toString())
                 .put("updatedAt", alert.updatedAt().toString())
                 .put("endsAt", now.plus(UNTIL).toString())
-                .put("fingerprint", fingerprint(labels))
+                .put("fingerprint", Fingerprint.of(labels))
                 .put("status", status(alert.suppression()));
         Object generator = alert.symptom().context().get(GENERATOR);
         return json.put("generatorURL", generator == null ? "" : generator.toString());
@@ -55,23 +53,6 @@ final class AlertDocument {
             labels.remove("subject");
         }
         return labels;
-    }
-
-    /** The FNV-1a hash of the labels, by which clients tell alerts apart; the same as that of Prometheus' libraries. */
-    static String fingerprint(Map<String, String> labels) {
-        long hash = OFFSET;
-        for (Map.Entry<String, String> label : new TreeMap<>(labels).entrySet()) {
-            hash = add(add(hash, label.getKey()), label.getValue());
-        }
-        return HexFormat.of().toHexDigits(hash);
-    }
-
-    private static long add(long before, String text) {
-        long hash = before;
-        for (byte one : text.getBytes(StandardCharsets.UTF_8)) {
-            hash = (hash ^ (one & 0xff)) * PRIME;
-        }
-        return (hash ^ (SEPARATOR & 0xff)) * PRIME;
     }
 
     private static JsonObject annotations(Alert alert) {

@@ -1,5 +1,7 @@
 package io.tocsin.api.alertmanager;
 
+import io.tocsin.model.Fingerprint;
+
 import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
 import io.vertx.core.MultiMap;
@@ -51,7 +53,7 @@ public final class OpenAlerts {
      */
     public void add(Alert alert) {
         SortedMap<String, String> labels = AlertDocument.labels(alert);
-        fingerprints.put(alert.id(), AlertDocument.fingerprint(labels));
+        fingerprints.put(alert.id(), Fingerprint.of(labels));
         if (query.labels() != null && !query.labels().matches(alert)) {
             return;
         }

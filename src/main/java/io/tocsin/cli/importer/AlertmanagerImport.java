@@ -48,6 +48,7 @@ public final class AlertmanagerImport {
         receivers = new Receivers(source, file.toAbsolutePath().getParent(), notes);
         root = SourceRoute.readTree(
                 source.get("route"), receivers.sourceNames(), new TimeIntervals(source, notes), notes);
+        receivers.group(WebhookGroups.of(root));
         inhibitions = new Inhibitions(source.get("inhibit_rules"), notes);
         source.get("global").unread().forEach(value -> notes.add(value, "is not used"));
         notes.addUnread(source);

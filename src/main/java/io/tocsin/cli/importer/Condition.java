@@ -111,7 +111,7 @@ record Condition(List<Term> terms) {
     }
 
     /** An item of {@code matchers} can have several, in braces or not, with commas outside quotes between them. */
-    private static List<String> split(String item) {
+    static List<String> split(String item) {
         String text = item.strip().replaceFirst("^\\{", "").replaceFirst("}$", "");
         List<String> parts = new ArrayList<>();
         boolean quoted = false;

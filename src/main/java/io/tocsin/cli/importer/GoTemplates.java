@@ -1,5 +1,7 @@
 package io.tocsin.cli.importer;
 
+import java.util.stream.Collectors;
+
 import io.tocsin.model.Text;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -29,9 +31,8 @@ final class GoTemplates {
             Pattern.compile(" ?\\| ?(toUpper|toLower|title|safeHtml|html|trimSpace)\\b|^(toUpper|toLower|title) ");
     private static final Pattern LABEL = Pattern.compile("\\.(?:Common|Group)?Labels\\.(\\w+)");
     private static final Pattern ANNOTATION = Pattern.compile("\\.(?:Common)?Annotations\\.(\\w+)");
-    private static final Pattern COMPARISON = Pattern.compile("(eq|ne) (\\S+) \"(\\w*)\"");
+    private static final Pattern COMPARISON = Pattern.compile("(eq|ne) (\\S+) \"([\\w-]*)\"");
     private static final Pattern BUILT_IN = Pattern.compile("__subject|\\w+\\.default\\.\\w+");
-    private static final String MESSAGE = "{{message}}";
     private static final int MAX_DEPTH = 50;
     private static final int MAX_PARTS = 10_000;
     private static final int MAX_CHARACTERS = 1_000_000;
@@ -40,7 +41,7 @@ final class GoTemplates {
             Map.entry(".Status", "status"),
             Map.entry(".Receiver", "receiver"),
             Map.entry(".ExternalURL", "page"),
-            Map.entry(".GeneratorURL", "link"),
+            Map.entry(".GeneratorURL", "generator_url"),
             Map.entry(".StartsAt", "since"),
             Map.entry(".EndsAt", "resolved_at"),
             Map.entry(".Fingerprint", "id"),
@@ -148,24 +149,7 @@ final class GoTemplates {
      */
     String translate(String template, String builtIn) throws UntranslatableException {
         String text = write(parse(template), builtIn, 0, new Budget());
-        // summary, description and message are one field here, so a line that only repeats it is left out
-        List<String> lines = new ArrayList<>();
-        boolean said = false;
-        for (String line : text.strip().split("\n")) {
-            boolean plain = !line.replace(MESSAGE, "").contains("{{");
-            if (!(said && plain && line.contains(MESSAGE))) {
-                lines.add(line.strip());
-            }
-            said |= plain && line.contains(MESSAGE);
-        }
-        return String.join("\n", lines).replaceAll("\n{3,}", "\n\n").strip();
-    }
-
-    /** How a translation differs from its Go template in what it shows of annotations; empty if it does not show them. */
-    static Optional<String> difference(String translation) {
-        return Optional.of("Tocsin keeps the annotations summary, description and message together as " + MESSAGE
-                        + ", so each of them shows all three here; check that the text does not repeat itself")
-                .filter(note -> translation.contains(MESSAGE));
+        return text.lines().map(String::strip).collect(Collectors.joining("\n")).replaceAll("\n{3,}", "\n\n").strip();
     }
 
     private static List<Part> parse(String template) throws UntranslatableException {
@@ -307,11 +291,8 @@ final class GoTemplates {
         if (!annotation.matches()) {
             return FIELDS.get(path);
         }
-        return switch (annotation.group(1)) {
-            case "summary", "description", "message" -> "message";
-            case "runbook_url" -> "runbook_url";
-            default -> null;
-        };
+        // Tocsin's own alerts have a runbook too
+        return annotation.group(1).equals("runbook_url") ? "runbook_url" : "annotations." + annotation.group(1);
     }
 
     private static Section section(Block block) throws UntranslatableException {
@@ -320,7 +301,7 @@ final class GoTemplates {
             case "range" ->
                 block.argument.matches("\\.(Common)?Labels\\.SortedPairs")
                         ? new Section("labels", false)
-                        : alerts(block.argument);
+                        : block.argument.matches("\\.(Common)?Annotations\\.SortedPairs") ? new Section("annotations", false) : alerts(block.argument);
             default -> null;
         };
         if (section == null) {
@@ -338,20 +319,26 @@ final class GoTemplates {
         };
     }
 
+    /** Null if the field is unknown, or cannot be compared with a text. */
+    private static Section equality(String field, String value) {
+        if (field != null && value.isEmpty()) {
+            return new Section(field, true);
+        }
+        return field != null && field.startsWith("labels.") ? new Section(field + "=" + value, false) : null;
+    }
+
     private static Section condition(String code) {
         Section alerts = alerts(code.replaceFirst("^gt \\(len (\\S+)\\) 0$", "$1"));
         Matcher comparison = COMPARISON.matcher(code);
         if (alerts != null || !comparison.matches()) {
             String field = field(code);
-            return field == null ? alerts : new Section(field.equals("message") ? null : field, false);
+            return field == null ? alerts : new Section(field, false);
         }
         String field = field(comparison.group(2));
         Section equal = switch (field + "=" + comparison.group(3)) {
             case "status=firing" -> new Section("resolved", true);
             case "status=resolved" -> new Section("resolved", false);
-            case "labels.severity=critical", "labels.severity=warning", "labels.severity=info" ->
-                new Section(comparison.group(3), false);
-            default -> field != null && comparison.group(3).isEmpty() ? new Section(field, true) : null;
+            default -> equality(field, comparison.group(3));
         };
         return equal == null || comparison.group(1).equals("eq") ? equal : equal.opposite();
     }

@@ -1,5 +1,7 @@
 package io.tocsin.cli.importer;
 
+import java.util.Set;
+
 import io.tocsin.model.FileText;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Tokens;
@@ -26,6 +28,11 @@ final class IntegrationReader {
     private static final String POST_MESSAGE = "/chat.postMessage";
     private static final String AUTHORIZATION = "headers.Authorization";
 
+    /** The kinds for which {@code send_resolved} is false by default in Alertmanager. */
+    private static final Set<String> WITHOUT_ENDS = Set.of("email", "slack");
+
+    private static final Pattern SLACK_LINK = Pattern.compile("<[^<>|]*+\\|([^<>]*+)>");
+
     private final SourceNode own;
     private final SourceNode global;
     private final Path folder;
@@ -51,7 +58,7 @@ final class IntegrationReader {
             case "email" -> mail();
             case "slack" -> slack();
             case "pagerduty" -> pagerDuty();
-            case "webhook" -> webhook("alertmanager", secret(own, "url"));
+            case "webhook" -> groupWebhook();
             case "discord" -> chat("discord", secret(own, "webhook_url"), "message");
             case "msteams", "msteamsv2" -> chat("teams", secret(own, "webhook_url"), "text");
             case "mattermost" -> mattermost();
@@ -63,8 +70,8 @@ final class IntegrationReader {
                 return draft;
             }
         }
-        if (!own.get("send_resolved").flag(true)) {
-            notes.add(own.get("send_resolved"), "is not translated; receivers are always told the end of an alert");
+        if (!own.get("send_resolved").flag(!WITHOUT_ENDS.contains(draft.kind()))) {
+            draft.put("send_resolved", "false");
         }
         allowHttp();
         notes.addUnread(own);
@@ -159,6 +166,22 @@ final class IntegrationReader {
         }
         wording("title", own.get("title"), "slack.default.title");
         wording("text", own.get("text"), "slack.default.text");
+        SourceNode marked = own.get("mrkdwn_in");
+        if (draft.values().containsKey("text") && (marked.texts().isEmpty() || marked.texts().contains("text"))) {
+            draft.put("mrkdwn", "true");
+        }
+        ReceiverDraft.Value title = draft.values().get("title");
+        if (title != null && SLACK_LINK.matcher(title.text()).find()) {
+            draft.put("title", SLACK_LINK.matcher(title.text()).replaceAll("$1"), title.source());
+            notes.add(title.source(), "a title can have no link, so only the link's text is kept");
+        }
+    }
+
+    /** {@link WebhookGroups} adds its groups once the routes are read. */
+    private void groupWebhook() {
+        webhook("alertmanager", secret(own, "url"));
+        draft.put("groups", WebhookGroups.EACH_ALERT);
+        draft.put("max_alerts", own.get("max_alerts").text(), own.get("max_alerts"));
     }
 
     private void pagerDuty() {
@@ -207,19 +230,24 @@ final class IntegrationReader {
             draft.refuse("responders is a template; write a receiver and a row for each value");
         }
         draft.put("fields.responders", String.join(", ", responders));
-        for (String key : List.of("priority", "tags")) {
-            SourceNode value = own.get(key);
-            if (value.text().contains("{{")) {
-                notes.add(
-                        value,
-                        "is a template and is left out; the severity sets the priority, and the labels are the details");
-            } else {
-                // without a priority, Opsgenie has taken its default
-                draft.put("fields." + key, value.isSet() || key.equals("tags") ? value.text() : "P3", value);
-            }
+        opsgenieField("tags", "the alerts have no tags, but their labels are the details");
+        opsgenieField("priority", "the severity sets the priority");
+        if (!own.get("priority").isSet()) {
+            draft.put("fields.priority", "P3");
+            notes.add(own, "has no priority, so all alerts keep Opsgenie's default, P3; delete fields.priority to let the severity set it");
         }
         wording("title", own.get("message"), "opsgenie.default.message");
         wording("text", own.get("description"), "opsgenie.default.description");
+    }
+
+    /** @param otherwise what happens without the field */
+    private void opsgenieField(String key, String otherwise) {
+        SourceNode value = own.get(key);
+        try {
+            draft.put("fields." + key, templates.translate(value.text(), "title").replace('\n', ' '), value);
+        } catch (GoTemplates.UntranslatableException fault) {
+            notes.add(value, "Tocsin's templates cannot say " + fault.getMessage() + "; " + otherwise);
+        }
     }
 
     private void pushover() {
@@ -349,7 +377,6 @@ final class IntegrationReader {
         try {
             String text = templates.translate(
                     template.isSet() ? template.text() : "{{ template \"" + replaceable + "\" . }}", key);
-            GoTemplates.difference(text).ifPresent(note -> notes.add(template, note));
             if (!text.equals("{{" + key + "}}")) {
                 draft.put(key, key.equals("title") ? text.replace('\n', ' ') : text, template);
             }

@@ -7,7 +7,7 @@ import java.util.Set;
 /** The receiver of Tocsin that one integration of Alertmanager becomes. */
 final class ReceiverDraft {
     /** Keys without which the receiver still notifies. */
-    static final Set<String> WORDING = Set.of("title", "text");
+    static final Set<String> WORDING = Set.of("title", "text", "fields.tags", "fields.priority");
 
     private final SourceNode integration;
     private final Map<String, Value> values = new LinkedHashMap<>();

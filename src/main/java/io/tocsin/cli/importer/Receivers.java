@@ -110,6 +110,16 @@ final class Receivers {
         }
     }
 
+    /** Gives the webhooks their groups, by the name in Alertmanager. Their messages keep that name. */
+    void group(Map<String, List<String>> groups) {
+        bySource.forEach((source, named) -> named.forEach((name, draft) -> {
+            if (draft.values().containsKey("groups")) {
+                draft.put("groups", String.join("\n", groups.getOrDefault(source, List.of())));
+                draft.put("receiver_name", source.equals(name) ? "" : source);
+            }
+        }));
+    }
+
     /** The names in Alertmanager. */
     List<String> sourceNames() {
         return List.copyOf(bySource.keySet());
@@ -176,9 +186,7 @@ final class Receivers {
             String written = value.secret()
                     ? "_file: "
                             + YamlText.of(secrets.resolve(secretFile(name, key)).toString())
-                    : key.equals("allow_http")
-                            ? ": true"
-                            : ": " + (key.equals("to") ? list(value.text()) : YamlText.of(value.text()));
+ : ": " + yaml(key, value.text());
             String[] path = key.split("\\.", 2);
             if (path.length == 1) {
                 lines.add("  " + key + written);
@@ -190,8 +198,18 @@ final class Receivers {
         return lines;
     }
 
-    private static String list(String text) {
-        return Arrays.stream(text.split(","))
+    private static String yaml(String key, String text) {
+        return switch (key) {
+            case "allow_http", "send_resolved", "mrkdwn" -> text;
+            case "max_alerts" -> text.matches("\\d+") ? text : YamlText.of(text);
+            case "to" -> list(text.split(","));
+            case "groups" -> list(text.split("\n"));
+            default -> YamlText.of(text);
+        };
+    }
+
+    private static String list(String[] items) {
+        return Arrays.stream(items)
                 .filter(item -> !item.isBlank())
                 .map(item -> YamlText.of(item.strip()))
                 .collect(Collectors.joining(", ", "[", "]"));

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param line where it begins
  * @param condition its own matchers, as far as Tocsin takes them
  * @param complete whether Tocsin takes all its matchers
+ * @param key its own part of a {@code groupKey}; empty unless it is complete
  * @param receiver the name of its receiver in Alertmanager
  * @param continues whether later siblings count after it has matched
  * @param hours when it notifies
@@ -29,6 +30,7 @@ record SourceRoute(
         int line,
         Condition condition,
         boolean complete,
+String key,
         String receiver,
         boolean continues,
         Timing timing,
@@ -151,6 +153,7 @@ record SourceRoute(
                     route.line(),
                     condition,
                     refused.isEmpty(),
+refused.isEmpty() ? WebhookGroups.key(route) : "",
                     receiver,
                     route.get("continue").flag(false),
                     timing,
@@ -188,7 +191,7 @@ record SourceRoute(
                 notes.add(list, "a name that a row cannot have is left out");
             }
             if (!labels.contains("alertname")) {
-                notes.add(list, "has no alertname, but the alerts of a group always have one name and cluster");
+                notes.add(list, "has no alertname, but the alerts of a group always have one name and cluster, except at webhook_configs");
             }
             return labels;
         }

@@ -23,7 +23,7 @@ final class PostedAnnotations {
     static Map<String, String> kept(Map<String, String> posted) {
         Map<String, String> kept = new HashMap<>();
         posted.entrySet().stream()
-                .limit(MAX_ANNOTATIONS)
+                .filter(one -> !one.getKey().isBlank()).limit(MAX_ANNOTATIONS)
                 .forEach(one -> kept.put(Text.cut(Text.clean(one.getKey()), MAX_CHARACTERS), kept(one.getValue())));
         return kept;
     }

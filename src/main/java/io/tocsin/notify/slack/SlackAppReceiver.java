@@ -73,7 +73,7 @@ final class SlackAppReceiver implements Receiver {
             FencingCheck fence,
             Function<String, CompletionStage<List<Map<String, String>>>> progress) {
         this.settings = settings;
-        this.wording = new Wording(settings.name(), settings.wording(), MessageLinks.of(settings.link()));
+        this.wording = SlackMessage.wording(settings);
         this.progress = progress;
         this.post = client(connector, settings, "/chat.postMessage", now, fence);
         this.update = client(connector, settings, "/chat.update", now, fence);

@@ -91,9 +91,11 @@ final class SlackDigest {
                 .orElse("");
         String unrecorded =
                 NotificationText.unrecorded(alert).map(hint -> " · ⚠️ " + hint).orElse("");
-        String ownText = wording.text(line.notification())
-                .map(text -> "\n" + SlackText.code(text.replaceAll("\\s+", " "), OWN_TEXT))
-                .orElse("");
+        String ownText = wording.markedText(line.notification())
+                .map(text -> SlackText.cutMarkup(text, OWN_TEXT))
+                .or(() -> wording.text(line.notification()).map(text -> SlackText.code(text.replaceAll("\\s+", " "), OWN_TEXT)))
+                .map(text -> "\n" + text)
+.orElse("");
         return NotificationText.symbol(alert) + " " + SlackText.code(line.title(), TITLE) + line.sinceWhen()
                 + unrecorded + open + ownText;
     }

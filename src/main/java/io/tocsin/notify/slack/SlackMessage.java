@@ -29,13 +29,20 @@ final class SlackMessage {
 
     private SlackMessage() {}
 
+    /** The wording of a receiver's messages. */
+    static Wording wording(SlackSettings settings) {
+        Wording plain = new Wording(settings.name(), settings.wording(), MessageLinks.of(settings.link()));
+        return settings.mrkdwn() ? plain.inMarkup(SlackText::inMarkup) : plain;
+    }
+
     /**
      * The message.
      *
      * @param wording replaces the title and the text of the message
      */
     static JsonObject of(Notification notification, Wording wording) {
-        String text = SlackText.escape(summary(notification, wording), LINE);
+        // this line is plain, and would show the signs of a text in markup
+        String text = SlackText.escape(wording.markedText(notification).isPresent() ? wording.headline(notification) : summary(notification, wording), LINE);
         return framed(text, colour(notification.alert()), blocks(notification, wording));
     }
 
@@ -88,7 +95,7 @@ final class SlackMessage {
         JsonArray blocks = new JsonArray()
                 .add(header(wording.headline(notification))
                         .put("block_id", Text.cut(alert.id() + "." + alert.revision(), ID)))
-                .add(section(escaped(SlackText.escapeLines(wording.body(notification), SECTION))));
+                .add(section(body(notification, wording)));
         List<String> output = wording.jobOutput(notification);
         if (!output.isEmpty()) {
             blocks.add(section(marked(SlackText.codeBlock(String.join("\n", output), SECTION))));
@@ -99,6 +106,12 @@ final class SlackMessage {
                     + SlackText.escape(alert.id().replace('`', '\''), 120) + " -m \"on it\"`"));
         }
         return blocks;
+    }
+
+    private static JsonObject body(Notification notification, Wording wording) {
+        return wording.markedText(notification)
+                .map(text -> marked(SlackText.cutMarkup(text, SECTION)))
+                .orElseGet(() -> escaped(SlackText.escapeLines(wording.body(notification), SECTION)));
     }
 
     static JsonObject header(String text) {

@@ -70,7 +70,7 @@ final class SlackReceiver implements Receiver {
 
     SlackReceiver(SlackSettings settings, WebhookClient webhook) {
         this.settings = settings;
-        this.wording = new Wording(settings.name(), settings.wording(), MessageLinks.of(settings.link()));
+        this.wording = SlackMessage.wording(settings);
         this.webhook = webhook;
     }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param answers how people answer by the buttons of its messages; null for messages without buttons
  * @param wording the title and text of messages
  * @param allowHttp whether its addresses may be {@code http://} to another host
+ * @param mrkdwn whether the configured text is written in Slack's markup
  */
 public record SlackSettings(
         String name,
@@ -27,8 +28,13 @@ public record SlackSettings(
         String api,
         SlackAnswerSettings answers,
         WordingSettings wording,
-        boolean allowHttp)
+        boolean allowHttp, boolean mrkdwn)
         implements ReceiverSettings {
+    /** With a plain text. */
+    public SlackSettings(String name, Secret url, String link, Secret token, String channel, String api, SlackAnswerSettings answers, WordingSettings wording, boolean allowHttp) {
+        this(name, url, link, token, channel, api, answers, wording, allowHttp, false);
+    }
+
     /** With {@code http://} on loopback only. */
     public SlackSettings(
             String name,

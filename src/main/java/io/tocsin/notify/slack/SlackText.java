@@ -42,6 +42,21 @@ final class SlackText {
         return out.toString();
     }
 
+    /**
+     * A value for a template in Slack's markup. It cannot open or close a link, and where the template has opened one, an invisible
+     * character keeps it from becoming a mention. Slack has no escape for the signs of emphasis.
+     */
+    static String inMarkup(String value) {
+        StringBuilder out = new StringBuilder(value.matches("(?s)[!@#].*") ? "\u200b" : "");
+        value.codePoints().forEach(point -> append(out, point));
+        return out.toString();
+    }
+
+    /** Shortens a text in markup to {@code max} characters, without leaving half a link or half an entity. */
+    static String cutMarkup(String text, int max) {
+        return text.length() <= max ? text : Text.cut(text, max).replaceFirst("(<[^<>]*|&\\w*)…$", "…");
+    }
+
     /** Inline code, in which Slack's markup has no effect; a dash for an empty text. */
     static String code(String text, int max) {
         String value = text == null || text.isBlank() ? "—" : text.replace('`', '\'');

@@ -66,20 +66,24 @@ public final class MessageFields {
         }
     }
 
+    /** A text that keeps its line breaks. */
+    record Paragraph(String text) {}
+
     /** An address that {@link io.tocsin.model.AlertLinks#web} has checked. */
     record Link(String url) {}
 
     /**
      * A list, which sections repeat.
      *
-     * @param named the same by name, for {@code labels.zone}
+     * @param named the same by name, for {@code labels.zone}, and for the condition {@code labels.zone=east}
      * @param left how many rows all lists of a message may still repeat
      */
-    record Rows(List<?> items, Map<String, String> named, int[] left)
+    record Rows(List<?> items, Map<String, ?> named, int[] left)
             implements Iterable<Object>, Mustache.CustomContext {
         @Override
         public Object get(String name) {
-            return named.get(name);
+            String[] compared = name.split("=", 2);
+            return compared.length == 1 || named.containsKey(name) ? named.get(name) : Boolean.valueOf(compared[1].equals(named.get(compared[0])));
         }
 
         @Override
@@ -282,6 +286,8 @@ public final class MessageFields {
         addresses.forEach((name, url) -> further.add(Map.of("name", name, "url", new Link(url))));
         fields.put("links", rows(further));
         fields.put("labels", labels(alert));
+        fields.put("annotations", annotations(alert));
+        fields.put("generator_url", AlertLinks.generator(alert).flatMap(AlertLinks::web).or(() -> links.alert(alert)).map(Link::new).orElse(null));
         // exactly one is true
         fields.put("resolved", !open);
         fields.put("critical", open && alert.severity() == Severity.CRITICAL);
@@ -296,6 +302,22 @@ public final class MessageFields {
 
     private static String text(Instant at) {
         return at == null ? null : at.toString();
+    }
+
+    /** Other alerts than posted ones get the usual annotations too, so that a template for Prometheus says something of them. */
+    private Rows annotations(Alert alert) {
+        Map<String, String> posted = alert.symptom().annotations();
+        Map<String, String> all = posted != null ? posted
+                : Map.of("summary", NotificationText.brief(alert, wording.zone()), "description", alert.message());
+        Map<String, Paragraph> named = new TreeMap<>();
+        all.forEach((name, text) -> named.put(name, new Paragraph(text)));
+        named.values().removeIf(one -> one.text.isBlank());
+        List<Map<String, Object>> items = new ArrayList<>();
+        named.forEach((name, value) -> items.add(Map.of("name", name, "value", value)));
+        if (posted == null) {
+            named.put("message", new Paragraph(alert.message()));
+        }
+        return new Rows(items, named, rows);
     }
 
     /** The labels by which silences and the Alertmanager API know the alert. */

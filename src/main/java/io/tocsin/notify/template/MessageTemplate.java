@@ -1,5 +1,9 @@
 package io.tocsin.notify.template;
 
+import java.util.stream.Collectors;
+
+import java.util.function.UnaryOperator;
+
 import com.samskivert.mustache.BasicCollector;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
@@ -44,11 +48,20 @@ public final class MessageTemplate {
      * @param textBytes the most that the lines of a text have together
      */
     public MessageTemplate(String text, Medium medium, TextFormat format, int textBytes) {
+        this(value -> new Value(value, medium, format, textBytes), text);
+    }
+
+    /** For a text in a markup of the receiver's own, which escapes every value, also between three braces. */
+    MessageTemplate(String text, UnaryOperator<String> escape) {
+        this(value -> escape.apply(new Value(value, Medium.TEXT, TextFormat.PLAIN, MAX_TEXT).toString()), text);
+    }
+
+    private MessageTemplate(Mustache.Formatter formatter, String text) {
         template = Mustache.compiler()
                 .withCollector(new Maps())
                 .defaultValue("")
                 .emptyStringIsFalse(true)
-                .withFormatter(value -> new Value(value, medium, format, textBytes))
+                .withFormatter(formatter)
                 .withEscaper(new Markup())
                 .compile(text);
     }
@@ -120,6 +133,9 @@ public final class MessageTemplate {
             }
             if (value instanceof Number || value instanceof Boolean) {
                 return value.toString();
+            }
+            if (value instanceof MessageFields.Paragraph paragraph) {
+                return medium.encode(paragraph.text().strip().lines().map(line -> markup.line(line.replace('\t', ' '), MAX_VALUE)).collect(Collectors.joining("\n")));
             }
             if (value instanceof Rows rows) {
                 return medium.encode(lines(rows, markup));

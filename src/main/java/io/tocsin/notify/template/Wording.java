@@ -1,5 +1,7 @@
 package io.tocsin.notify.template;
 
+import java.util.function.UnaryOperator;
+
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Secret;
@@ -32,6 +34,10 @@ public final class Wording {
     private final Map<String, Secret> fields;
     private final MessageTemplate title;
     private final MessageTemplate text;
+
+    /** The text in the receiver's markup; null if it is plain. */
+    private final MessageTemplate marked;
+
     private final Set<String> reported = new HashSet<>();
 
     /** For one receiver. */
@@ -45,12 +51,27 @@ public final class Wording {
      * @param fields the texts that the configuration adds as {@code fields.x}
      */
     public Wording(String receiver, WordingSettings settings, MessageLinks links, Map<String, Secret> fields) {
+        this(receiver, settings, links, fields, null);
+    }
+
+    private Wording(String receiver, WordingSettings settings, MessageLinks links, Map<String, Secret> fields, UnaryOperator<String> escape) {
         this.receiver = receiver;
         this.settings = settings;
         this.links = links;
         this.fields = fields;
         title = compiled("title", settings.title());
         text = compiled("text", settings.text());
+        marked = text == null || escape == null ? null : new MessageTemplate(settings.text(), escape);
+    }
+
+    /** The same for a configured text that is written in the receiver's markup; {@code escape} keeps values from being read as that. */
+    public Wording inMarkup(UnaryOperator<String> escape) {
+        return new Wording(receiver, settings, links, fields, escape);
+    }
+
+    /** The configured text with its values escaped; empty unless there is one {@link #inMarkup}. */
+    public Optional<String> markedText(Notification notification) {
+        return marked == null ? Optional.empty() : written("text", marked, notification);
     }
 
     private MessageTemplate compiled(String key, String template) {

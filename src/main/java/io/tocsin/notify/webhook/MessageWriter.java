@@ -130,6 +130,11 @@ final class MessageWriter {
         return new Message(headers(simple), body(fallback.write(simple)));
     }
 
+    /** The configured headers with a body that is written already. */
+    Message withBody(Map<String, Object> fields, Buffer body) {
+        return new Message(headers(fields), body);
+    }
+
     /** An invisible character behind its first sign keeps a mention from working. */
     private Buffer body(String text) {
         return Buffer.buffer(mentions == null ? text : text.replaceAll(mentions, "$0\u200b"));

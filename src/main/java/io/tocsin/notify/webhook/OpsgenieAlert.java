@@ -1,5 +1,10 @@
 package io.tocsin.notify.webhook;
 
+import java.util.Locale;
+import io.tocsin.notify.template.Medium;
+import io.tocsin.notify.template.MessageTemplate;
+import io.tocsin.notify.template.TextFormat;
+import io.tocsin.notify.template.TemplateCheck;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
@@ -23,6 +28,7 @@ final class OpsgenieAlert {
     private static final int TAGS = 20;
     private static final int TAG = 50;
     private static final Set<String> RESPONDERS = Set.of("team", "user", "escalation", "schedule");
+    private static final String PRIORITY = "P[1-5]";
     private static final String UUID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
     private OpsgenieAlert() {}
@@ -40,8 +46,9 @@ final class OpsgenieAlert {
         return alert.incidentId() + "-" + Sha256.hex(addressee(settings)).substring(0, 8);
     }
 
-    static String priority(WebhookSettings settings, Alert alert) {
-        return items(settings, "priority")
+    /** The configured priority, or that of the severity if its template writes none for these fields of a message. */
+    static String priority(WebhookSettings settings, Alert alert, Map<String, Object> fields) {
+        return written(settings, "priority", fields).map(item -> item.toUpperCase(Locale.ROOT)).filter(item -> item.matches(PRIORITY))
                 .findFirst()
                 .orElse(
                         switch (alert.severity()) {
@@ -52,11 +59,11 @@ final class OpsgenieAlert {
     }
 
     /** The request that creates the alert; what the template has written is kept, except for the alias. */
-    static JsonObject creation(JsonObject written, WebhookSettings settings, Alert alert) {
+    static JsonObject creation(JsonObject written, WebhookSettings settings, Alert alert, Map<String, Object> fields) {
         JsonObject creation = new JsonObject()
                 .put("source", "Tocsin")
-                .put("priority", priority(settings, alert))
-                .put("tags", new JsonArray(items(settings, "tags").toList()))
+                .put("priority", priority(settings, alert, fields))
+                .put("tags", new JsonArray(written(settings, "tags", fields).map(tag -> Text.cut(tag, TAG)).distinct().limit(TAGS).toList()))
                 .put(
                         "responders",
                         new JsonArray(items(settings, "responders")
@@ -94,20 +101,42 @@ final class OpsgenieAlert {
     }
 
     private static Stream<String> items(WebhookSettings settings, String field) {
-        return Stream.ofNullable(settings.fields().get(field))
-                .map(Secret::reveal)
-                .flatMap(text -> Stream.of(text.split(",")))
-                .map(String::strip)
-                .filter(item -> !item.isEmpty());
+        return split(text(settings, field));
+    }
+
+    private static String text(WebhookSettings settings, String field) {
+        return settings.fields().containsKey(field) ? settings.fields().get(field).reveal() : "";
+    }
+
+    private static Stream<String> split(String text) {
+        return Stream.of(text.split(",")).map(String::strip).filter(item -> !item.isEmpty());
+    }
+
+    /** The items of a field that can be a template. */
+    private static Stream<String> written(WebhookSettings settings, String field, Map<String, Object> fields) {
+        try {
+            return split(new MessageTemplate(text(settings, field), Medium.TEXT, TextFormat.PLAIN).write(fields));
+        } catch (RuntimeException mistake) {
+            return Stream.empty(); // ./tocsin check names it, and the alert is still created
+        }
+    }
+
+    /** The same as far as they are known without an alert. */
+    private static Stream<String> constant(WebhookSettings settings, String field) {
+        return text(settings, field).contains("{{") ? Stream.empty() : items(settings, field);
     }
 
     /** The fields that Opsgenie would refuse. */
     static List<Mistake> mistakes(WebhookSettings settings) {
         List<Mistake> mistakes = new ArrayList<>();
-        if (items(settings, "priority").anyMatch(item -> !item.matches("P[1-5]"))) {
+        for (String field : List.of("priority", "tags")) {
+            TemplateCheck.faults(text(settings, field), Medium.TEXT, settings.fields())
+                    .forEach(fault -> mistakes.add(new Mistake("fields." + field, fault.line(), fault.what())));
+        }
+        if (constant(settings, "priority").anyMatch(item -> !item.matches(PRIORITY))) {
             mistakes.add(new Mistake("fields.priority", 1, "is not a priority; allowed: P1 to P5"));
         }
-        if (items(settings, "tags").count() > TAGS || items(settings, "tags").anyMatch(tag -> tag.length() > TAG)) {
+        if (constant(settings, "tags").count() > TAGS || constant(settings, "tags").anyMatch(tag -> tag.length() > TAG)) {
             mistakes.add(
                     new Mistake("fields.tags", 1, "is too long; allowed: " + TAGS + " tags of " + TAG + " characters"));
         }

@@ -1,5 +1,8 @@
 package io.tocsin.notify.webhook;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
@@ -37,6 +40,7 @@ import java.util.stream.Stream;
  * it would close nothing.
  */
 final class OpsgenieReceiver implements Receiver {
+    private static final Logger LOG = LoggerFactory.getLogger(OpsgenieReceiver.class);
     private static final String REQUEST = "request";
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final int STATUS_REQUESTS = 5;
@@ -119,10 +123,10 @@ final class OpsgenieReceiver implements Receiver {
         Future<DeliveryResult> result = create(one);
         boolean worse = one.change() == ChangeKind.RAISED && !one.first();
         if (worse) {
-            JsonObject priority = JsonObject.of("priority", OpsgenieAlert.priority(settings, one.alert()));
+            JsonObject priority = JsonObject.of("priority", OpsgenieAlert.priority(settings, one.alert(), wording.fields(one)));
             result = then(
                     result,
-                    () -> request(one, "PUT", path(one.alert(), "priority"), priority, OpsgenieReceiver::classify));
+                    () -> request(one, "PUT", path(one.alert(), "priority"), priority, this::classifyPriority));
         }
         if (worse
                 || one.answered()
@@ -132,6 +136,16 @@ final class OpsgenieReceiver implements Receiver {
             result = then(result, () -> act(one, "unacknowledge"));
         }
         return result;
+    }
+
+    /** Jira Service Management does not document this call, and its refusal must not leave a worse alert acknowledged. */
+    private DeliveryResult classifyPriority(Answer answer) {
+        DeliveryResult result = classify(answer);
+        if (!(result instanceof DeliveryResult.GiveUp)) {
+            return result;
+        }
+        LOG.warn(LogFamily.FAILURE, "⚠️ receiver {}: an alert keeps its former priority: {}", settings.name(), result.text());
+        return new Delivered(result.text());
     }
 
     private static Future<DeliveryResult> then(Future<DeliveryResult> first, Supplier<Future<DeliveryResult>> next) {
@@ -160,7 +174,7 @@ final class OpsgenieReceiver implements Receiver {
             // ./tocsin check names it, and the alert still has a message
             written = new JsonObject();
         }
-        return OpsgenieAlert.creation(written, settings, one.alert());
+        return OpsgenieAlert.creation(written, settings, one.alert(), fields);
     }
 
     /** The status is unknown (404) until the request is processed, and a key may lack the right to read it. */

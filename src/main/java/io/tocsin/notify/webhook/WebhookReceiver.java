@@ -1,5 +1,7 @@
 package io.tocsin.notify.webhook;
 
+import io.vertx.core.buffer.Buffer;
+
 import io.tocsin.notify.PartialFailure;
 import java.util.function.Function;
 
@@ -155,6 +157,16 @@ final class WebhookReceiver implements Receiver {
         Function<UnaryOperator<Message>, Future<DeliveryResult>> send =
                 finish -> wanted ? send(fields, plain, id, finish) : Future.succeededFuture(END_NOT_WANTED);
         return emergency == null ? send.apply(UnaryOperator.identity()) : emergency.deliver(all, send);
+    }
+
+    /** Sends a body that no template has written, and that has no plain form. The headers are those of the first notification. */
+    Future<DeliveryResult> send(List<Notification> all, Buffer body) {
+        Message message = writer.withBody(writer.fields(all.get(0), wording), body);
+        if (settings.signingKey() != null) {
+            Signature.add(message, settings.signingKey(), new Digest(all, now.get()).id() + "." + settings.name(), now.get());
+        }
+        return client.send(method(), message.headers(), message::body,
+                answer -> classify(answer, true, answer.status() == 413 ? "; max_alerts makes the messages smaller" : ""));
     }
 
     /** Sends again at once if the service answers that the destination has moved. */

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param wording the title and text of messages
  * @param limits replace those of the preset
  * @param allowHttp whether its address may be {@code http://} to another host
+ * @param grouping whether each message has a whole group, as from Alertmanager
  */
 public record WebhookSettings(
         String name,
@@ -45,7 +46,7 @@ public record WebhookSettings(
         Secret signingKey,
         WordingSettings wording,
         LimitSettings limits,
-        boolean allowHttp)
+        boolean allowHttp, GroupSettings grouping)
         implements ReceiverSettings {
     /**
      * Limits that the configuration sets; null for that of the preset.
@@ -55,9 +56,31 @@ public record WebhookSettings(
      */
     public record LimitSettings(Integer perMinute, Integer perDay) {}
 
+    /**
+     * How the preset {@code alertmanager} sends groups.
+     *
+     * @param groups the labels to group by, each list perhaps behind a route: <code>{}/{team="db"}:{alertname}</code>; empty for one
+     *     message for each alert
+     * @param maxAlerts the most alerts that a message lists; 0 for all
+     * @param receiverName the field {@code receiver} of messages; null for the receiver's name
+     */
+    public record GroupSettings(List<String> groups, int maxAlerts, String receiverName) {
+        private static final GroupSettings NONE = new GroupSettings(List.of(), 0, null);
+
+        public GroupSettings {
+            groups = groups == null ? List.of() : List.copyOf(groups);
+        }
+    }
+
     public WebhookSettings {
         headers = Map.copyOf(headers);
         fields = Map.copyOf(fields);
+    }
+
+    /** Without groups. */
+    public WebhookSettings(String name, Secret url, String link, String preset, String method, Map<String, Secret> headers, String body,
+            TextFormat format, Map<String, Secret> fields, Secret signingKey, WordingSettings wording, LimitSettings limits, boolean allowHttp) {
+        this(name, url, link, preset, method, headers, body, format, fields, signingKey, wording, limits, allowHttp, GroupSettings.NONE);
     }
 
     /** With {@code http://} on loopback only. */
@@ -174,6 +197,26 @@ public record WebhookSettings(
             Medium medium = new MessageWriter(this).medium();
             TemplateCheck.faults(body, medium, fields)
                     .forEach(fault -> mistakes.add(new Mistake("body", fault.line(), fault.what())));
+        }
+        mistakes.addAll(groupMistakes());
+        return mistakes;
+    }
+
+    private List<Mistake> groupMistakes() {
+        if (grouping.groups.isEmpty()) {
+            return grouping.equals(GroupSettings.NONE) ? List.of()
+                    : List.of(new Mistake(grouping.maxAlerts > 0 ? "max_alerts" : "receiver_name", 1, "needs groups, such as ['{alertname}']"));
+        }
+        if (!"alertmanager".equals(preset) || body != null) {
+            return List.of(new Mistake("groups", 1, "needs preset: alertmanager, and no body of your own"));
+        }
+        List<Mistake> mistakes = new ArrayList<>();
+        for (String group : grouping.groups) {
+            try {
+                GroupRule.parse(group);
+            } catch (IllegalArgumentException wrong) {
+                mistakes.add(new Mistake("groups", 1, wrong.getMessage()));
+            }
         }
         return mistakes;
     }

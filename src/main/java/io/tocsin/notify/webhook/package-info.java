@@ -8,6 +8,7 @@
  *   <li>The message for a known service is a resource such as {@code notify/webhook/ntfy.yaml}. A new one is also named
  *       in {@link Preset}.
  *   <li>{@link WebhookReceiver} sends the request and interprets the response, and {@link Signature} signs it.
+ *   <li>{@link GroupWebhook} sends whole groups as Alertmanager does. {@link GroupRule} forms them, and {@link GroupBody} writes them.
  * </ul>
  */
 package io.tocsin.notify.webhook;

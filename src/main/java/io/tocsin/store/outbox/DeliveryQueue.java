@@ -1,5 +1,7 @@
 package io.tocsin.store.outbox;
 
+import java.util.function.Predicate;
+
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.OutboxRow.Fate;
@@ -307,6 +309,17 @@ public final class DeliveryQueue {
         List<Outcome> written = skipped.subList(0, Math.min(rows, skipped.size()));
         written.forEach(this::written);
         written.clear();
+    }
+
+    /** The next notification of each alert that passes a test, due or not, to be sent with one that is due. */
+    public List<Notification> joining(Predicate<Notification> joins) {
+        List<Notification> joining = order.stream()
+                .flatMap(Set::stream)
+                .filter(n -> !(moreStored && unread.contains(n.alertId())))
+                .filter(joins)
+                .toList();
+        joining.forEach(n -> alerts.get(n.alertId()).next().handedOut = true);
+        return joining;
     }
 
     /**

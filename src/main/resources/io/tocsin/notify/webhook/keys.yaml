@@ -18,6 +18,11 @@ kinds:
       fields:
         {type: map, secret: true, example: {team: storage}, about: "further texts for templates, {{fields.team}}; team_file
          reads one from a file"}
+      groups:
+        {list: true, example: ["{alertname}"], otherwise: a message for each alert, about: "with preset alertmanager: the labels
+         by which whole groups are sent; see docs/reference/alertmanager-webhooks.md"}
+      max_alerts: {type: number, default: 0, min: 0, max: 1000000, example: 100, about: "with groups: the most alerts in a message; 0 for all"}
+      receiver_name: {example: team/db, otherwise: its name, about: "with groups: the field receiver of messages"}
       messages_per_minute:
         {type: number, min: 1, max: 60000, example: 12, otherwise: that of the preset, field: perMinute, about: rate limit}
       messages_per_day:

@@ -1,5 +1,7 @@
 package io.tocsin.api.alertmanager;
 
+import io.tocsin.model.Fingerprint;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.model.AlertBuilder;
@@ -15,13 +17,13 @@ class AlertDocumentTest {
     /** Values of Prometheus' own library. */
     @Test
     void fingerprintIsThatOfPrometheus() {
-        assertThat(AlertDocument.fingerprint(Map.of())).isEqualTo("cbf29ce484222325");
-        assertThat(AlertDocument.fingerprint(Map.of("alertname", "test1"))).isEqualTo("5ae90ff6f82ebe6b");
-        assertThat(AlertDocument.fingerprint(
+        assertThat(Fingerprint.of(Map.of())).isEqualTo("cbf29ce484222325");
+        assertThat(Fingerprint.of(Map.of("alertname", "test1"))).isEqualTo("5ae90ff6f82ebe6b");
+        assertThat(Fingerprint.of(
                         Map.of("severity", "critical", "instance", "a:9100", "alertname", "HighCPU")))
                 .isEqualTo("1747c26e7c776e2c");
         assertThat(new BigInteger(
-                        AlertDocument.fingerprint(Map.of("name", "garland, briggs", "fear", "love is not enough")), 16))
+                        Fingerprint.of(Map.of("name", "garland, briggs", "fear", "love is not enough")), 16))
                 .isEqualTo(new BigInteger("5799056148416392346"));
     }
 
