@@ -17,12 +17,16 @@ public final class DebianPackage {
     private DebianPackage() {}
 
     /**
-     * A program of a package.
+     * A program of a package. The system property {@code tocsin.packages} names a folder of extracted packages that come first.
      *
      * @param path its path when it is installed, such as {@code /usr/bin/prometheus}
      * @param packages the package that contains it, and those that it needs beside it
      */
     public static Path program(String path, String... packages) {
+        String other = System.getProperty("tocsin.packages");
+        if (other != null && Files.isExecutable(Path.of(other + path))) {
+            return Path.of(other + path);
+        }
         List<String> command = new ArrayList<>(List.of("bash", "src/test/packages/extract.sh", FOLDER.toString()));
         command.addAll(List.of(packages));
         try {

@@ -73,6 +73,7 @@ shared:
     job_output:
       {type: flag, default: false, example: true, otherwise: "true for mail, else false", about: whether messages have the end of
        a failed job's output}
+    send_resolved: {type: flag, default: true, example: false, about: whether it is notified when an alert resolves}
   plain_http:
     allow_http:
       {type: flag, default: false, example: true, about: "whether its addresses may be http:// to another host, which sends

@@ -119,8 +119,7 @@ class ImportCommandTest {
                         "channel: '#", "allowed values",
                         "reReplaceAll", "its own text is used",
                         "http://chat-bridge", "allow_http: true permits it",
-                        "api_key", "no such receiver",
-                        "send_resolved", "always told the end")
+                        "api_key", "no such receiver")
                 .forEach((line, note) -> assertThat(output)
                         .filteredOn(printed -> printed.contains(note))
                         .singleElement()
@@ -311,13 +310,14 @@ class ImportCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '§', quoteCharacter = '`', textBlock = """
             [{{ .Status | toUpper }}] {{ .GroupLabels.job }}                          § [{{status}}] {{labels.job}}
-            {{ range .Alerts.Firing }}{{ .Annotations.summary }}{{ end }}             § {{^resolved}}{{message}}{{/resolved}}
+            {{ range .Alerts.Firing }}{{ .Annotations.summary }}{{ end }}             § {{^resolved}}{{annotations.summary}}{{/resolved}}
             a {{- /* b */ -}} c{{ range .CommonLabels.SortedPairs }} {{ .Name }}{{ end }} § ac{{#labels}} {{name}}{{/labels}}
             {{ if ne .Status "firing" }}a{{ else if .CommonLabels.b }}c{{ end }}      § {{#resolved}}a{{/resolved}}{{^resolved}}{{#labels.b}}c{{/labels.b}}{{/resolved}}
             {{ range $k, $v := .CommonLabels }}{{ $k }}={{ $v }};{{ end }}            § {{#labels}}{{name}}={{value}};{{/labels}}
             at {{ range $i, $a := .Alerts }}{{ $a.Labels.job }}{{ end }}              § at {{labels.job}}
             prod: {{ template "slack.default.title" . }}                              § prod: {{title}}
-            {{ .CommonAnnotations.dashboard }}                                        §
+            see {{ .CommonAnnotations.dashboard }}                                    § see {{annotations.dashboard}}
+            in <{{ .ExternalURL }}|{{ .Receiver }}>                                   § in {{receiver}}
             {{ if .Status }} without end                                              §
             {{ template "unknown" . }}                                                §
             """)
@@ -329,11 +329,6 @@ class ImportCommandTest {
             assertThat(written("config/tocsin.yaml")).contains("url_file").doesNotContain("title");
         } else {
             assertThat(written("config/tocsin.yaml")).contains("title: \"" + translated + "\"");
-            assertThat(
-                            result.out()
-                                    .contains(
-                                            "am.yml:6: title: Tocsin keeps the annotations summary, description and message together"))
-                    .isEqualTo(template.contains("summary"));
         }
     }
 

@@ -24,6 +24,9 @@ public final class FakeOpsgenie {
     /** Whether creations are accepted, and then fail. */
     public volatile boolean failsLater;
 
+    /** Whether it lacks the call that changes a priority. */
+    public volatile boolean fixedPriority;
+
     private final FakeServer server;
     private JsonObject waiting;
 
@@ -53,6 +56,7 @@ public final class FakeOpsgenie {
             }
         } else if (path[3].equals("requests")) {
             return status();
+} else if (fixedPriority && path[4].equals("priority")) { return Fault.answer(404, "{}");
         } else if ("alias".equals(request.getParam("identifierType")) && open.containsKey(path[3])) {
             JsonObject alert = open.get(path[3]);
             switch (request.method() + " " + path[4]) {

@@ -1,5 +1,9 @@
 package io.tocsin.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import java.util.Map;
+
 import io.tocsin.DebianPackage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +14,23 @@ import java.util.List;
 /** The real Alertmanager, for tests that run it beside Tocsin. */
 final class AlertmanagerProgram {
     private AlertmanagerProgram() {}
+
+    /** Starts it in a folder, on a {@code host:port}, and waits until it is ready. */
+    static ChildProcess start(Path folder, Path configuration, String address) throws IOException {
+        ChildProcess process = new ChildProcess(folder.resolve("alertmanager.log"), List.of(in(folder).toString(),
+                "--config.file=" + configuration, "--storage.path=" + folder.resolve("alertmanager"),
+                "--web.listen-address=" + address, "--cluster.listen-address="));
+        await().ignoreExceptions().until(() -> new HttpCaller("http://" + address).get("/api/v2/status").status() == 200);
+        return process;
+    }
+
+    /** Imports its file into a folder, and returns an appliance with the result, which is not started yet. */
+    static LocalAppliance imported(Path folder, Path configuration) throws IOException {
+        Path imported = folder.resolve("imported");
+        var result = LocalAppliance.command(Map.of(), "import", configuration.toString(), imported.toString(), "--amtool-sets=0");
+        assertThat(result.code()).as("%s", result).isZero();
+        return new LocalAppliance(folder.resolve("tocsin"), imported.resolve("rules")).config(Files.readString(imported.resolve("config/tocsin.yaml")));
+    }
 
     /**
      * A copy of the program, which must run in the given folder. Debian's build reads its templates from where the package would be

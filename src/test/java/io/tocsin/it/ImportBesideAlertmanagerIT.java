@@ -89,7 +89,7 @@ class ImportBesideAlertmanagerIT {
         slack = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         slack.start();
         startAlertmanager();
-        startTocsin();
+tocsin = AlertmanagerProgram.imported(folder, configuration("tocsin", ofTocsin)).start();
         for (JsonArray wave : played.waves()) {
             if (!wave.isEmpty()) {
                 play(wave);
@@ -151,29 +151,7 @@ class ImportBesideAlertmanagerIT {
 
     private void startAlertmanager() throws IOException {
         address = "127.0.0.1:" + FreePorts.free();
-        alertmanager = new ChildProcess(
-                folder.resolve("alertmanager.log"),
-                List.of(
-                        AlertmanagerProgram.in(folder).toString(),
-                        "--config.file=" + configuration("alertmanager", ofAlertmanager),
-                        "--storage.path=" + folder.resolve("alertmanager"),
-                        "--web.listen-address=" + address,
-                        "--cluster.listen-address="));
-        await().ignoreExceptions().until(() -> read("/-/ready").startsWith("OK"));
-    }
-
-    private void startTocsin() throws IOException {
-        Path imported = folder.resolve("imported");
-        var result = LocalAppliance.command(
-                Map.of(),
-                "import",
-                configuration("tocsin", ofTocsin).toString(),
-                imported.toString(),
-                "--amtool-sets=0");
-        assertThat(result.code()).as("%s", result).isZero();
-        tocsin = new LocalAppliance(folder.resolve("tocsin"), imported.resolve("rules"))
-                .config(Files.readString(imported.resolve("config/tocsin.yaml")))
-                .start();
+alertmanager = AlertmanagerProgram.start(folder, configuration("alertmanager", ofAlertmanager), address);
     }
 
     /** Writes the file for one of the two, with receivers that note what they are told. */

@@ -1,5 +1,8 @@
 package io.tocsin.notify;
 
+import io.tocsin.model.Severity;
+import io.tocsin.model.AlertState;
+
 import static io.tocsin.notify.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -134,6 +137,24 @@ class DispatchVerticleTest {
 
     private void awaitDelivered(int count) {
         await().until(() -> delivered.size() == count);
+    }
+
+    @Test
+    void partialFailureIsRetriedTwiceAndThenOnlyWhileCritical() {
+        for (Severity severity : List.of(Severity.CRITICAL, Severity.WARNING)) {
+            outbox.add(SampleNotifications.notification("apprise", SampleNotifications.alert(severity.wire(), severity, AlertState.FIRING, 1), ChangeKind.FIRED));
+        }
+        deploy("apprise", 1, always(PartialFailure.of("HTTP 424")));
+        int attempts = 0;
+        for (int pause : new int[] {5, 30, 900, 900}) {
+            int made = ++attempts;
+            await().until(() -> outbox.get(0).attempts().size() == made && outbox.get(1).attempts().size() == Math.min(made, 3));
+            assertThat(outbox.get(0).nextAttemptAt()).isEqualTo(clock.instant().plusSeconds(pause));
+            clock.advance(Duration.ofSeconds(pause));
+            vertx.eventBus().publish(Address.OUTBOX + "apprise", "");
+        }
+        assertThat(outbox.get(1).state()).isEqualTo(NotificationState.SENT);
+        assertThat(health).containsOnly(new ReceiverHealth("apprise", false, "HTTP 424", null));
     }
 
     @Test

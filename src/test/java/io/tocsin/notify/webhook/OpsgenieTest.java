@@ -95,6 +95,16 @@ class OpsgenieTest {
     }
 
     @Test
+    void worseAlertNotifiesAgainAlthoughItsPriorityCannotBeChanged() throws Exception {
+        opsgenie.fixedPriority = true;
+        ReceiverSettings settings = receiver("a", KEY);
+        deliver(settings, FIRED);
+        deliver(settings, SampleNotifications.notification("a", "n1", 2, ChangeKind.ACKNOWLEDGED));
+        deliver(settings, SampleNotifications.notification("a", "n1", 3, ChangeKind.RAISED));
+        assertThat(opsgenie.pages).containsExactly("P3", "P3");
+    }
+
+    @Test
     void twoTeamsOfOneAccountAreBothNotified() throws Exception {
         deliver(receiver("a", KEY + ", responders: 'team:db'"), FIRED);
         deliver(receiver("b", KEY + ", responders: 'user:ann@example.org'"), FIRED);

@@ -58,6 +58,7 @@ class PushoverTest {
     private Vertx vertx;
     private FakePushover pushover;
     private String name = "ann";
+    private boolean sendResolved = true;
     private String token = FakePushover.TOKEN;
     private String user = FakePushover.USER;
 
@@ -75,8 +76,8 @@ class PushoverTest {
     private Receiver receiver() throws Exception {
         Path file = Files.writeString(folder.resolve("tocsin.yaml"), """
                 receivers:
-                  %s: {type: webhook, preset: pushover, url: "%s", link: "https://tocsin.example.org", fields: {token: %s, user: %s}}
-                """.formatted(name, pushover.url(), token, user));
+                  %s: {type: webhook, preset: pushover, url: "%s", link: "https://tocsin.example.org", fields: {token: %s, user: %s}, send_resolved: %s}
+                """.formatted(name, pushover.url(), token, user, sendResolved));
         return TestReceivers.of(
                 ConfigLoader.load(file, Map.of(), Map.of(), Overrides.NONE).settings().receivers().stream()
                         .filter(one -> one.name().equals(name))
@@ -120,6 +121,16 @@ class PushoverTest {
                 .toArray(Notification[]::new));
         List<String> lines = pushover.received().get(1).get("message").lines().toList();
         assertThat(lines).last().isEqualTo(15 - (lines.size() - 2) + " more: see Tocsin's page");
+    }
+
+    @Test
+    void withoutSendResolvedAnEndStillStopsTheRinging() throws Exception {
+        sendResolved = false;
+        deliver(change("n1", ChangeKind.FIRED));
+        assertThat(pushover.ringing()).hasSize(1);
+        deliver(change("n1", ChangeKind.RESOLVED));
+        assertThat(pushover.ringing()).isEmpty();
+        assertThat(pushover.received()).hasSize(1);
     }
 
     private static Notification change(String node, ChangeKind change) {
