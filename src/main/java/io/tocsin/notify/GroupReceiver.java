@@ -30,9 +30,4 @@ public interface GroupReceiver extends Receiver {
      */
     Future<DeliveryResult> deliver(Group group, List<Notification> changes, List<Alert> others);
 
-    /** Delivers an alert as the only one of its group, as for a test message. */
-    @Override
-    default Future<DeliveryResult> deliver(Notification notification) {
-        return deliver(groupOf(notification.alert()), List.of(notification), List.of());
-    }
 }

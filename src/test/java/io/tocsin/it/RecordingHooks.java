@@ -1,5 +1,7 @@
 package io.tocsin.it;
 
+import java.time.Instant;
+
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -65,7 +67,7 @@ final class RecordingHooks implements AutoCloseable {
     static JsonObject alert(String labels) {
         JsonObject all = new JsonObject();
         Stream.of(labels.split(" ")).map(one -> one.split("=", 2)).filter(one -> !one[1].isEmpty()).forEach(one -> all.put(one[0], one[1]));
-        return JsonObject.of("labels", all, "startsAt", "2024-01-01T00:00:00Z", "generatorURL", "http://127.0.0.1:9/graph?g0.expr=up&g0.tab=1");
+        return JsonObject.of("labels", all, "startsAt", Instant.now().toString(), "generatorURL", "http://127.0.0.1:9/graph?g0.expr=up&g0.tab=1");
     }
 
     @Override

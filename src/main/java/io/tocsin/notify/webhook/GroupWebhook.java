@@ -47,6 +47,12 @@ final class GroupWebhook implements GroupReceiver {
                 .compose(written -> webhook.send(changes, written));
     }
 
+    /** A test message is a group of its own, so that it cannot change the ticket of real alerts. */
+    @Override
+    public Future<DeliveryResult> deliver(Notification test) {
+        return deliver(GroupRule.groupOf(List.of(), SentLabels.all(test.alert())), List.of(test), List.of());
+    }
+
     @Override
     public Optional<DeliveryResult.Skip> skips(Notification one) {
         return one.change() == ChangeKind.ACKNOWLEDGED && !one.first()
