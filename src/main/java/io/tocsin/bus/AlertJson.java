@@ -103,7 +103,10 @@ public final class AlertJson {
                 .put("quiet_for", Times.text(symptom.quietFor()))
                 .put("runbook", symptom.runbook())
                 .put("rules", rules(symptom.rules()))
-                .put("sent", symptom.sent() == null ? null : TelemetryEncoder.sorted(symptom.sent())).put("annotations", symptom.annotations() == null ? null : TelemetryEncoder.sorted(symptom.annotations()));
+                .put("sent", symptom.sent() == null ? null : TelemetryEncoder.sorted(symptom.sent()))
+                .put(
+                        "annotations",
+                        symptom.annotations() == null ? null : TelemetryEncoder.sorted(symptom.annotations()));
     }
 
     private static void ack(JsonObject json, Ack ack) {
@@ -255,7 +258,8 @@ public final class AlertJson {
                 f.duration("quiet_for", null),
                 f.text("runbook"),
                 f.objects("rules").stream().map(AlertJson::rule).toList(),
-                f.get("sent") == null ? null : f.labels("sent"), f.get("annotations") == null ? null : f.labels("annotations"));
+                f.get("sent") == null ? null : f.labels("sent"),
+                f.get("annotations") == null ? null : f.labels("annotations"));
     }
 
     static RuleRef rule(Fields f) {

@@ -25,7 +25,8 @@ public final class AlertLinks {
 
     /** The {@code generatorURL} that the alert was sent with, unchecked; empty if it had none. */
     public static Optional<String> generator(Alert alert) {
-        return Optional.ofNullable(alert.symptom().context().get("generator_url")).map(Object::toString);
+        return Optional.ofNullable(alert.symptom().context().get("generator_url"))
+                .map(Object::toString);
     }
 
     /** The path of the runbook as its rule names it; empty if there is none, or a {@link #runbookUrl} takes its place. */

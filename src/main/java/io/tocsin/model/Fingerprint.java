@@ -1,10 +1,9 @@
 package io.tocsin.model;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
-import java.nio.charset.StandardCharsets;
-
-import java.util.HexFormat;
 
 /** The identity of an alert in Alertmanager's formats. Internal: not for rules or other applications, as any version may change it. */
 public final class Fingerprint {
@@ -12,7 +11,7 @@ public final class Fingerprint {
     private static final long PRIME = 0x100000001b3L;
     private static final byte SEPARATOR = (byte) 0xff;
 
-private Fingerprint() {}
+    private Fingerprint() {}
 
     /** The FNV-1a hash of the labels, by which clients tell alerts apart; the same as that of Prometheus' libraries. */
     public static String of(Map<String, String> labels) {
@@ -30,5 +29,4 @@ private Fingerprint() {}
         }
         return (hash ^ (SEPARATOR & 0xff)) * PRIME;
     }
-
 }

@@ -17,7 +17,12 @@ import java.util.TreeMap;
  * @param sent those of the labels {@link SentLabels#FILLED_IN} that it was posted with; null if that is unknown
  * @param annotations those that it was posted with; null if that is unknown
  */
-public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, Map<String, String> sent, Map<String, String> annotations) {
+public record Posting(
+        Instant startsAt,
+        boolean repeated,
+        List<Sender> senders,
+        Map<String, String> sent,
+        Map<String, String> annotations) {
     public Posting {
         senders = List.copyOf(senders);
         sent = sent == null ? null : Map.copyOf(sent);
@@ -62,7 +67,9 @@ public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, 
     /** The annotations of the posted alert of this type among the facts of a rule; null if there is none. */
     public static Map<String, String> annotationsOf(String alertType, List<Object> facts) {
         for (Object fact : facts) {
-            if (fact instanceof ExternalAlert alert && alert.posting() != null && alert.alertType().equals(alertType)) {
+            if (fact instanceof ExternalAlert alert
+                    && alert.posting() != null
+                    && alert.alertType().equals(alertType)) {
                 return alert.posting().annotations;
             }
         }
@@ -93,7 +100,9 @@ public record Posting(Instant startsAt, boolean repeated, List<Sender> senders, 
         if (sent != null) {
             fields.put("sent", new TreeMap<>(sent));
         }
-if (annotations != null) { fields.put("annotations", new TreeMap<>(annotations)); }
+        if (annotations != null) {
+            fields.put("annotations", new TreeMap<>(annotations));
+        }
         return fields;
     }
 
@@ -109,7 +118,12 @@ if (annotations != null) { fields.put("annotations", new TreeMap<>(annotations))
             }
         }
         Instant startsAt = fields.get("starts_at") instanceof String text ? Instant.parse(text) : null;
-        return new Posting(startsAt, flag(fields, "repeated"), senders, labels(fields.get("sent")), labels(fields.get("annotations")));
+        return new Posting(
+                startsAt,
+                flag(fields, "repeated"),
+                senders,
+                labels(fields.get("sent")),
+                labels(fields.get("annotations")));
     }
 
     private static Map<String, String> labels(Object encoded) {

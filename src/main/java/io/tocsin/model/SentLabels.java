@@ -1,11 +1,10 @@
 package io.tocsin.model;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**

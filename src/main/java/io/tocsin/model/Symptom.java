@@ -30,7 +30,8 @@ public record Symptom(
         Duration quietFor,
         String runbook,
         List<RuleRef> rules,
-        Map<String, String> sent, Map<String, String> annotations) {
+        Map<String, String> sent,
+        Map<String, String> annotations) {
     public Symptom {
         context = Values.copy(context);
         rules = List.copyOf(rules);
@@ -39,8 +40,17 @@ public record Symptom(
     }
 
     /** Without annotations. */
-    public Symptom(Severity severity, String message, Double value, Double limit, LimitType limitType, Map<String, Object> context,
-            Duration quietFor, String runbook, List<RuleRef> rules, Map<String, String> sent) {
+    public Symptom(
+            Severity severity,
+            String message,
+            Double value,
+            Double limit,
+            LimitType limitType,
+            Map<String, Object> context,
+            Duration quietFor,
+            String runbook,
+            List<RuleRef> rules,
+            Map<String, String> sent) {
         this(severity, message, value, limit, limitType, context, quietFor, runbook, rules, sent, null);
     }
 
@@ -60,11 +70,13 @@ public record Symptom(
 
     /** The same with another {@link #sent}. */
     public Symptom withSent(Map<String, String> other) {
-        return new Symptom(severity, message, value, limit, limitType, context, quietFor, runbook, rules, other, annotations);
+        return new Symptom(
+                severity, message, value, limit, limitType, context, quietFor, runbook, rules, other, annotations);
     }
 
     /** The same with another {@link #context}. */
     public Symptom withContext(Map<String, Object> other) {
-        return new Symptom(severity, message, value, limit, limitType, other, quietFor, runbook, rules, sent, annotations);
+        return new Symptom(
+                severity, message, value, limit, limitType, other, quietFor, runbook, rules, sent, annotations);
     }
 }

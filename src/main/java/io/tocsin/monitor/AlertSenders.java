@@ -252,7 +252,8 @@ final class AlertSenders {
                                 fact.posting().startsAt(),
                                 true,
                                 named(senders),
-                                fact.posting().sent(), fact.posting().annotations()));
+                                fact.posting().sent(),
+                                fact.posting().annotations()));
     }
 
     /** Call it after each batch. Returns the next readings of the alerts whose senders are heard but do not repeat them. */

@@ -61,14 +61,14 @@ final class DeliveryAttempts {
 
     DeliveryAttempts(
             Receiver receiver,
-boolean takesEnds,
+            boolean takesEnds,
             OutageMessages messages,
             DeliveryThrottle throttle,
             Supplier<Instant> now,
             DispatchMeters meters,
             DispatchLog log) {
         this.receiver = receiver;
-this.takesEnds = takesEnds;
+        this.takesEnds = takesEnds;
         this.messages = messages;
         this.throttle = throttle;
         this.now = now;
@@ -129,7 +129,9 @@ this.takesEnds = takesEnds;
         if (DeliveryPlan.isSuppressed(one)) {
             return Optional.of(new DeliveryResult.Skip(one.alert().suppression().notSent()));
         }
-if (!takesEnds && !one.alert().open()) { return Optional.of(Receiver.END_NOT_WANTED); }
+        if (!takesEnds && !one.alert().open()) {
+            return Optional.of(Receiver.END_NOT_WANTED);
+        }
         boolean callsAboutContact = one.alert().symptom().context().containsKey(HealthCheck.CONTACT)
                 && WayKind.of(one.receiver()).equals(Optional.of(WayKind.CALL));
         return callsAboutContact
@@ -175,7 +177,8 @@ if (!takesEnds && !one.alert().open()) { return Optional.of(Receiver.END_NOT_WAN
         }
         if (receiver instanceof GroupDelivery) {
             // they are of one group, and a part of them would have the same body as all
-            List<Notification> group = due.stream().filter(one -> skips(one).isEmpty()).toList();
+            List<Notification> group =
+                    due.stream().filter(one -> skips(one).isEmpty()).toList();
             return !group.isEmpty() && takeQuota(group) ? List.of(group) : List.of();
         }
         List<Notification> usual = new ArrayList<>();

@@ -1,13 +1,12 @@
 package io.tocsin.notify;
 
-import java.util.Optional;
-
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What follows from a delivery result for one notification; recorded in the outbox.
@@ -83,7 +82,8 @@ record DeliveryDecision(
 
     private static DeliveryDecision retry(Notification notification, DeliveryResult.Retry retry, SentMessage message) {
         Duration asked = retry.after().orElse(Duration.ZERO);
-        Optional<Duration> pause = PartialFailure.is(retry) ? PartialFailure.pause(notification)
+        Optional<Duration> pause = PartialFailure.is(retry)
+                ? PartialFailure.pause(notification)
                 : Optional.of(asked.compareTo(message.pause) > 0 ? asked : message.pause);
         Instant next = pause.map(message.ended::plus).orElse(Instant.MAX);
         Instant first = message.begun;

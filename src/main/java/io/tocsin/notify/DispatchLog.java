@@ -98,8 +98,8 @@ final class DispatchLog {
         DeliveryDecision first = decisions.get(0);
         if (!failed.isEmpty()) {
             failed(failed, result);
-} else if (PartialFailure.is(result)) {
- failedInPart(decisions);
+        } else if (PartialFailure.is(result)) {
+            failedInPart(decisions);
         } else if (first.state() == NotificationState.SENT) {
             sent(decisions);
             // what has reached only some addresses counts as sent in the end
@@ -137,7 +137,12 @@ final class DispatchLog {
     /** The receiver counts as failing once a retry has not helped, and until all its services accept a message. */
     private void failedInPart(List<DeliveryDecision> decisions) {
         String why = decisions.get(0).attempt().detail();
-        LOG.warn(LogFamily.FAILURE, "⚠️ receiver {}: {} has not reached all its services: {}", receiver, named(decisions), why);
+        LOG.warn(
+                LogFamily.FAILURE,
+                "⚠️ receiver {}: {} has not reached all its services: {}",
+                receiver,
+                named(decisions),
+                why);
         if (decisions.stream().anyMatch(one -> PartialFailure.count(one.notification()) > 0)) {
             up = false;
             report(new ReceiverHealth(receiver, false, why, null));

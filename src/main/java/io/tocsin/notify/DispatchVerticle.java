@@ -125,14 +125,22 @@ public final class DispatchVerticle extends VerticleBase {
     }
 
     private Receiver withGroups(Receiver plain) {
-        return plain instanceof GroupReceiver grouped ? new GroupDelivery(name, grouped, outbox, some -> refresh.apply(some)) : plain;
+        return plain instanceof GroupReceiver grouped
+                ? new GroupDelivery(name, grouped, outbox, some -> refresh.apply(some))
+                : plain;
     }
 
     private DeliveryAttempts attempts() {
         OutageMessages messages = new OutageMessages(
                 receiver, settings.updatesInPlace(), alertId -> outbox.progress(name, alertId), this::attempted);
         return new DeliveryAttempts(
-                receiver, settings.takesEnds(), messages, new DeliveryThrottle(settings.rate()), clock::instant, meters, log);
+                receiver,
+                settings.takesEnds(),
+                messages,
+                new DeliveryThrottle(settings.rate()),
+                clock::instant,
+                meters,
+                log);
     }
 
     /** Enters the messages that the receiver accepts in the record for reports. */
@@ -369,10 +377,11 @@ public final class DispatchVerticle extends VerticleBase {
                 .call(outbox -> outbox.due(name, at, attempts.capacity(free), Set.copyOf(busy)))
                 .map(due -> settings.keepsIncidents() ? handover.begin(due) : due)
                 .compose(ends::sendable)
-.compose(due -> asked instanceof GroupDelivery groups ? groups.next(due, at) : Future.succeededFuture(due))
+                .compose(due ->
+                        asked instanceof GroupDelivery groups ? groups.next(due, at) : Future.succeededFuture(due))
                 .compose(refresh)
                 // what was selected for settings that are replaced by now is queried again
-.onSuccess(due -> sendAll(asked == receiver ? due : List.of(), at))
+                .onSuccess(due -> sendAll(asked == receiver ? due : List.of(), at))
                 .onFailure(error -> outboxFailed("due", error));
     }
 
@@ -383,7 +392,9 @@ public final class DispatchVerticle extends VerticleBase {
         }
         wakeTimer.cancel();
         querying = true;
-if (receiver instanceof GroupDelivery groups) { groups.outdated(); }
+        if (receiver instanceof GroupDelivery groups) {
+            groups.outdated();
+        }
         // a count of the backlog would report what waits for the next member as waiting here
         outboxClient
                 .idle()

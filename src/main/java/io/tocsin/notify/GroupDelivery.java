@@ -1,23 +1,22 @@
 package io.tocsin.notify;
 
-import java.util.List;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.function.Function;
-import java.time.Instant;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
 import io.tocsin.model.ChangeKind;
-
+import io.tocsin.model.Notification;
 import io.tocsin.notify.GroupReceiver.Group;
 import io.tocsin.store.Outbox;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Stands between a dispatcher and a {@link GroupReceiver}. It turns the most urgent notification into a message about its whole
@@ -50,7 +49,11 @@ final class GroupDelivery implements Receiver {
     private boolean membersKnown;
 
     /** @param refresh gives notifications the present figures and suppression of their alerts */
-    GroupDelivery(String name, GroupReceiver receiver, Outbox outbox, Function<List<Notification>, Future<List<Notification>>> refresh) {
+    GroupDelivery(
+            String name,
+            GroupReceiver receiver,
+            Outbox outbox,
+            Function<List<Notification>, Future<List<Notification>>> refresh) {
         this.name = name;
         this.receiver = receiver;
         this.outbox = outbox;
@@ -66,7 +69,9 @@ final class GroupDelivery implements Receiver {
 
     /** The notifications of the next message: the first that is due, and those of its group that wait. Never fails. */
     Future<List<Notification>> next(List<Notification> due, Instant now) {
-        return due.isEmpty() ? Future.succeededFuture(due) : readMembers(now).map(read -> withItsGroup(due.get(0), now));
+        return due.isEmpty()
+                ? Future.succeededFuture(due)
+                : readMembers(now).map(read -> withItsGroup(due.get(0), now));
     }
 
     private Future<Void> readMembers(Instant now) {
@@ -90,7 +95,11 @@ final class GroupDelivery implements Receiver {
     private List<Notification> withItsGroup(Notification first, Instant now) {
         group = members.groupOf(first);
         List<Notification> all = new ArrayList<>(List.of(first));
-        all.addAll(outbox.joining(name, one -> !one.alertId().equals(first.alertId()) && mayGoEarly(one, now) && members.groupOf(one).equals(group)));
+        all.addAll(outbox.joining(
+                name,
+                one -> !one.alertId().equals(first.alertId())
+                        && mayGoEarly(one, now)
+                        && members.groupOf(one).equals(group)));
         List<Notification> changes = all.subList(0, receiver.fitting(all));
         if (changes.stream().anyMatch(one -> !DeliveryPlan.callsForAction(one.change()))) {
             members.remindAll(group);
@@ -106,7 +115,8 @@ final class GroupDelivery implements Receiver {
     }
 
     private static boolean mayGoEarly(Notification one, Instant now) {
-        return !one.createdAt().isAfter(now) && (one.nextAttemptAt() == null || !one.nextAttemptAt().isAfter(now.plus(EARLY)));
+        return !one.createdAt().isAfter(now)
+                && (one.nextAttemptAt() == null || !one.nextAttemptAt().isAfter(now.plus(EARLY)));
     }
 
     @Override
@@ -129,10 +139,14 @@ final class GroupDelivery implements Receiver {
     private Future<DeliveryResult> send(Group to, List<Notification> changes) {
         boolean fires = changes.stream().anyMatch(one -> one.alert().open());
         return refresh.apply(members.others(to, changes)).compose(present -> {
-            List<Alert> others = present.stream().map(Notification::alert).filter(GroupMembers::isListed).toList();
+            List<Alert> others = present.stream()
+                    .map(Notification::alert)
+                    .filter(GroupMembers::isListed)
+                    .toList();
             if (!membersKnown && !fires && others.isEmpty()) {
                 return Future.succeededFuture(DeliveryResult.Retry.of(
-                        "the store cannot tell whether other alerts of the group still fire", DeliveryResult.Retry.Cause.MESSAGE));
+                        "the store cannot tell whether other alerts of the group still fire",
+                        DeliveryResult.Retry.Cause.MESSAGE));
             }
             return receiver.deliver(to, changes, others).onSuccess(result -> {
                 if (fires && result instanceof DeliveryResult.Delivered) {

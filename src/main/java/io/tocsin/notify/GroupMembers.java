@@ -1,17 +1,16 @@
 package io.tocsin.notify;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Comparator;
-import java.util.function.Function;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Suppression;
-
 import io.tocsin.notify.GroupReceiver.Group;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /** The open alerts that one {@link GroupReceiver} knows, by group. Not thread-safe. */
 final class GroupMembers {

@@ -1,10 +1,10 @@
 package io.tocsin.notify;
 
-import java.util.List;
-import java.util.Map;
-import io.vertx.core.Future;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Notification;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
 
 /** A receiver whose every message has the whole state of a group of alerts, as Alertmanager's webhooks do. */
 public interface GroupReceiver extends Receiver {
@@ -29,5 +29,4 @@ public interface GroupReceiver extends Receiver {
      * @param others the other alerts of the group that are open and not suppressed
      */
     Future<DeliveryResult> deliver(Group group, List<Notification> changes, List<Alert> others);
-
 }

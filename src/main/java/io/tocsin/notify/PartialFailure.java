@@ -1,13 +1,13 @@
 package io.tocsin.notify;
 
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Notification;
+import io.tocsin.model.Severity;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.time.Duration;
-import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
-import io.tocsin.model.Severity;
-import io.tocsin.model.AlertState;
 
 /**
  * The response of a gateway, such as Apprise, that some of its services have failed, without saying which or how many. Each retry
@@ -25,8 +25,11 @@ public final class PartialFailure {
 
     /** The result of such an attempt; {@code response} is for the alert's history. Other messages do not wait for it. */
     public static DeliveryResult of(String response) {
-        return new DeliveryResult.Retry(response, Optional.empty(),
-                Map.of(MARK, "true", Notification.Attempt.PARTLY_DELIVERED, "true"), DeliveryResult.Retry.Cause.MESSAGE);
+        return new DeliveryResult.Retry(
+                response,
+                Optional.empty(),
+                Map.of(MARK, "true", Notification.Attempt.PARTLY_DELIVERED, "true"),
+                DeliveryResult.Retry.Cause.MESSAGE);
     }
 
     static boolean is(DeliveryResult result) {
@@ -45,6 +48,8 @@ public final class PartialFailure {
             return Optional.of(FIRST_PAUSES.get(earlier));
         }
         Alert alert = notification.alert();
-        return alert.severity() == Severity.CRITICAL && alert.state() == AlertState.FIRING ? Optional.of(CRITICAL_PAUSE) : Optional.empty();
+        return alert.severity() == Severity.CRITICAL && alert.state() == AlertState.FIRING
+                ? Optional.of(CRITICAL_PAUSE)
+                : Optional.empty();
     }
 }

@@ -56,7 +56,8 @@ public final class FakeOpsgenie {
             }
         } else if (path[3].equals("requests")) {
             return status();
-} else if (fixedPriority && path[4].equals("priority")) { return Fault.answer(404, "{}");
+        } else if (fixedPriority && path[4].equals("priority")) {
+            return Fault.answer(404, "{}");
         } else if ("alias".equals(request.getParam("identifierType")) && open.containsKey(path[3])) {
             JsonObject alert = open.get(path[3]);
             switch (request.method() + " " + path[4]) {

@@ -2,7 +2,6 @@ package io.tocsin.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.util.Map;
 
 import io.tocsin.DebianPackage;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** The real Alertmanager, for tests that run it beside Tocsin. */
 final class AlertmanagerProgram {
@@ -17,19 +17,30 @@ final class AlertmanagerProgram {
 
     /** Starts it in a folder, on a {@code host:port}, and waits until it is ready. */
     static ChildProcess start(Path folder, Path configuration, String address) throws IOException {
-        ChildProcess process = new ChildProcess(folder.resolve("alertmanager.log"), List.of(in(folder).toString(),
-                "--config.file=" + configuration, "--storage.path=" + folder.resolve("alertmanager"),
-                "--web.listen-address=" + address, "--cluster.listen-address="));
-        await().ignoreExceptions().until(() -> new HttpCaller("http://" + address).get("/api/v2/status").status() == 200);
+        ChildProcess process = new ChildProcess(
+                folder.resolve("alertmanager.log"),
+                List.of(
+                        in(folder).toString(),
+                        "--config.file=" + configuration,
+                        "--storage.path=" + folder.resolve("alertmanager"),
+                        "--web.listen-address=" + address,
+                        "--cluster.listen-address="));
+        await().ignoreExceptions()
+                .until(() -> new HttpCaller("http://" + address)
+                                .get("/api/v2/status")
+                                .status()
+                        == 200);
         return process;
     }
 
     /** Imports its file into a folder, and returns an appliance with the result, which is not started yet. */
     static LocalAppliance imported(Path folder, Path configuration) throws IOException {
         Path imported = folder.resolve("imported");
-        var result = LocalAppliance.command(Map.of(), "import", configuration.toString(), imported.toString(), "--amtool-sets=0");
+        var result = LocalAppliance.command(
+                Map.of(), "import", configuration.toString(), imported.toString(), "--amtool-sets=0");
         assertThat(result.code()).as("%s", result).isZero();
-        return new LocalAppliance(folder.resolve("tocsin"), imported.resolve("rules")).config(Files.readString(imported.resolve("config/tocsin.yaml")));
+        return new LocalAppliance(folder.resolve("tocsin"), imported.resolve("rules"))
+                .config(Files.readString(imported.resolve("config/tocsin.yaml")));
     }
 
     /**

@@ -89,7 +89,8 @@ class ImportBesideAlertmanagerIT {
         slack = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         slack.start();
         startAlertmanager();
-tocsin = AlertmanagerProgram.imported(folder, configuration("tocsin", ofTocsin)).start();
+        tocsin = AlertmanagerProgram.imported(folder, configuration("tocsin", ofTocsin))
+                .start();
         for (JsonArray wave : played.waves()) {
             if (!wave.isEmpty()) {
                 play(wave);
@@ -151,7 +152,7 @@ tocsin = AlertmanagerProgram.imported(folder, configuration("tocsin", ofTocsin))
 
     private void startAlertmanager() throws IOException {
         address = "127.0.0.1:" + FreePorts.free();
-alertmanager = AlertmanagerProgram.start(folder, configuration("alertmanager", ofAlertmanager), address);
+        alertmanager = AlertmanagerProgram.start(folder, configuration("alertmanager", ofAlertmanager), address);
     }
 
     /** Writes the file for one of the two, with receivers that note what they are told. */

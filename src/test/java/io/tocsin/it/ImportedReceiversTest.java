@@ -1,31 +1,31 @@
 package io.tocsin.it;
 
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.time.Instant;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static io.tocsin.it.RecordingHooks.alert;
 import static io.tocsin.it.RecordingHooks.alerts;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.TestInstance;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.tocsin.fake.FakeOpsgenie;
-import java.time.Duration;
 import io.tocsin.notify.AlertRefresher;
 import io.tocsin.platform.clock.RunningClock;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the receivers of an imported file get from a running appliance, beyond what is compared with Alertmanager. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -61,27 +61,40 @@ class ImportedReceiversTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final FakeOpsgenie opsgenie = new FakeOpsgenie(vertx, Instant::now);
-private final RunningClock time = new RunningClock();
+    private final RunningClock time = new RunningClock();
     private RecordingHooks hooks;
     private LocalAppliance tocsin;
 
     @BeforeAll
     void start() throws IOException {
         hooks = new RecordingHooks();
-        Path file = Files.writeString(folder.resolve("alertmanager.yml"), FILE.replace("BASE", "http://" + hooks.address())
-                .replace("GENIE", opsgenie.url().replace("v2/alerts", "")).replace("KEY", FakeOpsgenie.KEY));
-        tocsin = AlertmanagerProgram.imported(folder, file).set("receivers.gateway.preset=apprise").withClock(time.clock()).start();
+        Path file = Files.writeString(
+                folder.resolve("alertmanager.yml"),
+                FILE.replace("BASE", "http://" + hooks.address())
+                        .replace("GENIE", opsgenie.url().replace("v2/alerts", ""))
+                        .replace("KEY", FakeOpsgenie.KEY));
+        tocsin = AlertmanagerProgram.imported(folder, file)
+                .set("receivers.gateway.preset=apprise")
+                .withClock(time.clock())
+                .start();
     }
 
     @AfterAll
     void stop() {
         tocsin.close();
-        hooks.close();time.close();
+        hooks.close();
+        time.close();
         vertx.close().await();
     }
 
     private void post(JsonObject... alerts) {
-        assertThat(tocsin.http().post("/api/v2/alerts", "application/json", JsonArray.of((Object[]) alerts).encode()).status()).isEqualTo(200);
+        assertThat(tocsin.http()
+                        .post(
+                                "/api/v2/alerts",
+                                "application/json",
+                                JsonArray.of((Object[]) alerts).encode())
+                        .status())
+                .isEqualTo(200);
     }
 
     private static JsonObject ended(JsonObject alert) {
@@ -89,7 +102,9 @@ private final RunningClock time = new RunningClock();
     }
 
     private List<JsonObject> bodies(String name) {
-        return hooks.at("/tickets").stream().filter(body -> name.equals(body.getJsonObject("groupLabels").getString("alertname"))).toList();
+        return hooks.at("/tickets").stream()
+                .filter(body -> name.equals(body.getJsonObject("groupLabels").getString("alertname")))
+                .toList();
     }
 
     private JsonObject last(String name) {
@@ -98,24 +113,29 @@ private final RunningClock time = new RunningClock();
     }
 
     private void awaitStatuses(String name, String... statuses) {
-        await().untilAsserted(() -> assertThat(alerts(last(name)).map(one -> one.getString("status"))).containsExactly(statuses));
+        await().untilAsserted(() -> assertThat(alerts(last(name)).map(one -> one.getString("status")))
+                .containsExactly(statuses));
     }
 
     @Test
     void groupOutlastsARestartAndLeavesOutWhatIsSilenced() {
         JsonObject first = alert("alertname=Disk job=a");
-        post(first, alert("alertname=Disk job=b").put("annotations", JsonObject.of("queue", "a\nb", "", "x")), alert("alertname=Disk job=silenced"));
+        post(
+                first,
+                alert("alertname=Disk job=b").put("annotations", JsonObject.of("queue", "a\nb", "", "x")),
+                alert("alertname=Disk job=silenced"));
         awaitStatuses("Disk", "firing", "firing", "firing");
         var silence = tocsin.run("silence", "add", "job=silenced", "--for", "1h", "-m", "known");
         assertThat(silence.code()).as("%s", silence).isZero();
         tocsin.stop();
-Instant late = time.clock().instant().plus(AlertRefresher.LATE);
-time.skipping(AlertRefresher.LATE).until(() -> time.clock().instant().isAfter(late));
+        Instant late = time.clock().instant().plus(AlertRefresher.LATE);
+        time.skipping(AlertRefresher.LATE).until(() -> time.clock().instant().isAfter(late));
         tocsin.start();
         post(ended(first));
         awaitStatuses("Disk", "resolved", "firing");
         assertThat(last("Disk").getString("status")).isEqualTo("firing");
-        assertThat(alerts(last("Disk")).toList().get(1).getJsonObject("annotations")).isEqualTo(JsonObject.of("queue", "a\nb"));
+        assertThat(alerts(last("Disk")).toList().get(1).getJsonObject("annotations"))
+                .isEqualTo(JsonObject.of("queue", "a\nb"));
     }
 
     @Test
@@ -137,12 +157,18 @@ time.skipping(AlertRefresher.LATE).until(() -> time.clock().instant().isAfter(la
 
     @Test
     void groupOfFiveThousandArrivesWholeInFewMessages() {
-        JsonObject[] all = IntStream.range(0, 5000).mapToObj(i -> alert("alertname=Storm pod=p" + i)).toArray(JsonObject[]::new);
+        JsonObject[] all = IntStream.range(0, 5000)
+                .mapToObj(i -> alert("alertname=Storm pod=p" + i))
+                .toArray(JsonObject[]::new);
         post(all);
         await().until(() -> alerts(last("Storm")).count() == all.length);
         post(Stream.of(all).map(ImportedReceiversTest::ended).toArray(JsonObject[]::new));
         await().until(() -> last("Storm").getString("status").equals("resolved"));
-        assertThat(bodies("Storm").stream().flatMap(RecordingHooks::alerts).filter(one -> one.getString("status").equals("resolved")).count()).isEqualTo(all.length);
+        assertThat(bodies("Storm").stream()
+                        .flatMap(RecordingHooks::alerts)
+                        .filter(one -> one.getString("status").equals("resolved"))
+                        .count())
+                .isEqualTo(all.length);
         assertThat(bodies("Storm").size()).isLessThan(50);
     }
 
@@ -152,20 +178,32 @@ time.skipping(AlertRefresher.LATE).until(() -> time.clock().instant().isAfter(la
         post(alert("alertname=Long").put("annotations", JsonObject.of("description", text, "log", text)));
         awaitStatuses("Long", "firing");
         for (String name : List.of("description", "log")) {
-            assertThat(last("Long").getJsonObject("commonAnnotations").getString(name)).hasSize(4096).contains("\n").doesNotContain("\u001b").endsWith("…");
+            assertThat(last("Long").getJsonObject("commonAnnotations").getString(name))
+                    .hasSize(4096)
+                    .contains("\n")
+                    .doesNotContain("\u001b")
+                    .endsWith("…");
         }
     }
 
     @Test
     void slackReadsTheMarkupOfTheTemplateButNotOfTheAlertAndGetsNoEnd() {
-        JsonObject alert = alert("alertname=Chat").put("annotations", JsonObject.of("summary", "Slow", "description", "one\ntwo <!here>", "wiki", "!channel"));
+        JsonObject alert = alert("alertname=Chat")
+                .put(
+                        "annotations",
+                        JsonObject.of("summary", "Slow", "description", "one\ntwo <!here>", "wiki", "!channel"));
         post(alert);
         JsonObject message = await().until(() -> hooks.last("/chat"), Objects::nonNull);
-        JsonObject text = message.getJsonArray("attachments").getJsonObject(0).getJsonArray("blocks").getJsonObject(1).getJsonObject("text");
+        JsonObject text = message.getJsonArray("attachments")
+                .getJsonObject(0)
+                .getJsonArray("blocks")
+                .getJsonObject(1)
+                .getJsonObject("text");
         assertThat(message.getString("text")).isEqualTo("⚠️ Slow");
         assertThat(text.getString("type")).isEqualTo("mrkdwn");
-        assertThat(text.getString("text")).isEqualTo(
-                "*Details:* one\ntwo &lt;!here&gt; <http://127.0.0.1:9/graph?g0.expr=up&amp;g0.tab=1|Graph> <\u200b!channel|Wiki>");
+        assertThat(text.getString("text"))
+                .isEqualTo(
+                        "*Details:* one\ntwo &lt;!here&gt; <http://127.0.0.1:9/graph?g0.expr=up&amp;g0.tab=1|Graph> <\u200b!channel|Wiki>");
         post(ended(alert));
         await().until(() -> history("Chat").contains("send_resolved: false"));
         assertThat(hooks.at("/chat")).hasSize(1);
@@ -176,7 +214,8 @@ time.skipping(AlertRefresher.LATE).until(() -> time.clock().instant().isAfter(la
         post(alert("alertname=Genie severity=page team=db"));
         await().until(() -> !opsgenie.pages.isEmpty());
         assertThat(opsgenie.pages).containsExactly("P2");
-        assertThat(opsgenie.open.values().iterator().next().getJsonArray("tags")).containsExactly("prod", "db");
+        assertThat(opsgenie.open.values().iterator().next().getJsonArray("tags"))
+                .containsExactly("prod", "db");
     }
 
     @Test

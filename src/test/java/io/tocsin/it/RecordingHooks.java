@@ -1,20 +1,18 @@
 package io.tocsin.it;
 
-import java.time.Instant;
-
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.buffer.Buffer;
-
 import com.sun.net.httpserver.HttpServer;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** Webhooks at any path of one server, which keep the bodies that they get, whatever status they respond with. */
 final class RecordingHooks implements AutoCloseable {
@@ -66,8 +64,17 @@ final class RecordingHooks implements AutoCloseable {
     /** An alert for Alertmanager's API, with labels such as {@code alertname=Disk team=db}. */
     static JsonObject alert(String labels) {
         JsonObject all = new JsonObject();
-        Stream.of(labels.split(" ")).map(one -> one.split("=", 2)).filter(one -> !one[1].isEmpty()).forEach(one -> all.put(one[0], one[1]));
-        return JsonObject.of("labels", all, "startsAt", Instant.now().toString(), "generatorURL", "http://127.0.0.1:9/graph?g0.expr=up&g0.tab=1");
+        Stream.of(labels.split(" "))
+                .map(one -> one.split("=", 2))
+                .filter(one -> !one[1].isEmpty())
+                .forEach(one -> all.put(one[0], one[1]));
+        return JsonObject.of(
+                "labels",
+                all,
+                "startsAt",
+                Instant.now().toString(),
+                "generatorURL",
+                "http://127.0.0.1:9/graph?g0.expr=up&g0.tab=1");
     }
 
     @Override

@@ -1,31 +1,31 @@
 package io.tocsin.it;
 
-import java.util.List;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.time.Instant;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static io.tocsin.it.RecordingHooks.alert;
 import static io.tocsin.it.RecordingHooks.alerts;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.TestInstance;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.tocsin.DebianPackage;
 import io.tocsin.FreePorts;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plays the same alerts to a real Alertmanager and to what the import makes of its file, and compares what their webhooks get. */
 @Order(5)
@@ -71,7 +71,8 @@ class WebhooksBesideAlertmanagerIT {
     }
 
     private Path file(String whose) throws IOException {
-        return Files.writeString(folder.resolve(whose + ".yml"), FILE.replace("BASE", "http://" + hooks.address() + "/" + whose));
+        return Files.writeString(
+                folder.resolve(whose + ".yml"), FILE.replace("BASE", "http://" + hooks.address() + "/" + whose));
     }
 
     @AfterAll
@@ -85,7 +86,15 @@ class WebhooksBesideAlertmanagerIT {
     void groupFiresUntilItsLastAlertEnds() {
         List<JsonObject> all = Stream.of("c", "a", "b", "d")
                 .map(host -> alert("alertname=Queue team=shop severity=page instance=" + host + ":9100")
-                        .put("annotations", JsonObject.of("summary", "Queue is long", "description", "On " + host + ":\n\t\"<ü>\" \\ ", "queue", "mail")))
+                        .put(
+                                "annotations",
+                                JsonObject.of(
+                                        "summary",
+                                        "Queue is long",
+                                        "description",
+                                        "On " + host + ":\n\t\"<ü>\" \\ ",
+                                        "queue",
+                                        "mail")))
                 .toList();
         post(all.subList(0, 3));
         sameBody("tickets", "Queue", "firing", "firing", "firing");
@@ -112,7 +121,9 @@ class WebhooksBesideAlertmanagerIT {
 
     @Test
     void maxAlertsCountsWhatIsLeftOut() {
-        post(Stream.of("a", "b", "c").map(one -> alert("alertname=Many team=many job=" + one)).toList());
+        post(Stream.of("a", "b", "c")
+                .map(one -> alert("alertname=Many team=many job=" + one))
+                .toList());
         sameBody("short", "Many", "firing", "firing");
     }
 
@@ -123,9 +134,13 @@ class WebhooksBesideAlertmanagerIT {
         sameBody("no-ends", "First", "firing");
         end(first);
         post(List.of(alert("alertname=Second team=quiet")));
-        await().until(() -> hooks.last("/theirs/no-ends").encode().contains("Second") && hooks.last("/ours/no-ends").encode().contains("Second"));
-        assertThat(hooks.at("/ours/no-ends")).extracting(body -> body.getJsonArray("alerts"))
-                .isEqualTo(hooks.at("/theirs/no-ends").stream().map(body -> body.getJsonArray("alerts")).toList());
+        await().until(() -> hooks.last("/theirs/no-ends").encode().contains("Second")
+                && hooks.last("/ours/no-ends").encode().contains("Second"));
+        assertThat(hooks.at("/ours/no-ends"))
+                .extracting(body -> body.getJsonArray("alerts"))
+                .isEqualTo(hooks.at("/theirs/no-ends").stream()
+                        .map(body -> body.getJsonArray("alerts"))
+                        .toList());
     }
 
     @Test
@@ -140,17 +155,21 @@ class WebhooksBesideAlertmanagerIT {
             }
         }
         post(sources);
-        await().until(() -> pairs("theirs", "Source").size() == sources.size() && pairs("ours", "Source").size() == sources.size());
+        await().until(() -> pairs("theirs", "Source").size() == sources.size()
+                && pairs("ours", "Source").size() == sources.size());
         post(targets);
         // it waits as long as the targets, so its message would list them
         post(List.of(alert("alertname=Target severity=info pair=free")));
-        await().until(() -> pairs("theirs", "Target").contains("free") && pairs("ours", "Target").contains("free"));
+        await().until(() -> pairs("theirs", "Target").contains("free")
+                && pairs("ours", "Target").contains("free"));
         assertThat(pairs("ours", "Target")).isEqualTo(pairs("theirs", "Target")).containsExactly("free");
 
         end(sources);
         await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             post(targets);
-            assertThat(pairs("ours", "Target")).isEqualTo(pairs("theirs", "Target")).hasSize(targets.size() + 1);
+            assertThat(pairs("ours", "Target"))
+                    .isEqualTo(pairs("theirs", "Target"))
+                    .hasSize(targets.size() + 1);
         });
     }
 
@@ -165,17 +184,23 @@ class WebhooksBesideAlertmanagerIT {
                     labels: {severity: critical, team: web}
                     annotations: {summary: "{{ $labels.job }} is down", description: "It is\\nat {{ $value }}."}
                 """);
-        Path configuration = Files.writeString(folder.resolve("prometheus.yml"), """
+        Path configuration = Files.writeString(
+                folder.resolve("prometheus.yml"), """
                 global: {scrape_interval: 1s, evaluation_interval: 1s, external_labels: {site: a}}
                 rule_files: [rules.yml]
                 alerting: {alertmanagers: [{static_configs: [{targets: ["%s", "127.0.0.1:%d"]}]}]}
                 scrape_configs: [{job_name: shop, static_configs: [{targets: ["%s"]}]}]
                 """.formatted(address, tocsin.port(), hooks.address()));
         hooks.respond("/metrics", 503);
-        ChildProcess prometheus = new ChildProcess(folder.resolve("prometheus.log"), List.of(
-                DebianPackage.program("/usr/bin/prometheus", "prometheus").toString(), "--config.file=" + configuration,
-                "--storage.tsdb.path=" + folder.resolve("prometheus"), "--rules.alert.resend-delay=5s",
-                "--web.listen-address=127.0.0.1:" + FreePorts.free()));
+        ChildProcess prometheus = new ChildProcess(
+                folder.resolve("prometheus.log"),
+                List.of(
+                        DebianPackage.program("/usr/bin/prometheus", "prometheus")
+                                .toString(),
+                        "--config.file=" + configuration,
+                        "--storage.tsdb.path=" + folder.resolve("prometheus"),
+                        "--rules.alert.resend-delay=5s",
+                        "--web.listen-address=127.0.0.1:" + FreePorts.free()));
         try (prometheus) {
             sameBody("tickets", "Down", "firing");
             hooks.respond("/metrics", 200);
@@ -185,12 +210,16 @@ class WebhooksBesideAlertmanagerIT {
 
     private void post(List<JsonObject> alerts) {
         for (HttpCaller http : List.of(new HttpCaller("http://" + address), tocsin.http())) {
-            assertThat(http.post("/api/v2/alerts", "application/json", new JsonArray(alerts).encode()).status()).isEqualTo(200);
+            assertThat(http.post("/api/v2/alerts", "application/json", new JsonArray(alerts).encode())
+                            .status())
+                    .isEqualTo(200);
         }
     }
 
     private void end(List<JsonObject> alerts) {
-        post(alerts.stream().map(one -> one.copy().put("endsAt", Instant.now().toString())).toList());
+        post(alerts.stream()
+                .map(one -> one.copy().put("endsAt", Instant.now().toString()))
+                .toList());
     }
 
     /** The label {@code pair} of the alerts of a name that any message has listed. */
@@ -216,11 +245,21 @@ class WebhooksBesideAlertmanagerIT {
     /** Without what has to differ: the sender's own address, and the moment at which it has learnt of an end. */
     private JsonObject latest(String path, String name, String... statuses) {
         JsonObject body = await().until(
-                () -> hooks.at(path).stream().filter(one -> one.encode().contains('"' + name + '"')).reduce((earlier, later) -> later).orElseThrow(),
-                one -> alerts(one).map(alert -> alert.getString("status")).toList().equals(List.of(statuses))).copy();
+                        () -> hooks.at(path).stream()
+                                .filter(one -> one.encode().contains('"' + name + '"'))
+                                .reduce((earlier, later) -> later)
+                                .orElseThrow(),
+                        one -> alerts(one)
+                                .map(alert -> alert.getString("status"))
+                                .toList()
+                                .equals(List.of(statuses)))
+                .copy();
         assertThat((String) body.remove("externalURL")).startsWith("http://");
-        alerts(body).forEach(one -> one.put("startsAt", Instant.parse(one.getString("startsAt")).toEpochMilli())
-                .put("endsAt", Instant.parse(one.getString("endsAt")).isAfter(Instant.EPOCH)));
+        alerts(body)
+                .forEach(one -> one.put(
+                                "startsAt",
+                                Instant.parse(one.getString("startsAt")).toEpochMilli())
+                        .put("endsAt", Instant.parse(one.getString("endsAt")).isAfter(Instant.EPOCH)));
         return body;
     }
 }

@@ -1,17 +1,16 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.Severity;
-import io.tocsin.model.AlertState;
-
 import static io.tocsin.notify.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.AlertJson;
+import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
@@ -142,13 +141,17 @@ class DispatchVerticleTest {
     @Test
     void partialFailureIsRetriedTwiceAndThenOnlyWhileCritical() {
         for (Severity severity : List.of(Severity.CRITICAL, Severity.WARNING)) {
-            outbox.add(SampleNotifications.notification("apprise", SampleNotifications.alert(severity.wire(), severity, AlertState.FIRING, 1), ChangeKind.FIRED));
+            outbox.add(SampleNotifications.notification(
+                    "apprise",
+                    SampleNotifications.alert(severity.wire(), severity, AlertState.FIRING, 1),
+                    ChangeKind.FIRED));
         }
         deploy("apprise", 1, always(PartialFailure.of("HTTP 424")));
         int attempts = 0;
         for (int pause : new int[] {5, 30, 900, 900}) {
             int made = ++attempts;
-            await().until(() -> outbox.get(0).attempts().size() == made && outbox.get(1).attempts().size() == Math.min(made, 3));
+            await().until(() -> outbox.get(0).attempts().size() == made
+                    && outbox.get(1).attempts().size() == Math.min(made, 3));
             assertThat(outbox.get(0).nextAttemptAt()).isEqualTo(clock.instant().plusSeconds(pause));
             clock.advance(Duration.ofSeconds(pause));
             vertx.eventBus().publish(Address.OUTBOX + "apprise", "");

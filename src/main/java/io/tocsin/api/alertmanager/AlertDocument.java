@@ -1,17 +1,14 @@
 package io.tocsin.api.alertmanager;
 
-import io.tocsin.model.Fingerprint;
-
 import io.tocsin.model.Alert;
+import io.tocsin.model.Fingerprint;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.UnknownImpact;
 import io.tocsin.silence.MatcherSet;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -1,8 +1,7 @@
 package io.tocsin.api.alertmanager;
 
-import io.tocsin.model.Fingerprint;
-
 import io.tocsin.model.Alert;
+import io.tocsin.model.Fingerprint;
 import io.tocsin.model.Limit;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonArray;

@@ -1,7 +1,5 @@
 package io.tocsin.cli.importer;
 
-import java.util.stream.Collectors;
-
 import io.tocsin.model.Text;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -12,11 +10,11 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Translates Go templates into the Mustache of {@code title} and {@code text}. Those word a message about one alert, so common
@@ -149,7 +147,11 @@ final class GoTemplates {
      */
     String translate(String template, String builtIn) throws UntranslatableException {
         String text = write(parse(template), builtIn, 0, new Budget());
-        return text.lines().map(String::strip).collect(Collectors.joining("\n")).replaceAll("\n{3,}", "\n\n").strip();
+        return text.lines()
+                .map(String::strip)
+                .collect(Collectors.joining("\n"))
+                .replaceAll("\n{3,}", "\n\n")
+                .strip();
     }
 
     private static List<Part> parse(String template) throws UntranslatableException {
@@ -301,7 +303,9 @@ final class GoTemplates {
             case "range" ->
                 block.argument.matches("\\.(Common)?Labels\\.SortedPairs")
                         ? new Section("labels", false)
-                        : block.argument.matches("\\.(Common)?Annotations\\.SortedPairs") ? new Section("annotations", false) : alerts(block.argument);
+                        : block.argument.matches("\\.(Common)?Annotations\\.SortedPairs")
+                                ? new Section("annotations", false)
+                                : alerts(block.argument);
             default -> null;
         };
         if (section == null) {

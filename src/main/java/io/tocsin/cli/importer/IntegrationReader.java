@@ -1,7 +1,5 @@
 package io.tocsin.cli.importer;
 
-import java.util.Set;
-
 import io.tocsin.model.FileText;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Tokens;
@@ -15,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -167,7 +166,8 @@ final class IntegrationReader {
         wording("title", own.get("title"), "slack.default.title");
         wording("text", own.get("text"), "slack.default.text");
         SourceNode marked = own.get("mrkdwn_in");
-        if (draft.values().containsKey("text") && (marked.texts().isEmpty() || marked.texts().contains("text"))) {
+        if (draft.values().containsKey("text")
+                && (marked.texts().isEmpty() || marked.texts().contains("text"))) {
             draft.put("mrkdwn", "true");
         }
         ReceiverDraft.Value title = draft.values().get("title");
@@ -234,7 +234,9 @@ final class IntegrationReader {
         opsgenieField("priority", "the severity sets the priority");
         if (!own.get("priority").isSet()) {
             draft.put("fields.priority", "P3");
-            notes.add(own, "has no priority, so all alerts keep Opsgenie's default, P3; delete fields.priority to let the severity set it");
+            notes.add(
+                    own,
+                    "has no priority, so all alerts keep Opsgenie's default, P3; delete fields.priority to let the severity set it");
         }
         wording("title", own.get("message"), "opsgenie.default.message");
         wording("text", own.get("description"), "opsgenie.default.description");
@@ -244,7 +246,8 @@ final class IntegrationReader {
     private void opsgenieField(String key, String otherwise) {
         SourceNode value = own.get(key);
         try {
-            draft.put("fields." + key, templates.translate(value.text(), "title").replace('\n', ' '), value);
+            draft.put(
+                    "fields." + key, templates.translate(value.text(), "title").replace('\n', ' '), value);
         } catch (GoTemplates.UntranslatableException fault) {
             notes.add(value, "Tocsin's templates cannot say " + fault.getMessage() + "; " + otherwise);
         }

@@ -186,7 +186,7 @@ final class Receivers {
             String written = value.secret()
                     ? "_file: "
                             + YamlText.of(secrets.resolve(secretFile(name, key)).toString())
- : ": " + yaml(key, value.text());
+                    : ": " + yaml(key, value.text());
             String[] path = key.split("\\.", 2);
             if (path.length == 1) {
                 lines.add("  " + key + written);

@@ -30,7 +30,7 @@ record SourceRoute(
         int line,
         Condition condition,
         boolean complete,
-String key,
+        String key,
         String receiver,
         boolean continues,
         Timing timing,
@@ -153,7 +153,7 @@ String key,
                     route.line(),
                     condition,
                     refused.isEmpty(),
-refused.isEmpty() ? WebhookGroups.key(route) : "",
+                    refused.isEmpty() ? WebhookGroups.key(route) : "",
                     receiver,
                     route.get("continue").flag(false),
                     timing,
@@ -191,7 +191,9 @@ refused.isEmpty() ? WebhookGroups.key(route) : "",
                 notes.add(list, "a name that a row cannot have is left out");
             }
             if (!labels.contains("alertname")) {
-                notes.add(list, "has no alertname, but the alerts of a group always have one name and cluster, except at webhook_configs");
+                notes.add(
+                        list,
+                        "has no alertname, but the alerts of a group always have one name and cluster, except at webhook_configs");
             }
             return labels;
         }

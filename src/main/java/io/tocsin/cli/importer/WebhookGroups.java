@@ -1,12 +1,12 @@
 package io.tocsin.cli.importer;
 
-import java.util.List;
-import java.util.Map;
-import java.util.HashMap;
+import io.tocsin.model.LabelMatcher;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
-import io.tocsin.model.LabelMatcher;
 
 /** Finds the {@code groups} of each webhook: the routes that lead to it, each with its {@code group_by}, in the order of the search. */
 final class WebhookGroups {
@@ -23,7 +23,9 @@ final class WebhookGroups {
     }
 
     private static void add(SourceRoute route, String key, Map<String, List<String>> groups) {
-        route.children().stream().filter(SourceRoute::complete).forEach(child -> add(child, key + "/" + child.key(), groups));
+        route.children().stream()
+                .filter(SourceRoute::complete)
+                .forEach(child -> add(child, key + "/" + child.key(), groups));
         groups.computeIfAbsent(route.receiver(), any -> new ArrayList<>())
                 .add(key + ":{" + String.join(", ", route.timing().groupBy()) + "}");
     }
@@ -32,8 +34,12 @@ final class WebhookGroups {
     static String key(SourceNode route) {
         List<LabelMatcher> all = new ArrayList<>();
         route.get("match").entries().forEach((name, value) -> all.add(LabelMatcher.equal(name, value.text())));
-        route.get("match_re").entries().forEach((name, value) -> all.add(new LabelMatcher(name, "^(?:" + value.text() + ")$", true, true)));
-        route.get("matchers").items().forEach(item -> Condition.split(item.text()).forEach(text -> all.add(LabelMatcher.parse(text))));
+        route.get("match_re")
+                .entries()
+                .forEach((name, value) -> all.add(new LabelMatcher(name, "^(?:" + value.text() + ")$", true, true)));
+        route.get("matchers")
+                .items()
+                .forEach(item -> Condition.split(item.text()).forEach(text -> all.add(LabelMatcher.parse(text))));
         return all.stream()
                 .sorted(Comparator.comparing(LabelMatcher::name).thenComparing(LabelMatcher::value))
                 .map(LabelMatcher::toString)

@@ -269,7 +269,8 @@ final class AlertPayload {
         ttl = rounded(ttl);
         boolean likePrometheus = !senders.isEmpty() && !sender.isEmpty() && startsAt != null;
         boolean repeated = repetitions.isRepeated(identity, startsAt, !ended, ttl, now) || likePrometheus;
-        Posting posting = new Posting(startsAt, repeated, senders, sent(read, alert), PostedAnnotations.kept(texts(alert, "annotations")));
+        Posting posting = new Posting(
+                startsAt, repeated, senders, sent(read, alert), PostedAnnotations.kept(texts(alert, "annotations")));
         return read.posted(read.head().lasting(ttl), ended, posting);
     }
 

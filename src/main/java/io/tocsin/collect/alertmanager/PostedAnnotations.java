@@ -1,11 +1,11 @@
 package io.tocsin.collect.alertmanager;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import io.tocsin.model.Text;
 import io.tocsin.model.Limit;
+import io.tocsin.model.Text;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Keeps the annotations of an alert for receivers and templates. Unlike other texts of an alert, they keep their lines. */
 final class PostedAnnotations {
@@ -23,14 +23,20 @@ final class PostedAnnotations {
     static Map<String, String> kept(Map<String, String> posted) {
         Map<String, String> kept = new HashMap<>();
         posted.entrySet().stream()
-                .filter(one -> !one.getKey().isBlank()).limit(MAX_ANNOTATIONS)
+                .filter(one -> !one.getKey().isBlank())
+                .limit(MAX_ANNOTATIONS)
                 .forEach(one -> kept.put(Text.cut(Text.clean(one.getKey()), MAX_CHARACTERS), kept(one.getValue())));
         return kept;
     }
 
     private static String kept(String text) {
         String cut = Text.cut(text, MAX_CHARACTERS);
-        return Text.isClean(cut) ? cut
-                : Text.cut(BETWEEN_BREAKS.matcher(cut).replaceAll(part -> Matcher.quoteReplacement(Text.clean(part.group()))), MAX_CHARACTERS);
+        return Text.isClean(cut)
+                ? cut
+                : Text.cut(
+                        BETWEEN_BREAKS
+                                .matcher(cut)
+                                .replaceAll(part -> Matcher.quoteReplacement(Text.clean(part.group()))),
+                        MAX_CHARACTERS);
     }
 }

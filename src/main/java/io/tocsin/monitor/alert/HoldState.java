@@ -217,10 +217,10 @@ record HoldState(List<Standing> all, List<Standing> held, List<Hold> holds) {
         Duration quietFor = worst.quietFor();
         List<RuleRef> rules = new ArrayList<>(1);
         Map<String, String> sent = null;
-Map<String, String> annotations = null;
+        Map<String, String> annotations = null;
         for (Standing one : findings) {
             sent = sent == null ? SentLabels.of(worst.alertType(), one.facts()) : sent;
-annotations = annotations == null ? Posting.annotationsOf(worst.alertType(), one.facts()) : annotations;
+            annotations = annotations == null ? Posting.annotationsOf(worst.alertType(), one.facts()) : annotations;
             Duration other = one.finding().quietFor();
             quietFor = other.compareTo(quietFor) > 0 ? other : quietFor;
             if (!rules.contains(one.rule())) {
@@ -237,6 +237,7 @@ annotations = annotations == null ? Posting.annotationsOf(worst.alertType(), one
                 quietFor,
                 worst.runbook(),
                 rules,
-                sent, annotations);
+                sent,
+                annotations);
     }
 }

@@ -53,6 +53,7 @@ record UnconfirmedReasons(List<Because> lost) {
                 reason.quietFor(),
                 before.runbook(),
                 lost.stream().map(Because::rule).distinct().toList(),
-                before.sent(), before.annotations());
+                before.sent(),
+                before.annotations());
     }
 }

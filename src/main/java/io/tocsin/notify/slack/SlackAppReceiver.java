@@ -8,7 +8,6 @@ import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.FencingCheck;
-import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.WebhookClient;
 import io.tocsin.notify.WebhookClient.Answer;

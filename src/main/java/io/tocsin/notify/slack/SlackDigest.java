@@ -93,9 +93,10 @@ final class SlackDigest {
                 NotificationText.unrecorded(alert).map(hint -> " · ⚠️ " + hint).orElse("");
         String ownText = wording.markedText(line.notification())
                 .map(text -> SlackText.cutMarkup(text, OWN_TEXT))
-                .or(() -> wording.text(line.notification()).map(text -> SlackText.code(text.replaceAll("\\s+", " "), OWN_TEXT)))
+                .or(() -> wording.text(line.notification())
+                        .map(text -> SlackText.code(text.replaceAll("\\s+", " "), OWN_TEXT)))
                 .map(text -> "\n" + text)
-.orElse("");
+                .orElse("");
         return NotificationText.symbol(alert) + " " + SlackText.code(line.title(), TITLE) + line.sinceWhen()
                 + unrecorded + open + ownText;
     }

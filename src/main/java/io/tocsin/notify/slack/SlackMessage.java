@@ -42,7 +42,11 @@ final class SlackMessage {
      */
     static JsonObject of(Notification notification, Wording wording) {
         // this line is plain, and would show the signs of a text in markup
-        String text = SlackText.escape(wording.markedText(notification).isPresent() ? wording.headline(notification) : summary(notification, wording), LINE);
+        String text = SlackText.escape(
+                wording.markedText(notification).isPresent()
+                        ? wording.headline(notification)
+                        : summary(notification, wording),
+                LINE);
         return framed(text, colour(notification.alert()), blocks(notification, wording));
     }
 

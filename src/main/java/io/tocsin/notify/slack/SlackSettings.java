@@ -28,10 +28,20 @@ public record SlackSettings(
         String api,
         SlackAnswerSettings answers,
         WordingSettings wording,
-        boolean allowHttp, boolean mrkdwn)
+        boolean allowHttp,
+        boolean mrkdwn)
         implements ReceiverSettings {
     /** With a plain text. */
-    public SlackSettings(String name, Secret url, String link, Secret token, String channel, String api, SlackAnswerSettings answers, WordingSettings wording, boolean allowHttp) {
+    public SlackSettings(
+            String name,
+            Secret url,
+            String link,
+            Secret token,
+            String channel,
+            String api,
+            SlackAnswerSettings answers,
+            WordingSettings wording,
+            boolean allowHttp) {
         this(name, url, link, token, channel, api, answers, wording, allowHttp, false);
     }
 

@@ -78,12 +78,13 @@ public final class MessageFields {
      * @param named the same by name, for {@code labels.zone}, and for the condition {@code labels.zone=east}
      * @param left how many rows all lists of a message may still repeat
      */
-    record Rows(List<?> items, Map<String, ?> named, int[] left)
-            implements Iterable<Object>, Mustache.CustomContext {
+    record Rows(List<?> items, Map<String, ?> named, int[] left) implements Iterable<Object>, Mustache.CustomContext {
         @Override
         public Object get(String name) {
             String[] compared = name.split("=", 2);
-            return compared.length == 1 || named.containsKey(name) ? named.get(name) : Boolean.valueOf(compared[1].equals(named.get(compared[0])));
+            return compared.length == 1 || named.containsKey(name)
+                    ? named.get(name)
+                    : Boolean.valueOf(compared[1].equals(named.get(compared[0])));
         }
 
         @Override
@@ -287,7 +288,13 @@ public final class MessageFields {
         fields.put("links", rows(further));
         fields.put("labels", labels(alert));
         fields.put("annotations", annotations(alert));
-        fields.put("generator_url", AlertLinks.generator(alert).flatMap(AlertLinks::web).or(() -> links.alert(alert)).map(Link::new).orElse(null));
+        fields.put(
+                "generator_url",
+                AlertLinks.generator(alert)
+                        .flatMap(AlertLinks::web)
+                        .or(() -> links.alert(alert))
+                        .map(Link::new)
+                        .orElse(null));
         // exactly one is true
         fields.put("resolved", !open);
         fields.put("critical", open && alert.severity() == Severity.CRITICAL);
@@ -307,7 +314,8 @@ public final class MessageFields {
     /** Other alerts than posted ones get the usual annotations too, so that a template for Prometheus says something of them. */
     private Rows annotations(Alert alert) {
         Map<String, String> posted = alert.symptom().annotations();
-        Map<String, String> all = posted != null ? posted
+        Map<String, String> all = posted != null
+                ? posted
                 : Map.of("summary", NotificationText.brief(alert, wording.zone()), "description", alert.message());
         Map<String, Paragraph> named = new TreeMap<>();
         all.forEach((name, text) -> named.put(name, new Paragraph(text)));

@@ -1,9 +1,5 @@
 package io.tocsin.notify.template;
 
-import java.util.stream.Collectors;
-
-import java.util.function.UnaryOperator;
-
 import com.samskivert.mustache.BasicCollector;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
@@ -18,6 +14,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * A Mustache template for a body or a header. Whatever a value contains, it stays a value in JSON and in a form. <code>{{x}}</code>
@@ -135,7 +133,12 @@ public final class MessageTemplate {
                 return value.toString();
             }
             if (value instanceof MessageFields.Paragraph paragraph) {
-                return medium.encode(paragraph.text().strip().lines().map(line -> markup.line(line.replace('\t', ' '), MAX_VALUE)).collect(Collectors.joining("\n")));
+                return medium.encode(paragraph
+                        .text()
+                        .strip()
+                        .lines()
+                        .map(line -> markup.line(line.replace('\t', ' '), MAX_VALUE))
+                        .collect(Collectors.joining("\n")));
             }
             if (value instanceof Rows rows) {
                 return medium.encode(lines(rows, markup));

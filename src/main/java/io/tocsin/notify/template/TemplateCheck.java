@@ -205,7 +205,10 @@ public final class TemplateCheck implements Mustache.Visitor {
 
     private void check(String name) {
         int line = next(name);
-        if (SPECIAL.contains(name) || names.contains(name) || name.startsWith("labels.") || name.startsWith("annotations.")) {
+        if (SPECIAL.contains(name)
+                || names.contains(name)
+                || name.startsWith("labels.")
+                || name.startsWith("annotations.")) {
             return;
         }
         String shown = "{{" + Text.clean(Text.cut(name, 60)) + "}}";

@@ -1,7 +1,5 @@
 package io.tocsin.notify.template;
 
-import java.util.function.UnaryOperator;
-
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Secret;
@@ -15,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +53,12 @@ public final class Wording {
         this(receiver, settings, links, fields, null);
     }
 
-    private Wording(String receiver, WordingSettings settings, MessageLinks links, Map<String, Secret> fields, UnaryOperator<String> escape) {
+    private Wording(
+            String receiver,
+            WordingSettings settings,
+            MessageLinks links,
+            Map<String, Secret> fields,
+            UnaryOperator<String> escape) {
         this.receiver = receiver;
         this.settings = settings;
         this.links = links;

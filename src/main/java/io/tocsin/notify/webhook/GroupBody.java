@@ -1,30 +1,29 @@
 package io.tocsin.notify.webhook;
 
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertLinks;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Fingerprint;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Notification;
+import io.tocsin.model.SentLabels;
+import io.tocsin.notify.GroupReceiver.Group;
+import io.tocsin.notify.MessageLinks;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import java.util.regex.Pattern;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
-import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Limit;
-import io.tocsin.model.LabelMatcher;
-import io.tocsin.model.SentLabels;
-import io.tocsin.model.Fingerprint;
-import io.tocsin.model.AlertLinks;
-
-import io.tocsin.notify.GroupReceiver.Group;
-import io.tocsin.notify.MessageLinks;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes a group as version 4 of Alertmanager's webhook, https://prometheus.io/docs/alerting/latest/configuration/#webhook_config. */
 final class GroupBody {
@@ -55,7 +54,9 @@ final class GroupBody {
         }
 
         private static int characters(Map<String, String> texts) {
-            return texts.entrySet().stream().mapToInt(one -> one.getKey().length() + one.getValue().length()).sum();
+            return texts.entrySet().stream()
+                    .mapToInt(one -> one.getKey().length() + one.getValue().length())
+                    .sum();
         }
 
         JsonObject json() {
@@ -64,7 +65,9 @@ final class GroupBody {
                     .put("labels", labels)
                     .put("annotations", annotations)
                     .put("startsAt", alert.since().toString())
-                    .put("endsAt", alert.open() ? NO_END : alert.resolution().at().toString())
+                    .put(
+                            "endsAt",
+                            alert.open() ? NO_END : alert.resolution().at().toString())
                     .put("generatorURL", link)
                     .put("fingerprint", Fingerprint.of(labels));
         }
@@ -98,10 +101,12 @@ final class GroupBody {
     /** The body. If it cannot list all alerts, the changed ones go first, and the status is still that of the whole group. */
     JsonObject of(Group group, List<Notification> changes, List<Alert> others) {
         Stream<Entry> all = Stream.concat(
-                changes.stream().map(one -> entry(one.alert())).sorted(ORDER), others.stream().map(this::entry).sorted(ORDER));
+                changes.stream().map(one -> entry(one.alert())).sorted(ORDER),
+                others.stream().map(this::entry).sorted(ORDER));
         List<Entry> listed = fitting(all.limit(maxAlerts));
         listed.sort(ORDER);
-        boolean fires = !others.isEmpty() || changes.stream().anyMatch(one -> one.alert().open());
+        boolean fires = !others.isEmpty()
+                || changes.stream().anyMatch(one -> one.alert().open());
         return new JsonObject()
                 .put("receiver", receiver)
                 .put("status", status(fires))
@@ -125,13 +130,17 @@ final class GroupBody {
         if (changes.stream().anyMatch(isNew)) {
             return others.isEmpty() && changes.stream().allMatch(isNew) ? "first notification" : "new alerts added";
         }
-        return changes.stream().allMatch(one -> one.alert().open()) ? "repeat interval elapsed" : "some alerts resolved";
+        return changes.stream().allMatch(one -> one.alert().open())
+                ? "repeat interval elapsed"
+                : "some alerts resolved";
     }
 
     private static String key(Group group) {
-        return new TreeMap<>(group.labels()).entrySet().stream()
-                .map(label -> LabelMatcher.equal(label.getKey(), label.getValue()).toString())
-                .collect(Collectors.joining(", ", group.route() + ":{", "}"));
+        return new TreeMap<>(group.labels())
+                .entrySet().stream()
+                        .map(label -> LabelMatcher.equal(label.getKey(), label.getValue())
+                                .toString())
+                        .collect(Collectors.joining(", ", group.route() + ":{", "}"));
     }
 
     /** An alert of Tocsin's own has its message as the summary, and links to the web UI. */
@@ -141,7 +150,8 @@ final class GroupBody {
         if (posted == null) {
             links.runbook(alert).ifPresent(url -> annotations.put("runbook_url", url));
         }
-        String link = AlertLinks.generator(alert).orElseGet(() -> posted == null ? links.alert(alert).orElse("") : "");
+        String link = AlertLinks.generator(alert)
+                .orElseGet(() -> posted == null ? links.alert(alert).orElse("") : "");
         return new Entry(alert, SentLabels.all(alert), annotations, link);
     }
 

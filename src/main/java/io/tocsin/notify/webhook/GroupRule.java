@@ -1,16 +1,15 @@
 package io.tocsin.notify.webhook;
 
-import java.util.List;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import io.tocsin.model.Text;
 import io.tocsin.model.LabelMatcher;
-
+import io.tocsin.model.Text;
 import io.tocsin.notify.GroupReceiver.Group;
 import io.tocsin.silence.MatcherSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An item of a webhook's {@code groups}. It is written as Alertmanager's {@code groupKey} without the values:
@@ -33,11 +32,13 @@ record GroupRule(String route, List<MatcherSet> matchers, List<String> by) {
     static GroupRule parse(String text) {
         Matcher parts = WHOLE.matcher(text.strip());
         if (!parts.matches()) {
-            throw new IllegalArgumentException("found " + Text.quoted(text, 80)
-                    + "; allowed: labels such as '{alertname, team}', also behind a route: '{}/{team=\"db\"}:{alertname}'");
+            throw new IllegalArgumentException(
+                    "found " + Text.quoted(text, 80)
+                            + "; allowed: labels such as '{alertname, team}', also behind a route: '{}/{team=\"db\"}:{alertname}'");
         }
         String route = Objects.requireNonNullElse(parts.group("route"), ROOT);
-        List<MatcherSet> matchers = STEP.matcher(route).results()
+        List<MatcherSet> matchers = STEP.matcher(route)
+                .results()
                 .flatMap(step -> MATCHER.matcher(step.group(1)).results())
                 .map(one -> MatcherSet.of(List.of(LabelMatcher.parse(one.group()))))
                 .toList();

@@ -1,18 +1,17 @@
 package io.tocsin.notify.webhook;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Objects;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Notification;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Notification;
 import io.tocsin.model.SentLabels;
-
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.GroupReceiver;
 import io.tocsin.notify.ReceiverServices;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** A webhook with {@code groups}, which gets the bodies that Alertmanager would send. */
 final class GroupWebhook implements GroupReceiver {
@@ -25,7 +24,10 @@ final class GroupWebhook implements GroupReceiver {
     GroupWebhook(WebhookSettings settings, ReceiverServices services) {
         WebhookSettings.GroupSettings grouping = settings.grouping();
         rules = grouping.groups().stream().map(GroupRule::parse).toList();
-        body = new GroupBody(Objects.requireNonNullElse(grouping.receiverName(), settings.name()), services.links(settings.link()), grouping.maxAlerts());
+        body = new GroupBody(
+                Objects.requireNonNullElse(grouping.receiverName(), settings.name()),
+                services.links(settings.link()),
+                grouping.maxAlerts());
         webhook = new WebhookReceiver(settings, services);
         vertx = services.connector().vertx();
     }

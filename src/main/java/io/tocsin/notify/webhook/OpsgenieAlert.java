@@ -1,19 +1,18 @@
 package io.tocsin.notify.webhook;
 
-import java.util.Locale;
-import io.tocsin.notify.template.Medium;
-import io.tocsin.notify.template.MessageTemplate;
-import io.tocsin.notify.template.TextFormat;
-import io.tocsin.notify.template.TemplateCheck;
 import io.tocsin.model.Alert;
-import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
 import io.tocsin.notify.ReceiverSettings.Mistake;
+import io.tocsin.notify.template.Medium;
+import io.tocsin.notify.template.MessageTemplate;
+import io.tocsin.notify.template.TemplateCheck;
+import io.tocsin.notify.template.TextFormat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,7 +47,9 @@ final class OpsgenieAlert {
 
     /** The configured priority, or that of the severity if its template writes none for these fields of a message. */
     static String priority(WebhookSettings settings, Alert alert, Map<String, Object> fields) {
-        return written(settings, "priority", fields).map(item -> item.toUpperCase(Locale.ROOT)).filter(item -> item.matches(PRIORITY))
+        return written(settings, "priority", fields)
+                .map(item -> item.toUpperCase(Locale.ROOT))
+                .filter(item -> item.matches(PRIORITY))
                 .findFirst()
                 .orElse(
                         switch (alert.severity()) {
@@ -63,7 +64,13 @@ final class OpsgenieAlert {
         JsonObject creation = new JsonObject()
                 .put("source", "Tocsin")
                 .put("priority", priority(settings, alert, fields))
-                .put("tags", new JsonArray(written(settings, "tags", fields).map(tag -> Text.cut(tag, TAG)).distinct().limit(TAGS).toList()))
+                .put(
+                        "tags",
+                        new JsonArray(written(settings, "tags", fields)
+                                .map(tag -> Text.cut(tag, TAG))
+                                .distinct()
+                                .limit(TAGS)
+                                .toList()))
                 .put(
                         "responders",
                         new JsonArray(items(settings, "responders")
@@ -105,7 +112,9 @@ final class OpsgenieAlert {
     }
 
     private static String text(WebhookSettings settings, String field) {
-        return settings.fields().containsKey(field) ? settings.fields().get(field).reveal() : "";
+        return settings.fields().containsKey(field)
+                ? settings.fields().get(field).reveal()
+                : "";
     }
 
     private static Stream<String> split(String text) {
@@ -136,7 +145,8 @@ final class OpsgenieAlert {
         if (constant(settings, "priority").anyMatch(item -> !item.matches(PRIORITY))) {
             mistakes.add(new Mistake("fields.priority", 1, "is not a priority; allowed: P1 to P5"));
         }
-        if (constant(settings, "tags").count() > TAGS || constant(settings, "tags").anyMatch(tag -> tag.length() > TAG)) {
+        if (constant(settings, "tags").count() > TAGS
+                || constant(settings, "tags").anyMatch(tag -> tag.length() > TAG)) {
             mistakes.add(
                     new Mistake("fields.tags", 1, "is too long; allowed: " + TAGS + " tags of " + TAG + " characters"));
         }

@@ -1,7 +1,5 @@
 package io.tocsin.notify.webhook;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Alert;
 import io.tocsin.model.BoundedMap;
@@ -33,6 +31,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates, acknowledges and closes alerts under one alias, through the Alert API of Opsgenie or Jira Service Management. Each request
@@ -123,10 +123,10 @@ final class OpsgenieReceiver implements Receiver {
         Future<DeliveryResult> result = create(one);
         boolean worse = one.change() == ChangeKind.RAISED && !one.first();
         if (worse) {
-            JsonObject priority = JsonObject.of("priority", OpsgenieAlert.priority(settings, one.alert(), wording.fields(one)));
+            JsonObject priority =
+                    JsonObject.of("priority", OpsgenieAlert.priority(settings, one.alert(), wording.fields(one)));
             result = then(
-                    result,
-                    () -> request(one, "PUT", path(one.alert(), "priority"), priority, this::classifyPriority));
+                    result, () -> request(one, "PUT", path(one.alert(), "priority"), priority, this::classifyPriority));
         }
         if (worse
                 || one.answered()
@@ -144,7 +144,11 @@ final class OpsgenieReceiver implements Receiver {
         if (!(result instanceof DeliveryResult.GiveUp)) {
             return result;
         }
-        LOG.warn(LogFamily.FAILURE, "⚠️ receiver {}: an alert keeps its former priority: {}", settings.name(), result.text());
+        LOG.warn(
+                LogFamily.FAILURE,
+                "⚠️ receiver {}: an alert keeps its former priority: {}",
+                settings.name(),
+                result.text());
         return new Delivered(result.text());
     }
 

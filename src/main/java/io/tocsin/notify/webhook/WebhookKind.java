@@ -45,7 +45,9 @@ public final class WebhookKind implements ReceiverType<WebhookSettings> {
 
     @Override
     public Receiver create(WebhookSettings settings, ReceiverServices services) {
-if (!settings.grouping().groups().isEmpty()) { return new GroupWebhook(settings, services); }
+        if (!settings.grouping().groups().isEmpty()) {
+            return new GroupWebhook(settings, services);
+        }
         if (!settings.keepsIncidents()) {
             return new WebhookReceiver(settings, services);
         }

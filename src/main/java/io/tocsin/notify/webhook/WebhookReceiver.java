@@ -1,10 +1,5 @@
 package io.tocsin.notify.webhook;
 
-import io.vertx.core.buffer.Buffer;
-
-import io.tocsin.notify.PartialFailure;
-import java.util.function.Function;
-
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
@@ -14,6 +9,7 @@ import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.Endpoint;
 import io.tocsin.notify.MessageLinks;
+import io.tocsin.notify.PartialFailure;
 import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.WebhookClient;
@@ -24,6 +20,7 @@ import io.tocsin.notify.template.TextFormat;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webhook.MessageWriter.Message;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
@@ -35,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -153,7 +151,8 @@ final class WebhookReceiver implements Receiver {
 
     private Future<DeliveryResult> send(List<Notification> all, Map<String, Object> fields, String id) {
         boolean plain = all.stream().anyMatch(WebhookReceiver::plain);
-        boolean wanted = settings.wording().sendResolved() || all.stream().anyMatch(one -> one.alert().open());
+        boolean wanted = settings.wording().sendResolved()
+                || all.stream().anyMatch(one -> one.alert().open());
         Function<UnaryOperator<Message>, Future<DeliveryResult>> send =
                 finish -> wanted ? send(fields, plain, id, finish) : Future.succeededFuture(END_NOT_WANTED);
         return emergency == null ? send.apply(UnaryOperator.identity()) : emergency.deliver(all, send);
@@ -163,10 +162,15 @@ final class WebhookReceiver implements Receiver {
     Future<DeliveryResult> send(List<Notification> all, Buffer body) {
         Message message = writer.withBody(writer.fields(all.get(0), wording), body);
         if (settings.signingKey() != null) {
-            Signature.add(message, settings.signingKey(), new Digest(all, now.get()).id() + "." + settings.name(), now.get());
+            Signature.add(
+                    message, settings.signingKey(), new Digest(all, now.get()).id() + "." + settings.name(), now.get());
         }
-        return client.send(method(), message.headers(), message::body,
-                answer -> classify(answer, true, answer.status() == 413 ? "; max_alerts makes the messages smaller" : ""));
+        return client.send(
+                method(),
+                message.headers(),
+                message::body,
+                answer -> classify(
+                        answer, true, answer.status() == 413 ? "; max_alerts makes the messages smaller" : ""));
     }
 
     /** Sends again at once if the service answers that the destination has moved. */
@@ -279,7 +283,9 @@ final class WebhookReceiver implements Receiver {
         if (status == 429) {
             return new DeliveryResult.Retry(text, Optional.of(answer.pause().orElse(DEFAULT_RETRY_AFTER)));
         }
-if (preset.partial().contains(status)) { return PartialFailure.of(text); }
+        if (preset.partial().contains(status)) {
+            return PartialFailure.of(text);
+        }
         if (status >= 500 || status == 408 || status == 425) {
             return new DeliveryResult.Retry(
                     text,

@@ -46,7 +46,8 @@ public record WebhookSettings(
         Secret signingKey,
         WordingSettings wording,
         LimitSettings limits,
-        boolean allowHttp, GroupSettings grouping)
+        boolean allowHttp,
+        GroupSettings grouping)
         implements ReceiverSettings {
     /**
      * Limits that the configuration sets; null for that of the preset.
@@ -78,9 +79,35 @@ public record WebhookSettings(
     }
 
     /** Without groups. */
-    public WebhookSettings(String name, Secret url, String link, String preset, String method, Map<String, Secret> headers, String body,
-            TextFormat format, Map<String, Secret> fields, Secret signingKey, WordingSettings wording, LimitSettings limits, boolean allowHttp) {
-        this(name, url, link, preset, method, headers, body, format, fields, signingKey, wording, limits, allowHttp, GroupSettings.NONE);
+    public WebhookSettings(
+            String name,
+            Secret url,
+            String link,
+            String preset,
+            String method,
+            Map<String, Secret> headers,
+            String body,
+            TextFormat format,
+            Map<String, Secret> fields,
+            Secret signingKey,
+            WordingSettings wording,
+            LimitSettings limits,
+            boolean allowHttp) {
+        this(
+                name,
+                url,
+                link,
+                preset,
+                method,
+                headers,
+                body,
+                format,
+                fields,
+                signingKey,
+                wording,
+                limits,
+                allowHttp,
+                GroupSettings.NONE);
     }
 
     /** With {@code http://} on loopback only. */
@@ -204,8 +231,12 @@ public record WebhookSettings(
 
     private List<Mistake> groupMistakes() {
         if (grouping.groups.isEmpty()) {
-            return grouping.equals(GroupSettings.NONE) ? List.of()
-                    : List.of(new Mistake(grouping.maxAlerts > 0 ? "max_alerts" : "receiver_name", 1, "needs groups, such as ['{alertname}']"));
+            return grouping.equals(GroupSettings.NONE)
+                    ? List.of()
+                    : List.of(new Mistake(
+                            grouping.maxAlerts > 0 ? "max_alerts" : "receiver_name",
+                            1,
+                            "needs groups, such as ['{alertname}']"));
         }
         if (!"alertmanager".equals(preset) || body != null) {
             return List.of(new Mistake("groups", 1, "needs preset: alertmanager, and no body of your own"));

@@ -1,7 +1,5 @@
 package io.tocsin.store.outbox;
 
-import java.util.function.Predicate;
-
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.store.outbox.OutboxRow.Fate;
@@ -20,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

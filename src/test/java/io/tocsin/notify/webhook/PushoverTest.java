@@ -74,7 +74,8 @@ class PushoverTest {
     }
 
     private Receiver receiver() throws Exception {
-        Path file = Files.writeString(folder.resolve("tocsin.yaml"), """
+        Path file = Files.writeString(
+                folder.resolve("tocsin.yaml"), """
                 receivers:
                   %s: {type: webhook, preset: pushover, url: "%s", link: "https://tocsin.example.org", fields: {token: %s, user: %s}, send_resolved: %s}
                 """.formatted(name, pushover.url(), token, user, sendResolved));
