@@ -51,6 +51,7 @@ public final class ScrapeVerticle extends VerticleBase {
     private final MappingSettings mapping;
     private final MetricsMapper mapper;
     private final CollectorContext collector;
+    private final SharedLines lines = new SharedLines();
     private final Stagger stagger;
     private Connector connector;
     private final Map<String, ScrapeJob> jobs = new LinkedHashMap<>();
@@ -167,15 +168,8 @@ public final class ScrapeVerticle extends VerticleBase {
         TelemetryIntake intake = new TelemetryIntake(vertx, "scrape", collector, MOST_MESSAGES).start();
         OverloadAlert overload = new OverloadAlert(collector.clock(), problem -> problems.accept("scraping", problem));
         scope = new TargetScraper.Scope(
-                workers,
-                collector,
-                mapping,
-                mapper,
-                intake,
-                watched,
-                new SharedLines(),
-                new PageQueue(context),
-                overload);
+                workers, collector, mapping, mapper, intake, watched, new PageQueue(context), overload);
+
         sources = discoveryScope();
         mapper.onChange(() -> context.runOnContext(any -> scrapers.values().forEach(TargetScraper::forgetSeries)));
         stopSearching = collector.clock().every(Duration.ZERO, TargetDiscovery.SEARCH_EVERY, () -> {
@@ -358,7 +352,7 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     private TargetScraper start(ScrapeJob job, ScrapeTarget target) {
-        TargetScraper scraper = new TargetScraper(scope, job.settings(), target, connection(job, target));
+        TargetScraper scraper = new TargetScraper(scope, job.settings(), target, connection(job, target), lines);
         scraper.start(stagger);
         return scraper;
     }

@@ -49,6 +49,7 @@ final class TargetScraper {
     private final ScrapeSettings job;
     private final ScrapeTarget target;
     private final ScrapeRequest request;
+    private final SharedLines lines;
     private final Pattern dropped;
     private final Duration ttl;
     private final TargetCoverage coverage;
@@ -99,7 +100,6 @@ final class TargetScraper {
             MetricsMapper mapper,
             TelemetryIntake intake,
             RuleCoverage watched,
-            SharedLines lines,
 
             PageQueue queue,
             OverloadAlert overload) {}
@@ -117,7 +117,8 @@ final class TargetScraper {
     /** What a scrape has found. */
     private record Scraped(List<Telemetry> telemetry, ParsedScrape parsed) {}
 
-    TargetScraper(Scope scope, ScrapeSettings job, ScrapeTarget target, HttpTarget http) {
+    TargetScraper(Scope scope, ScrapeSettings job, ScrapeTarget target, HttpTarget http, SharedLines lines) {
+        this.lines = lines;
         this.scope = scope;
         this.coverage = new TargetCoverage(scope.watched(), scope.workers());
         this.job = job;
@@ -151,7 +152,7 @@ final class TargetScraper {
         return new ExpositionParser<>(
                 this::series,
                 scope.mapper().places(),
-                scope.lines(),
+                lines,
                 job.limits().samples(),
                 job.honorTimestamps() ? MetricSeries::isOld : null);
     }
