@@ -9,7 +9,7 @@
  *   <li>{@link FrameFormat} is the format of a file, and {@link EntryWriter} that of its entries.
  *       {@link Redaction} leaves out the errors that may quote an address.
  *   <li>{@link ClusterScan} reads one cluster and finds the gaps. An {@link Excerpt} is a part of what it reads, and
- *       {@link KeptExcerpts} has those that outlast the recording.
+ *       {@link KeptExcerpts} has those that outlast the recording. {@link SkippedSeries} decides what a replay can leave out.
  * </ul>
  */
 package io.tocsin.record;

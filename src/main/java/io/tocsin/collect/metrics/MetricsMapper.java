@@ -130,7 +130,12 @@ public final class MetricsMapper {
     private ScrapeSign sign(String name, MetricType type, Map<String, String> labels) {
         ScrapeSign.Kind kind = exporters.names().of(name).sign();
         boolean gauge = type == MetricType.GAUGE || type == MetricType.UNKNOWN;
-        return kind == null || !gauge ? null : new ScrapeSign(kind, texts.shared(name), Map.copyOf(labels));
+        if (kind == null || !gauge) {
+            return null;
+        }
+        Map<String, String> shared = new HashMap<>();
+        labels.forEach((label, value) -> shared.put(texts.shared(label), texts.shared(value)));
+        return new ScrapeSign(kind, texts.shared(name), Map.copyOf(shared));
     }
 
     /**

@@ -15,7 +15,7 @@
  *   <li>{@link RuleFunctions} finds functions and constants, and {@link FunctionCheck} checks what they contain.
  *   <li>{@link CompilerInput} makes the text that the compiler gets, and {@link DrlRewriter} rewrites the aggregates in
  *       it.
- *   <li>{@link RuleInputs} reads from a rule which readings it needs.
+ *   <li>{@link RuleInputs} reads from a rule which readings it needs, and {@link ReadMetrics} which metrics any rule reads.
  * </ul>
  *
  * <h2>Tables</h2>
