@@ -63,6 +63,16 @@ final class HttpCaller extends MemberClient {
         return await().until(() -> send(request), answer -> answer.status() != 503);
     }
 
+    /** Calls a tool of the Model Context Protocol, as an assistant does. */
+    Answer callTool(String name, JsonObject arguments) {
+        JsonObject call = JsonObject.of("jsonrpc", "2.0", "id", 1, "method", "tools/call")
+                .put("params", JsonObject.of("name", name, "arguments", arguments));
+        return send(request("/mcp")
+                .header("MCP-Protocol-Version", "2025-11-25")
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(call.encode())));
+    }
+
     /** A call with a token. */
     Answer withToken(String token, String method, String path, HttpRequest.BodyPublisher json) {
         return send(request(path)

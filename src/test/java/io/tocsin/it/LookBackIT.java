@@ -41,16 +41,6 @@ class LookBackIT {
                 .withTimes("0s", "1h");
     }
 
-    private static String askAsAssistant(LocalAppliance tocsin, String at) {
-        JsonObject arguments = JsonObject.of("rule", "memory is above", "node", "n1", "at", at);
-        JsonObject call = JsonObject.of("jsonrpc", "2.0", "id", 1, "method", "tools/call")
-                .put("params", JsonObject.of("name", "why_not", "arguments", arguments));
-        return tocsin.http()
-                .post("/mcp", "application/json", call.encode())
-                .json()
-                .encode();
-    }
-
     /** Reports, and returns what the live {@code why-not} says then. */
     private static JsonObject report(LocalAppliance tocsin, double percent) {
         tocsin.http().telemetry(SampleMessages.memory("n1", percent).put("ttl", "1h"));
@@ -93,7 +83,10 @@ class LookBackIT {
             assertThat(tocsin.run("why-not", "memory is above", "--node", "n1", "--at", first)
                             .out())
                     .contains("from the recording", "did not hold", "is 71.2, 13.8 short", "the rules have changed");
-            assertThat(askAsAssistant(tocsin, first)).contains("is 71.2, 13.8 short", "the rules have changed");
+            assertThat(tocsin.http()
+                            .callTool("why_not", JsonObject.of("rule", "memory is above", "node", "n1", "at", first))
+                            .body())
+                    .contains("is 71.2, 13.8 short", "the rules have changed");
             PackagedJar.Result tooEarly = tocsin.run("why-not", "memory is above", "--at", "yesterday 03:10");
             assertThat(tooEarly.code()).isOne();
             assertThat(tooEarly.err()).contains("03:10:00", "the recording reaches back only to");
