@@ -214,7 +214,8 @@ public final class Rewinds {
     CompletionStage<?> settleOutbox(WriteThread writer) {
         return outcomesDue.get()
                 ? writer.run("storing sent notifications again", c -> outcomesDue.get() ? outcomes.writeAgain(c) : 0)
-                        .thenRun(() -> outcomesDue.set(noticedWithin(OTHERS_WITHIN)))
+                        // a failure must not hold pages back, and lostOutcome keeps those rows from being sent
+                        .handle((rows, fault) -> outcomesDue.getAndSet(noticedWithin(OTHERS_WITHIN)))
                 : CompletableFuture.completedStage(null);
     }
 

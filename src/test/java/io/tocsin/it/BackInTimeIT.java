@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,9 +108,24 @@ class BackInTimeIT {
         awaitEmptyOutbox();
         assertThat(nodes.notifications()).isEqualTo(notifications);
 
-        west.kill();
+        memberFailsTogetherWithTheDatabase(firing);
         nodes.report(east.http(), "silenced", "healthy");
         assertAllEndsWell(east);
+    }
+
+    /** Nobody knows its latest alerts any more, but their next readings continue their incidents. */
+    private void memberFailsTogetherWithTheDatabase(List<String> firing) {
+        postgres.startReplica();
+        postgres.beginLag();
+        List<String> latest = failOnBoth("latest");
+        postgres.crash();
+        west.kill();
+        postgres.promote();
+        latest.forEach(node -> nodes.report(east.http(), node, "unhealthy"));
+        nodes.awaitListed(
+                east.http(),
+                "firing",
+                Stream.concat(firing.stream(), latest.stream()).toList());
     }
 
     @Test

@@ -88,7 +88,7 @@ final class PagedNodes implements AutoCloseable {
         post(
                 member,
                 "/api/v1/silences",
-                JsonObject.of("matchers", "node=" + node, "duration", "2h", "created_by", "ann", "comment", "work"));
+                JsonObject.of("matchers", "node=" + node, "for", "2h", "created_by", "ann", "comment", "work"));
     }
 
     private static void post(HttpCaller member, String path, JsonObject body) {
