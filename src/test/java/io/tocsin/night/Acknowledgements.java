@@ -42,7 +42,7 @@ final class Acknowledgements {
             int given = ack.span().from();
             if (ack.alert() == called
                     && given < at
-                    && at < ack.span().until()
+                    && at < ack.sureUntil()
                     && !isOutdated(ack, concerned, at)
                     && isFirst(ack)) {
                 if (manual.isOn(knownRoutes(called, given), ack.receiver())

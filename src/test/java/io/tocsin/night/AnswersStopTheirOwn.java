@@ -28,7 +28,7 @@ final class AnswersStopTheirOwn implements Invariant {
     }
 
     private static boolean isCovered(Manual manual, Acknowledgements acknowledgements, Message call) {
-        if (manual.transcript.acknowledgements.isEmpty()) {
+        if (manual.transcript.acknowledgements.isEmpty() || NobodyElseIsNotified.wasAskedFor(manual, call)) {
             return false;
         }
         List<NobodyElseIsNotified.Reason> reasons = NobodyElseIsNotified.reasons(manual, call);

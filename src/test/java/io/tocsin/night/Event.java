@@ -84,4 +84,14 @@ sealed interface Event {
      * @param lasts seconds until the acknowledgement expires; 0 for never
      */
     record Answer(Span span, int choice, int lasts) implements Event {}
+
+    /**
+     * Somebody who has acknowledged an alert has second thoughts.
+     *
+     * @param choice picks one of the acknowledgements, and the colleague
+     * @param lasts the new duration in seconds; 0 for no limit
+     */
+    record HandBack(Span span, Kind kind, int choice, int lasts) implements Event {
+        enum Kind { WITHDRAW, CHANGE_DURATION, PASS_ON }
+    }
 }

@@ -36,6 +36,7 @@ final class NightRun {
     private final Scrapes scrapes;
     private final ProductSettings settings;
     private final ClusterSimulator simulator;
+    private final Responders responders;
     private final Transcript transcript = new Transcript();
     private final Map<String, Life> stored = new HashMap<>();
     private final Map<String, Dispatcher> dispatchers = new TreeMap<>();
@@ -52,6 +53,7 @@ final class NightRun {
         this.scrapes = new Scrapes(night);
         this.settings = new ProductSettings(night);
         this.simulator = new ClusterSimulator(withTable(night.installation().rows(), 0));
+        this.responders = new Responders(night.installation(), simulator, transcript);
     }
 
     /** @param rules the rules of a folder, whose tables of routes are replaced */
@@ -129,7 +131,9 @@ final class NightRun {
             scrapes.restart();
             scrapeAllSoon(at);
         } else if (event instanceof Event.Answer answer) {
-            answer(answer, at);
+            responders.answer(answer, at);
+        } else if (event instanceof Event.HandBack back) {
+ responders.handBack(back, at);
         }
         commit();
     }
@@ -179,27 +183,6 @@ final class NightRun {
             throw new IllegalStateException(decoded.rejected() + ": " + written);
         }
         return decoded.accepted().get(0);
-    }
-
-    /** A person acknowledges an alert, by name or, if the message went to a chat or a pager, as that receiver. */
-    private void answer(Event.Answer answer, int at) {
-        List<Message> calls = transcript.messages.stream()
-                .filter(one -> one.calls() && one.shown())
-                .filter(one -> one.alert().isOpen(at) && !one.alert().at(at).acknowledged())
-                .toList();
-        if (calls.isEmpty()) {
-            return;
-        }
-        Message call = calls.get(answer.choice() % calls.size());
-        String person = Installation.person(call.receiver());
-        Duration lasts = answer.lasts() == 0 ? null : Duration.ofSeconds(answer.lasts());
-        Command command = new Command.Acknowledge(call.alert().first.id(), person, "", lasts, null);
-        if (simulator.monitor().execute(command, Span.instant(at)).reason() == null) {
-            JsonObject ack = call.alert().fields().put("by", person);
-            note(at, "ack", lasts == null ? ack : ack.put("for", answer.lasts() + "s"));
-            Span span = new Span(at, lasts == null ? Span.NEVER : at + answer.lasts());
-            transcript.acknowledgements.add(new Transcript.Acknowledgement(span, call.alert(), call.receiver()));
-        }
     }
 
     private void scrapeAllSoon(int at) {

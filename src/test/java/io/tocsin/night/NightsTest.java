@@ -44,6 +44,11 @@ class NightsTest {
     }
 
     @Test
+    void handingBackKeepsThemToo() throws Exception {
+        simulate(SHIPPED, HandBacks::night, Math.max(1, NIGHTS / 2));
+    }
+
+    @Test
     void incidentsEndWhenReceiversAreSlow() throws Exception {
         simulate(SHIPPED, SlowReceivers::night, Math.max(1, NIGHTS / 6));
     }

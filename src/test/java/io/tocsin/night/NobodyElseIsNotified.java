@@ -43,6 +43,9 @@ final class NobodyElseIsNotified implements Invariant {
                 || isSilenced(manual, alert, call.at() - 6, call.at())) {
             return "a silenced alert calls";
         }
+        if (wasAskedFor(manual, call)) {
+ return null;
+}
         List<Reason> reasons = reasons(manual, call);
         if (reasons.isEmpty() && call.change() == ChangeKind.ACK_EXPIRED && wasEscalatedTo(manual, call)) {
             return null;
@@ -53,6 +56,14 @@ final class NobodyElseIsNotified implements Invariant {
                     : "a call is not due";
         }
         return isRepeated(manual, call, reasons) ? "a call is repeated" : null;
+    }
+
+    /** A colleague to whom an alert was passed on is on its route from then on, and the route hears of that at once. */
+    static boolean wasAskedFor(Manual manual, Message call) {
+        return manual.transcript.passedOn.stream()
+                .filter(request -> request.alert() == call.alert() && request.at() <= call.decidedAt())
+                .anyMatch(request -> manual.wentTo(call, request.to())
+                        || request.at() == call.decidedAt() && (isInvolved(manual, call, request.at()) || wasEscalatedTo(manual, call)));
     }
 
     /** Whether a step has called a name that the shipped escalation or a present row has: it hears that no one works on it. */

@@ -36,6 +36,7 @@ final class Transcript {
     boolean escalatesToNextPerson = true;
 
     final List<Acknowledgement> acknowledgements = new ArrayList<>();
+    final List<PassedOn> passedOn = new ArrayList<>();
 
     /** An action of a scenario's timeline, with its value. */
     record Input(int at, String action, Object value) {}
@@ -72,8 +73,21 @@ final class Transcript {
      *
      * @param span until it expires
      * @param receiver whose message was answered
+     * @param sureUntil earlier than the end of the span if somebody else may have withdrawn or shortened it
      */
-    record Acknowledgement(Span span, History alert, String receiver) {}
+    record Acknowledgement(Span span, History alert, String receiver, int sureUntil) {
+        Acknowledgement(Span span, History alert, String receiver) {
+            this(span, alert, receiver, span.until());
+        }
+
+        /** The same, ending at some time between two. */
+        Acknowledgement ending(int earliest, int latest) {
+            return new Acknowledgement(new Span(span.from(), latest), alert, receiver, Math.min(sureUntil, earliest));
+        }
+    }
+
+    /** An escalation to a colleague that the product accepted. */
+    record PassedOn(int at, History alert, String by, String to) {}
 
     /** The revisions of an alert from its firing on. */
     static final class History {

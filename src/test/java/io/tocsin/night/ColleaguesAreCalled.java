@@ -1,0 +1,21 @@
+package io.tocsin.night;
+
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.NotificationState;
+import java.util.Optional;
+
+/** Whoever is asked to take an alert over gets an escalation, also if the alert was acknowledged. */
+final class ColleaguesAreCalled implements Invariant {
+    @Override
+    public Optional<Violation> check(Manual manual) {
+        return manual.transcript.passedOn.stream()
+                .filter(request -> manual.transcript.planned.stream()
+                        .noneMatch(one -> one.alertId().equals(request.alert().first.id())
+                                && one.receiver().equals(Installation.phone(request.to()))
+                                && one.change() == ChangeKind.ESCALATED
+                                && one.state() == NotificationState.PENDING
+                                && Span.second(one.createdAt()) == request.at()))
+                .map(request -> Violation.missing("a colleague is not called", request.toString(), request.to(), new Span(request.at(), request.at())))
+                .findFirst();
+    }
+}

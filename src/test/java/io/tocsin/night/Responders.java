@@ -1,0 +1,109 @@
+package io.tocsin.night;
+
+import io.tocsin.model.Incident;
+import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.simulate.ClusterSimulator;
+import io.tocsin.night.Transcript.Acknowledgement;
+import io.tocsin.night.Transcript.History;
+import io.tocsin.night.Transcript.Message;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+
+/** Plays what people do about their messages, and notes in the transcript how long each acknowledgement is meant to last. */
+final class Responders {
+    private final Installation installation;
+    private final ClusterSimulator simulator;
+    private final Transcript transcript;
+
+    Responders(Installation installation, ClusterSimulator simulator, Transcript transcript) {
+        this.installation = installation;
+        this.simulator = simulator;
+        this.transcript = transcript;
+    }
+
+    /** A person acknowledges an alert, by name or, if the message went to a chat or a pager, as that receiver. */
+    void answer(Event.Answer answer, int at) {
+        List<Message> calls = transcript.messages.stream()
+                .filter(one -> one.calls() && one.shown())
+                .filter(one -> one.alert().isOpen(at) && !one.alert().at(at).acknowledged())
+                .toList();
+        if (!calls.isEmpty()) {
+            Message call = calls.get(answer.choice() % calls.size());
+            acknowledge(call.alert(), call.receiver(), answer.lasts(), answer.lasts() > 0, at);
+        }
+    }
+
+    private void acknowledge(History alert, String receiver, int seconds, boolean setsDuration, int at) {
+        String person = Installation.person(receiver);
+        Command.Acknowledge command = new Command.Acknowledge(alert.first.id(), person, "", null, null);
+        JsonObject written = alert.fields().put("by", person);
+        if (setsDuration) {
+            command = command.lasting(seconds == 0 ? null : Duration.ofSeconds(seconds));
+            written.put("for", seconds == 0 ? "forever" : seconds + "s");
+        }
+        if (!isAccepted(command, "ack", written, at)) {
+            return;
+        }
+        int until = seconds == 0 ? Span.NEVER : at + seconds;
+        if (setsDuration) {
+            end(alert, receiver, until, at);
+        }
+        transcript.acknowledgements.add(new Acknowledgement(new Span(at, until), alert, receiver));
+    }
+
+    void handBack(Event.HandBack event, int at) {
+        List<Acknowledgement> standing = transcript.acknowledgements.stream()
+                .filter(one -> one.span().contains(at) && one.alert().isOpen(at))
+                .toList();
+        if (standing.isEmpty()) {
+            return;
+        }
+        Acknowledgement ack = standing.get(event.choice() % standing.size());
+        History alert = ack.alert();
+        String person = Installation.person(ack.receiver());
+        JsonObject written = alert.fields().put("by", person);
+        switch (event.kind()) {
+            case CHANGE_DURATION -> acknowledge(alert, ack.receiver(), event.lasts(), true, at);
+            case WITHDRAW -> {
+                if (isAccepted(new Command.Withdraw(alert.first.id(), person, null), "unack", written, at)) {
+                    end(alert, ack.receiver(), at, at);
+                }
+            }
+            case PASS_ON -> {
+                String to = installation.people().get(event.choice() % installation.people().size());
+                if (isAccepted(new Command.NextPerson(alert.first.id(), person, to), "escalate", written.put("to", to), at)) {
+                    end(alert, ack.receiver(), at, at);
+                    transcript.passedOn.add(new Transcript.PassedOn(at, alert, person, to));
+                }
+            }
+        }
+    }
+
+    /**
+     * Gives a person's acknowledgement of an alert another end. Those of other people, and of alerts that share its messages, may have
+     * been the same one.
+     */
+    private void end(History alert, String receiver, int until, int at) {
+        transcript.acknowledgements.replaceAll(one -> {
+            if (!one.span().contains(at) || one.alert() != alert && !(sharesMessages(alert, at) && sharesMessages(one.alert(), at))) {
+                return one;
+            }
+            boolean own = one.alert() == alert && one.receiver().equals(receiver);
+            return one.ending(until, own ? until : Math.max(until, one.span().until()));
+        });
+    }
+
+    private static boolean sharesMessages(History alert, int at) {
+        Incident incident = Incident.of(alert.at(at));
+        return incident.continuedBy() != null || !incident.continues().isEmpty();
+    }
+
+    private boolean isAccepted(Command command, String action, JsonObject written, int at) {
+        boolean accepted = simulator.monitor().execute(command, Span.instant(at)).reason() == null;
+        if (accepted) {
+            transcript.inputs.add(new Transcript.Input(at, action, written));
+        }
+        return accepted;
+    }
+}
