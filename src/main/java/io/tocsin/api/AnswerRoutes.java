@@ -1,5 +1,7 @@
 package io.tocsin.api;
 
+import io.tocsin.model.Rules;
+import io.tocsin.api.answer.LinkResponse;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
@@ -42,7 +44,6 @@ import java.util.Optional;
  */
 final class AnswerRoutes {
     private static final String PATH = AnswerLinks.PATH + ":token";
-    private static final String FIELD = "answer=";
     private static final String NEWER = " A newer message has another link.";
 
     /** The most characters of an alert that a notice repeats. */
@@ -130,15 +131,32 @@ final class AnswerRoutes {
                     && use.at().plus(SETTLED).isBefore(now)
                     && alert != null
                     && alert.open()
-                    && !alert.acknowledged()
+                    && alert.acknowledged() == use.answer().equals(Answer.UNACK.wire())
                     && alert.updatedAt().isBefore(use.at());
+        }
+
+        /** Whether the link was used for an acknowledgement that still stands, which it can revise. */
+        private boolean canRevise(Link link) {
+            return use != null
+                    && use.answer().equals(Answer.ACK.wire())
+                    && alert != null
+                    && LinkResponse.isAcknowledgedBy(alert, link.by());
+        }
+
+        /** Whether the link was used for an acknowledgement, and the alert needs one again. */
+        private boolean ackHasEnded() {
+            return use.answer().equals(Answer.ACK.wire())
+                    && alert != null
+                    && alert.state() == AlertState.FIRING
+                    && alert.teamAcks().given().isEmpty()
+                    && alert.updatedAt().isAfter(use.at());
         }
 
         /** Why the link cannot answer any more; null if it can. */
         private String whyClosed(Instant now) {
             if (use != null) {
                 String done = Answer.of(use.answer()).map(Answer::done).orElse("the alert was answered");
-                return "This link was used " + AnswerPage.ago(use.at(), now) + ": " + done + "." + NEWER;
+                return "This link was used " + AnswerPage.ago(use.at(), now) + ": " + done + (ackHasEnded() ? ". That acknowledgement has ended." : ".") + NEWER;
             }
             if (alert == null) {
                 return stored ? "This alert is no longer stored." : null;
@@ -207,7 +225,10 @@ final class AnswerRoutes {
 
     private void show(RoutingContext ctx, Link link, LinkState state) {
         String end = state.whyClosed(clock.instant());
-        if (end != null) {
+        if (state.canRevise(link)) {
+            String notice = "This link was used " + AnswerPage.ago(state.use.at(), clock.instant()) + ": " + Answer.ACK.done() + ". You can still change that.";
+            page(ctx, 200, Tone.PLAIN, notice, state.alert, choices(state.alert, link, true));
+        } else if (end != null) {
             page(ctx, 200, Tone.PLAIN, end, state.alert);
         } else if (state.alert == null) {
             page(
@@ -219,48 +240,42 @@ final class AnswerRoutes {
                     Answer.ACK,
                     Answer.RESOLVE);
         } else {
-            page(ctx, 200, Tone.PLAIN, null, state.alert, choices(state.alert));
+            page(ctx, 200, Tone.PLAIN, null, state.alert, choices(state.alert, link, state.use != null));
         }
     }
 
-    private static Answer[] choices(Alert alert) {
-        return Answer.OF_LINKS.stream()
-                .filter(one -> one != Answer.ACK || !alert.acknowledged())
-                .filter(one ->
-                        one != Answer.NEXT_PERSON || alert.state() == AlertState.FIRING && alert.suppression() == null)
-                .toArray(Answer[]::new);
+    private static Answer[] choices(Alert alert, Link link, boolean used) {
+        return LinkResponse.choices(alert, link.by(), used).toArray(Answer[]::new);
     }
 
     private void answer(RoutingContext ctx, Link link, LinkState state) {
-        String body = RequestBody.of(ctx).toString();
-        Optional<Answer> answer = body.startsWith(FIELD)
-                ? Answer.of(body.substring(FIELD.length()).strip())
-                : Optional.empty();
-        if (answer.isEmpty()) {
-            page(
-                    ctx,
-                    400,
-                    Tone.BAD,
-                    "Nothing was changed: expected answer=ack, answer=next_person, answer=silence or answer=resolve.",
-                    null);
+        LinkResponse response;
+        try {
+            response = LinkResponse.parse(RequestBody.of(ctx).toString());
+        } catch (IllegalArgumentException mistake) {
+            page(ctx, 400, Tone.BAD, "Nothing was changed: " + mistake.getMessage() + ".", null);
             return;
         }
         Responder by = Caller.of(ctx).responder(link.by(), true, Answer.Way.LINK);
+        if (response.revisesAck() && state.canRevise(link)) {
+            carryOut(ctx, link, state, response, by);
+            return;
+        }
         String end = state.whyClosed(clock.instant());
-        if (end == null && answer.get() == Answer.ACK && state.alert != null && state.alert.acknowledged()) {
+        if (end == null && response.answer() == Answer.ACK && !response.setsDuration() && state.alert != null && state.alert.acknowledged()) {
             end = acknowledged(state.alert.ack().by());
         }
         if (end != null) {
-            conflict(ctx, link, state, answer.get(), by, end);
+            conflict(ctx, link, state, response.answer(), by, end);
             return;
         }
         Instant now = clock.instant();
-        uses.use(link, answer.get(), now).onSuccess(earlier -> {
+        uses.use(link, response.answer(), now).onSuccess(earlier -> {
             if (earlier.isPresent()) {
                 LinkState late = new LinkState(state.stored, state.alert, earlier.get());
-                conflict(ctx, link, late, answer.get(), by, late.whyClosed(now));
+                conflict(ctx, link, late, response.answer(), by, late.whyClosed(now));
             } else {
-                carryOut(ctx, link, state, answer.get(), by);
+                carryOut(ctx, link, state, response, by);
             }
         });
     }
@@ -270,7 +285,7 @@ final class AnswerRoutes {
     }
 
     private void conflict(RoutingContext ctx, Link link, LinkState state, Answer answer, Responder by, String why) {
-        if (state.use != null && state.use.answer().equals(answer.wire())) {
+        if (state.use != null && state.use.answer().equals(answer.wire()) && !state.ackHasEnded()) {
             // pressed twice
             page(ctx, 200, Tone.PLAIN, why, state.alert);
             return;
@@ -279,13 +294,14 @@ final class AnswerRoutes {
         page(ctx, Failure.CONFLICT, Tone.BAD, why, state.alert);
     }
 
-    private void carryOut(RoutingContext ctx, Link link, LinkState state, Answer answer, Responder by) {
-        answers.give(answer, link.alertId(), by)
+    private void carryOut(RoutingContext ctx, Link link, LinkState state, LinkResponse response, Responder by) {
+        Answer answer = response.answer();
+        answers.give(response, link.alertId(), by)
                 .onSuccess(result -> {
                     Alert after = answer == Answer.SILENCE ? state.alert : AlertJson.decode(result);
                     if (answer == Answer.SILENCE && result.containsKey("acknowledged_for")) {
                         page(ctx, 200, Tone.GOOD, Answers.SILENCED_FOR_TEAM, after);
-                    } else if (answer == Answer.ACK && !after.ack().by().equals(by.name())) {
+                    } else if (answer == Answer.ACK && !response.setsDuration() && !after.ack().by().equals(by.name())) {
                         uses.release(link);
                         page(
                                 ctx,
@@ -293,12 +309,16 @@ final class AnswerRoutes {
                                 Tone.BAD,
                                 acknowledged(after.ack().by()),
                                 after);
+                    } else if (answer == Answer.ACK && after.ack().by().equals(by.name())) {
+                        page(ctx, 200, Tone.GOOD, done(answer, by, after), after, choices(after, link, true));
                     } else {
                         page(ctx, 200, Tone.GOOD, done(answer, by, after), after);
                     }
                 })
                 .onFailure(fault -> {
-                    uses.release(link);
+if (state.use == null) {
+uses.release(link);
+}
                     boolean refused = Refusals.isFinal(fault);
                     String again = answer == Answer.NEXT_PERSON
                             ? "It may have escalated the alert; if so, trying again can notify one more person."
@@ -309,7 +329,7 @@ final class AnswerRoutes {
                             Tone.BAD,
                             refused ? refusal(answer, state.alert, fault) : "Tocsin did not respond in time. " + again,
                             state.alert,
-                            state.alert == null ? new Answer[] {answer} : choices(state.alert));
+                            state.alert == null ? new Answer[] {answer} : choices(state.alert, link, state.use != null));
                 });
     }
 
@@ -323,11 +343,20 @@ final class AnswerRoutes {
         return "Not resolved, the problem is still there" + says + ". Acknowledge or silence the alert.";
     }
 
-    private static String done(Answer answer, Responder by, Alert after) {
+    /** In whole minutes, as the button of a push notification shows the sentence without converting times. */
+    private String left(Instant end) {
+        long minutes = Duration.between(clock.instant(), end).plusSeconds(30).toMinutes();
+        return Text.duration(Duration.ofMinutes(Math.max(1, minutes)));
+    }
+
+    private String done(Answer answer, Responder by, Alert after) {
         return switch (answer) {
             case ACK ->
-                "Acknowledged by " + by.name() + ". Escalation has stopped"
-                        + (after.state() == AlertState.FIRING ? " for your team, and goes on for the others." : ".");
+                "Acknowledged by " + after.ack().by()
+                        + (after.ack().expiresAt() == null ? "" : " for " + left(after.ack().expiresAt()))
+                        + ". Escalation has stopped"
+                        + (after.state() == AlertState.FIRING && !after.escalationPaused() ? " for your team, and goes on for the others." : ".");
+            case UNACK -> "The acknowledgement is withdrawn. Escalation resumes" + (after.acknowledged() ? " if the problem comes back." : ".");
             case SILENCE -> "Silenced for " + Text.duration(Answers.SILENCE) + ". The alert stays open.";
             case RESOLVE -> "Resolved by " + by.name() + ".";
             case NEXT_PERSON -> "Escalated by " + by.name() + ". Someone else is being notified.";

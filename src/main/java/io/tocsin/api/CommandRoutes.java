@@ -1,5 +1,6 @@
 package io.tocsin.api;
 
+import io.tocsin.model.Ack;
 import io.tocsin.bus.CommandKeys;
 import io.tocsin.model.Limit;
 import io.tocsin.monitor.port.Command;
@@ -16,7 +17,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Acknowledges, escalates and resolves alerts, forgets nodes and stops recovery actions: has the owner of the cluster do it.
+ * Acknowledges, escalates and resolves alerts, withdraws acknowledgements, forgets nodes and stops recovery actions: has the owner of the cluster do it.
  */
 final class CommandRoutes {
 
@@ -35,6 +36,7 @@ final class CommandRoutes {
         return List.of(
                 HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack)
                         .audited("ack"),
+HttpRoute.post("/api/v1/alerts/:id/unack", Access.RESPONDER, this::unack).audited(Answer.UNACK.wire()),
                 HttpRoute.post("/api/v1/alerts/:id/escalate", Access.RESPONDER, this::escalate)
                         .audited(Answer.NEXT_PERSON.wire()),
                 HttpRoute.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve)
@@ -57,8 +59,18 @@ final class CommandRoutes {
     static Function<String, Command> acknowledgement(RoutingContext ctx, BodyFields fields) {
         String message = fields.optional("message", MAX_MESSAGE_LENGTH);
         String by = Caller.of(ctx).actorIn(fields, "acknowledged_by");
-        Duration lasts = fields.duration("for");
-        return id -> new Command.Acknowledge(id, by, message == null ? "" : message, lasts, null);
+        String written = fields.optional("for", MAX_NAME_LENGTH);
+        Duration lasts = Ack.FOREVER.equals(written) ? null : fields.duration("for");
+        return id -> {
+            Command.Acknowledge ack = new Command.Acknowledge(id, by, message == null ? "" : message, null, null);
+            return written == null ? ack : ack.lasting(lasts);
+        };
+    }
+
+    private void unack(RoutingContext ctx) {
+        BodyFields fields = BodyFields.of(ctx, CommandKeys.UNACK, "{\"requested_by\": \"ann\", \"message\": \"pressed by mistake\"}");
+        String message = fields.optional("message", MAX_MESSAGE_LENGTH);
+        send(ctx, new Command.Withdraw(id(ctx), Caller.of(ctx).actorIn(fields, "requested_by"), message));
     }
 
     private void escalate(RoutingContext ctx) {

@@ -20,6 +20,9 @@ public final class CommandKeys {
     public static final CommandKeys ACK =
             of("acknowledged_by").and("message", "ack_message").and("for", "ack_for");
 
+    /** Withdraws an acknowledgement. */
+    public static final CommandKeys UNACK = of("requested_by", "message");
+
     /** Resolves. */
     public static final CommandKeys RESOLVE = of("resolved_by");
 

@@ -1,5 +1,6 @@
 package io.tocsin.cli;
 
+import io.tocsin.model.Ack;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.model.Text;
@@ -33,7 +34,8 @@ final class AckCommand extends RemoteCommand {
     @Option(
             names = "--for",
             paramLabel = "DURATION",
-            description = "Duration of the acknowledgement, such as 2h; then escalation resumes. Default: no limit.")
+            description = "How long the acknowledgement lasts from now, such as 2h or forever; then escalation resumes. It also changes one"
++ " that stands. Default: oncall.ack_for, or no limit.")
     private String duration;
 
     @Mixin
@@ -48,7 +50,7 @@ final class AckCommand extends RemoteCommand {
         body.put("acknowledged_by", actor.name(terminal)).put("ack_message", message);
         if (duration != null) {
             try {
-                body.put("ack_for", Text.duration(Text.duration(duration)));
+                body.put("ack_for", duration.equals(Ack.FOREVER) ? duration : Text.duration(Text.duration(duration)));
             } catch (IllegalArgumentException e) {
                 throw Exit.failure("--for: " + e.getMessage());
             }
@@ -60,8 +62,10 @@ final class AckCommand extends RemoteCommand {
         String until = api().times().minute(Json.text(alert, "ack_expires_at"));
         List<String> teams = new ArrayList<>();
         alert.path("acknowledged_for").forEach(name -> teams.add(name.asText()));
-        String only =
-                teams.isEmpty() ? "" : ", only for " + String.join(", ", teams) + "; it goes on for the other teams";
+        String others = alert.path("incident").path("escalation_paused").asBoolean()
+                ? "; all paged teams have acknowledged, so its escalation pauses"
+                : "; it goes on for the others";
+        String only = teams.isEmpty() ? "" : ", for " + String.join(", ", teams) + others;
         reply.changedAlert(
                 alert,
                 "acknowledged",

@@ -91,6 +91,7 @@ public final class Cli {
         all.put("tune", () -> new TuneCommand());
         all.put("alerts", () -> new AlertsCommand());
         all.put("ack", () -> new AckCommand());
+        all.put("unack", () -> new UnackCommand());
         all.put("escalate", () -> new EscalateCommand());
         all.put("resolve", () -> new ResolveCommand());
         all.put("note", () -> new NoteCommand());

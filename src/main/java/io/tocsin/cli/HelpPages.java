@@ -23,7 +23,7 @@ final class HelpPages {
     /** The commands of the top level by task, in the order of {@code tocsin --help} and {@code docs/reference/commands.md}. */
     private static final List<Group> GROUPS = List.of(
             new Group("Run Tocsin", "init run demo status check reload config import"),
-            new Group("Alerts", "alerts watch why ack escalate resolve note silence hands-off report"),
+            new Group("Alerts", "alerts watch why ack unack escalate resolve note silence hands-off report"),
             new Group("On call and notifications", "oncall route notify"),
             new Group("Sources", "targets checkin forget"),
             new Group("Rules", "rules new test why-not tune replay"),

@@ -1,5 +1,7 @@
 package io.tocsin.cli;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -84,11 +86,12 @@ final class PastProblems {
     }
 
     private static String response(JsonNode problem) {
-        List<String> words = new ArrayList<>();
+        Set<String> words = new LinkedHashSet<>();
         words.add(
                 problem.hasNonNull("acted_by")
                         ? Json.text(problem, "acted_by")
                         : problem.path("silenced").asBoolean() ? "silenced" : "none");
+        problem.path("acknowledged_for_teams_by").forEach(name -> words.add(name.asText()));
         if (problem.hasNonNull("verdict")) {
             words.add(Json.text(problem, "verdict"));
         }

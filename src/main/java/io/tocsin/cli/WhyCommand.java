@@ -342,6 +342,11 @@ final class WhyCommand extends RemoteCommand {
             field("fired", then.equals(Json.text(alert, "message")) ? "" : then);
             field("level", Json.text(alert, "escalation_level") + next(Json.text(alert, "next_escalation_at")));
             field("acked", acknowledgement(alert));
+            for (JsonNode ofTeam : alert.path("incident").path("team_acks")) {
+                List<String> names = new ArrayList<>();
+                ofTeam.path("acknowledged_for").forEach(name -> names.add(name.asText()));
+                field("acked", "for " + String.join(", ", names) + " by " + acknowledgement(ofTeam));
+            }
             String value = Json.text(alert, "resolved_value");
             field(
                     "resolved",

@@ -13,10 +13,12 @@ public enum Answer implements Wire {
     /** Ends the alert, unless a fresh reading supports it. */
     RESOLVE("Resolve", "the alert was resolved"),
     /** Escalates at once to whoever is next. */
-    NEXT_PERSON("Escalate now", "the alert was escalated");
+    NEXT_PERSON("Escalate now", "the alert was escalated"),
+    /** Hands it back: the escalation resumes. */
+    UNACK("Withdraw acknowledgement", "the acknowledgement was withdrawn");
 
     /** The answers that a link has. */
-    public static final List<Answer> OF_LINKS = List.of(ACK, SILENCE, RESOLVE, NEXT_PERSON);
+    public static final List<Answer> OF_LINKS = List.of(ACK, UNACK, SILENCE, RESOLVE, NEXT_PERSON);
 
     private final String button;
     private final String done;

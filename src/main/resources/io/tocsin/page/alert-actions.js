@@ -5,11 +5,15 @@
  * @module
  */
 import { beforeLogOut, canRespond, loginRequired, post, session } from './api.js';
+import { formatDuration } from './format.js';
 import { applyAlert } from './live-state.js';
+import { cachedGet } from './query-cache.js';
 import { requestRender } from './render.js';
+import { ACK_DURATIONS } from './ui.js';
 import { userName } from './user-name.js';
 
 const UNDO_MS = 5_000;
+const SETTINGS_MS = 60_000;
 const SHOW_ERROR_MS = 20_000;
 const INTERRUPTED_KEY = 'tocsin.interrupted';
 
@@ -59,6 +63,36 @@ export async function acknowledge(alert, { message = '', duration = '' } = {}) {
     command: { id: alert.id, action: 'ack', user: name, body },
   });
   requestRender();
+}
+
+/**
+ * The durations to offer for a new acknowledgement. The first has no value, and stands for the configured default.
+ * @returns {string[][]} each as value and text
+ */
+export function ackDurations() {
+  const usual = cachedGet('/api/v1/oncall', SETTINGS_MS).data?.ack_for_ms;
+  const text = usual ? `for ${formatDuration(usual)}` : 'until resolved';
+  return [['', text], ...ACK_DURATIONS.filter(([, other]) => other !== text)];
+}
+
+/**
+ * Gives the acknowledgement of an alert another duration, from now on.
+ * @param {{id: string}} alert
+ * @param {string} duration such as "2h" or "forever"
+ */
+export async function changeDuration({ id }, duration) {
+  const name = await userName();
+  if (name) await send({ id, action: 'ack', user: name, body: { acknowledged_by: name, for: duration } });
+}
+
+/**
+ * Withdraws the acknowledgement of an alert.
+ * @param {{id: string}} alert
+ * @param {string} message the reason; may be empty
+ */
+export async function withdraw({ id }, message) {
+  const name = await userName();
+  if (name) await send({ id, action: 'unack', user: name, body: { requested_by: name, message } });
 }
 
 /** Cancels an acknowledgement that is not sent yet. */
@@ -130,12 +164,8 @@ async function send(command, repeated = false) {
   requestRender();
   try {
     const alert = await post(`/api/v1/alerts/${encodeURIComponent(id)}/${action}`, body);
-    if (alert.acknowledged_for) {
-      // the alert is still firing, which needs a word; the live stream brings its new revision
-      showError(id, new Error(`acknowledged for ${alert.acknowledged_for.join(', ')} only; it goes on for the other teams`));
-    } else {
-      applyAlert(alert);
-    }
+    // such a reply has a team's acknowledgement as if it were the alert's; the live stream brings the alert itself
+    if (!alert.acknowledged_for) applyAlert(alert);
     if (action === 'ack') notes.delete(id);
   } catch (error) {
     // without accounts, a proxy has answered, and no log-in here follows

@@ -4,7 +4,7 @@
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
-import { canAcknowledge, escalate } from './alert-actions.js';
+import { actionState, canResolve, escalate } from './alert-actions.js';
 import { get } from './api.js';
 import { dialogButtons, showDialog } from './ui.js';
 
@@ -13,7 +13,7 @@ let opening = false;
 
 /** The button; nothing for an alert that does not escalate. */
 export function escalateButton(alert) {
-  if (!canAcknowledge(alert) || alert.suppression) return nothing;
+  if (!canResolve(alert) || actionState(alert).sendAt || alert.suppression) return nothing;
   return html`<button class="button text" type="button" data-act="escalate" @click=${() => ask(alert)}>Escalate now</button>`;
 }
 
@@ -24,7 +24,8 @@ async function ask(alert) {
   const { rotas = [], people = [] } = await get('/api/v1/oncall').catch(() => ({}));
   opening = false;
   const form = await showDialog('Escalate now', html`
-    <p>Someone else is notified at once. The alert keeps firing until it is acknowledged.</p>
+    <p>Someone else is notified at once. ${alert.state === 'acknowledged'
+    ? 'The acknowledgement ends, and the alert fires until somebody acknowledges it again.' : 'The alert keeps firing until it is acknowledged.'}</p>
     <label class="select-field"><span>Notify</span><select name="to">
       <option value="">whoever is next</option>
       ${group('Rotas', rotas.map(({ name, now }) => [name, `${name} (${now.person ?? 'no one is on call'})`]))}

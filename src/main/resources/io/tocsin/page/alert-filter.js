@@ -45,7 +45,7 @@ export function isSilenced({ suppression }) {
 
 /** Whether it needs someone's work: it fires, is not silenced, and is no consequence of another alert. */
 export function isUnhandled(alert) {
-  return alert.state === 'firing' && !isSilenced(alert) && alert.suppression?.kind !== 'consequence';
+  return alert.state === 'firing' && !alert.incident?.escalation_paused && !isSilenced(alert) && alert.suppression?.kind !== 'consequence';
 }
 
 /** The text that an alert is searched by, cached because each search reads that of every alert. */

@@ -165,6 +165,12 @@ export function escalationText(alert) {
     return `by ${alert.acknowledged_by ?? 'unknown'}${left}`;
   }
   if (alert.suppression) return suppressionText(alert);
+  const people = [...new Set(alert.incident?.team_acks?.map((ack) => ack.acknowledged_by))].join(', ');
+  if (!people) return levelText(alert);
+  return alert.incident.escalation_paused ? `paused, acknowledged by ${people}` : `${levelText(alert)}; acknowledged in part by ${people}`;
+}
+
+function levelText(alert) {
   const level = alert.escalation_level;
   if (!alert.next_escalation_at) return level ? `level ${level} (highest)` : 'no escalation';
   const left = Date.parse(alert.next_escalation_at) - serverNow();
@@ -172,8 +178,8 @@ export function escalationText(alert) {
   return level ? `level ${level}, next ${when}` : `escalates ${when}`;
 }
 
-/** The buttons to acknowledge and resolve an alert, or the progress of the last action. */
-export function actionButtons(alert, primary = false) {
+/** The buttons to acknowledge and resolve an alert, with any others between them, or the progress of the last action. */
+export function actionButtons(alert, primary = false, others = nothing) {
   const state = actionState(alert);
   if (state.sendAt) {
     return html`<div class="actions" role="status">
@@ -186,6 +192,7 @@ export function actionButtons(alert, primary = false) {
     ${canAcknowledge(alert)
     ? html`<button class="button ${primary ? 'primary' : ''}" data-act="ack" aria-label="Acknowledge: ${headline(alert)}"
         @click=${() => acknowledge(alert)}>Acknowledge</button>` : nothing}
+    ${others}
     ${canResolve(alert)
     ? html`<button class="button ${primary ? '' : 'text'}" data-act="resolve" aria-label="Resolve: ${headline(alert)}"
         @click=${() => resolve(alert)}>Resolve</button>` : nothing}</div>`;

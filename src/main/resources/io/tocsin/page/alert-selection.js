@@ -4,6 +4,7 @@
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
+import { ackDurations } from './alert-actions.js';
 import { canAcknowledge, canResolve } from './alert-actions.js';
 import { countAlerts, isSilenced, SEVERITIES } from './alert-filter.js';
 import { canRespond, post } from './api.js';
@@ -13,7 +14,7 @@ import { invalidate } from './query-cache.js';
 import { requestRender } from './render.js';
 import { serverNow } from './server-clock.js';
 import { DURATIONS, endSilence } from './silence-actions.js';
-import { ACK_DURATIONS, dialogButtons, showDialog } from './ui.js';
+import { dialogButtons, showDialog } from './ui.js';
 import { userName } from './user-name.js';
 
 /** The server takes this many ids in one request. */
@@ -23,7 +24,7 @@ const IDS_PER_REQUEST = 1000;
 const ACTIONS = {
   ack: {
     verb: 'Acknowledge', past: 'Acknowledged', applies: canAcknowledge, others: 'not firing',
-    effect: 'Their escalation stops.', durations: ACK_DURATIONS, duration: '',
+    effect: 'Their escalation stops.', get durations() { return ackDurations(); }, duration: '',
     body: (name, note, duration) => ({ acknowledged_by: name, ack_message: note, ack_for: duration || null }),
   },
   silence: {

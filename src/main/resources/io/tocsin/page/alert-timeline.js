@@ -31,6 +31,16 @@ const ICONS = {
   fired: null, raised: null, fell: null, ack_expired: 'pending', routed: 'sent', stale: 'unknown', fresh: 'healthy', lapsed: 'resolved',
 };
 
+/** Changes of acknowledgements that have no kind of their own, by how their details begin. */
+const ACK_TITLES = [
+  [/^acknowledged only for /, 'Acknowledged for a team'],
+  [/^acknowledgement changed by /, 'Duration changed'],
+  [/^acknowledgement (of .+ )?withdrawn by /, 'Acknowledgement withdrawn'],
+  [/^acknowledgement by .+ expired/, 'Acknowledgement expired'],
+  [/^escalation paused/, 'Escalation paused'],
+  [/^escalation resumed/, 'Escalation resumed'],
+];
+
 const CAUSES = {
   reading: 'New reading', expiry: 'Reading expired', deadline: 'Timer elapsed', restore: 'Restored after a restart',
   rules: 'Rules changed', command: 'User action',
@@ -62,13 +72,18 @@ export function whoKnows(alert, notifications) {
   const suppressed = alert.state !== 'resolved' && suppressionText(alert);
   const next = nextText(alert);
   return html`<ul class="deliveries who-knows">
-    ${alert.acknowledged_by ? line('acknowledged', html`<b>${alert.acknowledged_by}</b> has acknowledged it${time(alert.acknowledged_at)}
-      ${alert.ack_message ? html`<br>${alert.ack_message}` : nothing}`) : nothing}
+    ${[alert, ...alert.incident?.team_acks ?? []].filter((ack) => ack.acknowledged_by).map((ack) => line('acknowledged', html`<b>${
+    ack.acknowledged_by}</b> has acknowledged it${forTeam(ack)}${time(ack.acknowledged_at)}
+      ${ack.ack_message ? html`<br>${ack.ack_message}` : nothing}`))}
     ${[...receivers.values()].map((each) => (each.state === 'sent'
     ? line('sent', html`<b>${each.receiver}</b> was notified${time(each.attempts.at(-1)?.at ?? each.created_at)}`) : delivery(each)))}
     ${suppressed ? line('skipped', html`${receivers.size ? 'No further notifications' : 'Not notified'}: ${hasCause(alert) ? html`<a href=${linkTo('alert', alert.suppression.id)}>${suppressed}</a>` : suppressed}`)
     : receivers.size ? nothing : line('skipped', 'No receiver was notified')}
     ${next ? line('pending', next) : nothing}</ul>`;
+}
+
+function forTeam({ acknowledged_for: names, ack_expires_at: end }) {
+  return names ? ` for ${names.join(', ')}${end ? ` (until ${formatTime(end, serverNow())})` : ''}` : '';
 }
 
 function step(alert, change, sincePrevious, notifications) {
@@ -91,10 +106,14 @@ export function changeWords(change) {
   if (grown) return { title: 'More consequences', who: '', details: grown };
   const reminder = change.kind === 'routed' && change.to?.length > 0;
   return {
-    title: isRecovery(change) ? 'Recovery' : reminder ? 'Reminder' : suppressionTitle(change) ?? TITLES[change.kind] ?? change.kind,
+    title: isRecovery(change) ? 'Recovery' : reminder ? 'Reminder' : ackTitle(change) ?? suppressionTitle(change) ?? TITLES[change.kind] ?? change.kind,
     who: `${change.by ? ` by ${change.by}` : ''}${change.to?.length ? ` to ${change.to.join(', ')}` : ''}`,
     details: reminder ? null : withoutName(change),
   };
+}
+
+function ackTitle({ kind, detail }) {
+  return kind === 'routed' || kind === 'ack_expired' ? ACK_TITLES.find(([start]) => start.test(detail ?? ''))?.[1] : null;
 }
 
 /** The beginning and the end of a suppression are stored as changes of receivers, and only their details tell them from others. */
@@ -143,6 +162,7 @@ function nextText(alert) {
       ? `Acknowledgement expires in ${formatDuration(Date.parse(alert.ack_expires_at) - serverNow())}`
       : 'Escalation stopped; resolves when readings recover';
   }
+  if (alert.state === 'firing' && alert.incident?.escalation_paused) return 'Escalation paused, as all paged teams have acknowledged';
   if (alert.state === 'firing' && alert.next_escalation_at) {
     const left = Date.parse(alert.next_escalation_at) - serverNow();
     const level = `level ${alert.escalation_level + 1}`;

@@ -4,10 +4,11 @@
  * @module
  */
 import { html, nothing } from './lib/lit-html.js';
-import { acknowledge, canAcknowledge, handsOff, notes, resolve } from './alert-actions.js';
+import { ackDurations, acknowledge, canAcknowledge, handsOff, notes, resolve } from './alert-actions.js';
 import { consequencesOf, consequencesPanel } from './alert-consequences.js';
 import { escalateButton } from './alert-escalation.js';
 import { hasCause, isSilenced, startedAt } from './alert-filter.js';
+import { handBackButtons } from './alert-hand-back.js';
 import { chipsOf, labelLink } from './alert-labels.js';
 import { copyButton } from './alert-markdown.js';
 import { notesOf, notesPanel, previousNote } from './alert-notes.js';
@@ -28,7 +29,7 @@ import { linkTo, listLink, navigate, route } from './router.js';
 import { serverNow } from './server-clock.js';
 import { equal, matchersOf, silencedNotice, silenceForm, suppressionText } from './silence-actions.js';
 import './time-chart.js';
-import { ACK_DURATIONS, loadingText, property } from './ui.js';
+import { loadingText, property } from './ui.js';
 
 const HOUR_MS = 3_600_000;
 const CHART_LEAD_MS = 300_000;
@@ -151,7 +152,9 @@ function output({ context }) {
 /** The form to acknowledge the alert with a note, or the buttons if it cannot be acknowledged now. */
 function actions(alert) {
   // while the user types, the field stays: without it, the next keys would be shortcuts
-  if (!canAcknowledge(alert) && document.activeElement.name !== 'message') return html`<div class="ack-form">${actionButtons(alert, true)}</div>`;
+  if (!canAcknowledge(alert) && document.activeElement.name !== 'message') {
+    return html`<div class="ack-form">${actionButtons(alert, true, html`${handBackButtons(alert)}${escalateButton(alert)}`)}</div>`;
+  }
   const { message, duration } = noteFor(alert);
   const write = ({ target }) => {
     notes.set(alert.id, { ...noteFor(alert), [target.name]: target.value });
@@ -167,10 +170,10 @@ function actions(alert) {
     <label class="field grow"><span class="visually-hidden">Note</span>
       <input name="message" .value=${message} maxlength="4096" autocomplete="off" placeholder="Message with the acknowledgement (optional)"></label>
     <label class="select-field"><span class="visually-hidden">Duration of the acknowledgement</span>
-      <select name="duration">${ACK_DURATIONS.map(([value, text]) => html`
+      <select name="duration">${ackDurations().map(([value, text]) => html`
         <option value=${value} .selected=${value === duration}>${text}</option>`)}</select></label>
     <div class="actions"><button class="button primary" data-act="ack">Acknowledge</button>
-      ${escalateButton(alert)}
+      ${handBackButtons(alert)}${escalateButton(alert)}
       <button class="button text" type="button" data-act="resolve" @click=${() => resolve(alert)}>Resolve</button></div>
   </form>`;
 }

@@ -55,7 +55,7 @@ function row(problem) {
   const facts = [
     problem.alert_type,
     problem.paged.length ? `paged ${problem.paged.join(', ')}` : null,
-    acted ? `${acted} responded` : problem.silenced ? null : 'nobody acted',
+    acted ? `${[...new Set([acted, ...problem.acknowledged_for_teams_by ?? []])].join(', ')} responded` : problem.silenced ? null : 'nobody acted',
   ];
   return html`<li class=${problem.silenced ? 'handled' : ''}>${line(problem, html`
     ${problem.silenced ? html`<span class="mark">Silenced</span>` : nothing}

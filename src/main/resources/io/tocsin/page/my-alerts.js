@@ -70,7 +70,8 @@ export function myAlerts() {
   let byId = null;
   const includes = (alert) => {
     byId ??= new Map(recipients.data.alerts.map(({ id, to }) => [id, to]));
-    return isMe(alert.acknowledged_by) || (byId.get(alert.id)?.some((name) => mine.has(name) || isMe(name)) ?? true);
+    return [alert, ...alert.incident?.team_acks ?? []].some((ack) => isMe(ack.acknowledged_by))
+      || (byId.get(alert.id)?.some((name) => mine.has(name) || isMe(name)) ?? true);
   };
   return { version, includes };
 }

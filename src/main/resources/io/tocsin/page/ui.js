@@ -7,7 +7,7 @@ import { capitalize } from './format.js';
 import { updateQuery } from './router.js';
 
 /** How long an acknowledgement can last, with the texts. */
-export const ACK_DURATIONS = [['', 'until resolved'], ['30m', 'for 30 min'], ['1h', 'for 1 h'], ['2h', 'for 2 h'], ['8h', 'for 8 h']];
+export const ACK_DURATIONS = [['30m', 'for 30 min'], ['1h', 'for 1 h'], ['2h', 'for 2 h'], ['8h', 'for 8 h'], ['forever', 'until resolved']];
 
 /**
  * Shows a modal dialog with a form.

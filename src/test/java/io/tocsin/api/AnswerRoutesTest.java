@@ -236,6 +236,30 @@ class AnswerRoutesTest {
     }
 
     @Test
+    void linkThatHasAcknowledgedRevisesThatAndNothingElse() throws Exception {
+        api.start();
+        carryOut(alert());
+        String link = link(alert());
+        assertPage(answer(link, "ack"), 200, "Withdraw acknowledgement", "Escalate now", "for 30 min");
+        link(alert().ack(new Ack(api.now, "mail", "", null, false)).state(AlertState.ACKNOWLEDGED));
+        assertThat(api.get(link).bodyAsString()).contains("Withdraw acknowledgement").doesNotContain("Silence 2 h");
+
+        assertPage(answer(link, "ack&for=soon"), 400, "is not a duration");
+        assertPage(answer(link, "ack&for=0s"), 400, "more than 0s");
+        assertPage(answer(link, "ack&for=30m"), 200, "Acknowledged by mail");
+        assertThat(api.commands).last().isEqualTo(new Command.Acknowledge(ID, "mail", "", null, null).lasting(Duration.ofMinutes(30)));
+        api.answerCommands(409, "there is no one else to escalate to");
+        assertPage(answer(link, "next_person"), 409, "no one else", "Withdraw acknowledgement");
+        assertPage(answer(link, "silence"), 409, "This link was used");
+
+        link(alert().revision(4, api.now.plusSeconds(1)));
+        assertPage(answer(link, "ack"), 409, "That acknowledgement has ended");
+        link(alert().ack(new Ack(api.now, "ann", "", null, false)).state(AlertState.ACKNOWLEDGED));
+        assertPage(answer(link, "unack"), 409, "This link was used");
+        assertThat(api.commands).hasSize(3);
+    }
+
+    @Test
     void silenceIsForTheAlertAlone() throws Exception {
         api.start();
         carryOut(alert());
@@ -319,7 +343,7 @@ class AnswerRoutesTest {
         assertPage(answer(link, "ack"), 409, "ann already acknowledged the alert. Nothing was changed.");
         assertThat(api.get(link).bodyAsString())
                 .contains("by ann, 1m ago (", ">11:59 UTC</time>): on it", "value=\"resolve\"")
-                .doesNotContain("value=\"ack\"");
+                .doesNotContain(">Acknowledge</button>");
 
         api.history.lives.put(
                 ID,

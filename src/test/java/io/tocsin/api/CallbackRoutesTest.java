@@ -4,6 +4,10 @@ import static io.tocsin.api.ApiFixture.ID;
 import static io.tocsin.api.ApiFixture.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.model.AlertState;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.Ack;
+import io.tocsin.model.AlertBuilder;
 import io.tocsin.bus.Failure;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.notify.Answer;
@@ -114,6 +118,17 @@ class CallbackRoutesTest {
         assertThat(send(byCall(Answer.ACK, "viewer"))).startsWith("the account viewer has the role viewer");
         send(byCall(Answer.NEXT_PERSON, "bob"));
         assertThat(api.commands).containsExactly(new Command.NextPerson(ID, "bob"));
+    }
+
+    @Test
+    void keyInACallEndsOnlyThePersonsOwnAcknowledgement() throws Exception {
+        api.start();
+        api.answerCommands(0, null);
+        api.history.lives.put(ID, AlertBuilder.of(new AlertKey("main", "disk_usage", "n1"), api.now).id(ID)
+                .ack(new Ack(api.now, "ann", "", null, false)).state(AlertState.ACKNOWLEDGED).life());
+        assertThat(send(byCall(Answer.NEXT_PERSON, "bob"))).isEqualTo("ann has acknowledged the alert");
+        send(byCall(Answer.NEXT_PERSON, "ann"));
+        assertThat(api.commands).containsExactly(new Command.NextPerson(ID, "ann"));
     }
 
     private static ReceiverAnswer byCall(Answer what, String person) {

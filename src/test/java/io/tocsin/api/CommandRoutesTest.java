@@ -45,7 +45,7 @@ class CommandRoutesTest {
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.bodyAsJsonObject().getString("id")).isEqualTo(ID);
         assertThat(api.commands)
-                .containsExactly(new Command.Acknowledge(ID, "ann", "on it", Duration.ofHours(2), null));
+                .containsExactly(new Command.Acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(2)));
     }
 
     @Test
@@ -62,8 +62,8 @@ class CommandRoutesTest {
                         "acknowledged_at: unknown key, ignored; allowed: acknowledged_by, message, for");
         assertThat(api.commands)
                 .containsExactly(
-                        new Command.Acknowledge(ID, "ann", "on it", Duration.ofHours(1), null),
-                        new Command.Acknowledge(ID, "ann", "on it", Duration.ofHours(2), null));
+                        new Command.Acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(1)),
+                        new Command.Acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(2)));
     }
 
     @Test

@@ -139,7 +139,7 @@ class HandBackIT {
             page.click("button.ack");
             awaitMessage("db-chat", "Acknowledged by ann");
             assertThat(tocsin.run("ack", id, "--by", "bob").out()).contains("its escalation pauses");
-            await().until(() -> pagerDuty.incidents().get(id).state() == FakePagerDuty.State.ACKNOWLEDGED);
+            await().until(() -> pagerDuty.incidents().get(id).state() == FakePagerDuty.State.ACKED);
 
             page.click(".duration button");
             assertThat(page.locator(".notice")).hasText("Acknowledged by ann for 30m. Escalation has stopped.");

@@ -1,5 +1,6 @@
 package io.tocsin.api.answer;
 
+import java.util.concurrent.TimeUnit;
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
 import io.tocsin.bus.Failure;
@@ -32,6 +33,9 @@ public final class Answers {
     public static final String SILENCED_FOR_TEAM = "Acknowledged for your team for " + Text.duration(SILENCE)
             + ". The alert is not silenced, because it goes on for the others.";
 
+    /** A person on the phone does not wait longer for the store. */
+    private static final long LOOK_UP_MS = 1_000;
+
     private final Commands commands;
     private final SilenceRequests silences;
     private final AuditWriter auditor;
@@ -59,11 +63,39 @@ public final class Answers {
             return silence(alertId, by);
         }
         Command command = switch (answer) {
-            case ACK -> new Command.Acknowledge(alertId, by.name(), "", null, by.receiver(), false, by.via());
+            case ACK -> acknowledgement(alertId, by);
             case NEXT_PERSON -> new Command.NextPerson(alertId, by.name());
+            case UNACK -> new Command.Withdraw(alertId, by.name(), null);
             default -> new Command.Resolve(alertId, by.name(), by.receiver());
         };
-        return commands.execute(command).onComplete(done -> audit(answer, alertId, by, done.cause()));
+        Future<Void> allowed = answer == Answer.NEXT_PERSON && !by.way().equals(Answer.Way.LINK)
+                ? unlessTakenByAnother(alertId, by)
+                : Future.succeededFuture();
+        return allowed.compose(any -> commands.execute(command)).onComplete(done -> audit(answer, alertId, by, done.cause()));
+    }
+
+    /** The same for a response by a link, which can have a duration. */
+    public Future<JsonObject> give(LinkResponse response, String alertId, Responder by) {
+        return response.setsDuration()
+                ? commands.execute(acknowledgement(alertId, by).lasting(response.lasts()))
+                        .onComplete(done -> audit(Answer.ACK, alertId, by, done.cause()))
+                : give(response.answer(), alertId, by);
+    }
+
+    private static Command.Acknowledge acknowledgement(String alertId, Responder by) {
+        return new Command.Acknowledge(alertId, by.name(), "", null, by.receiver(), false, by.via());
+    }
+
+    /** Somebody who presses a key in a call cannot see that a colleague has acknowledged meanwhile, and must not undo that. */
+    private Future<Void> unlessTakenByAnother(String alertId, Responder by) {
+        return alerts.apply(alertId)
+                .timeout(LOOK_UP_MS, TimeUnit.MILLISECONDS)
+                .otherwise(Optional.empty())
+                .compose(found -> found.filter(Alert::open)
+                        .map(Alert::ack)
+                        .filter(ack -> !ack.by().equals(by.name()))
+                        .map(ack -> Refusals.<Void>failed(Failure.CONFLICT, ack.by() + " has acknowledged the alert"))
+                        .orElseGet(Future::succeededFuture));
     }
 
     /** Audits an answer that was not carried out, the same one at most once a minute. */

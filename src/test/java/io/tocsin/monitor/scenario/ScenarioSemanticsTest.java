@@ -273,6 +273,16 @@ class ScenarioSemanticsTest {
     }
 
     @Test
+    void acknowledgementIsChangedAndWithdrawn() throws Exception {
+        passes(UNHEALTHY + """
+                - {at: 1s, ack: {node: n1, by: ann, for: 1m}}
+                - {at: 2s, ack: {node: n1, by: ann, for: forever}}
+                - {at: 5m, expect: {alerts: [{state: acknowledged}]}}
+                - {at: 6m, unack: {node: n1, by: bob, message: asleep}, expect: {alerts: [{state: firing}]}}
+                """);
+    }
+
+    @Test
     void expectIsTheLastActionOfItsEntry() throws Exception {
         passes("""
                 - at: 5m
