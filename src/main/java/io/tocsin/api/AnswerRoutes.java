@@ -1,7 +1,5 @@
 package io.tocsin.api;
 
-import io.tocsin.model.Rules;
-import io.tocsin.api.answer.LinkResponse;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
@@ -11,6 +9,7 @@ import io.tocsin.api.answer.AnswerLinks.Link;
 import io.tocsin.api.answer.AnswerPage;
 import io.tocsin.api.answer.AnswerPage.Tone;
 import io.tocsin.api.answer.Answers;
+import io.tocsin.api.answer.LinkResponse;
 import io.tocsin.api.answer.Responder;
 import io.tocsin.api.answer.SingleUse;
 import io.tocsin.api.runbook.Runbooks;
@@ -156,7 +155,8 @@ final class AnswerRoutes {
         private String whyClosed(Instant now) {
             if (use != null) {
                 String done = Answer.of(use.answer()).map(Answer::done).orElse("the alert was answered");
-                return "This link was used " + AnswerPage.ago(use.at(), now) + ": " + done + (ackHasEnded() ? ". That acknowledgement has ended." : ".") + NEWER;
+                return "This link was used " + AnswerPage.ago(use.at(), now) + ": " + done
+                        + (ackHasEnded() ? ". That acknowledgement has ended." : ".") + NEWER;
             }
             if (alert == null) {
                 return stored ? "This alert is no longer stored." : null;
@@ -226,7 +226,8 @@ final class AnswerRoutes {
     private void show(RoutingContext ctx, Link link, LinkState state) {
         String end = state.whyClosed(clock.instant());
         if (state.canRevise(link)) {
-            String notice = "This link was used " + AnswerPage.ago(state.use.at(), clock.instant()) + ": " + Answer.ACK.done() + ". You can still change that.";
+            String notice = "This link was used " + AnswerPage.ago(state.use.at(), clock.instant()) + ": "
+                    + Answer.ACK.done() + ". You can still change that.";
             page(ctx, 200, Tone.PLAIN, notice, state.alert, choices(state.alert, link, true));
         } else if (end != null) {
             page(ctx, 200, Tone.PLAIN, end, state.alert);
@@ -262,7 +263,11 @@ final class AnswerRoutes {
             return;
         }
         String end = state.whyClosed(clock.instant());
-        if (end == null && response.answer() == Answer.ACK && !response.setsDuration() && state.alert != null && state.alert.acknowledged()) {
+        if (end == null
+                && response.answer() == Answer.ACK
+                && !response.setsDuration()
+                && state.alert != null
+                && state.alert.acknowledged()) {
             end = acknowledged(state.alert.ack().by());
         }
         if (end != null) {
@@ -301,7 +306,9 @@ final class AnswerRoutes {
                     Alert after = answer == Answer.SILENCE ? state.alert : AlertJson.decode(result);
                     if (answer == Answer.SILENCE && result.containsKey("acknowledged_for")) {
                         page(ctx, 200, Tone.GOOD, Answers.SILENCED_FOR_TEAM, after);
-                    } else if (answer == Answer.ACK && !response.setsDuration() && !after.ack().by().equals(by.name())) {
+                    } else if (answer == Answer.ACK
+                            && !response.setsDuration()
+                            && !after.ack().by().equals(by.name())) {
                         uses.release(link);
                         page(
                                 ctx,
@@ -316,9 +323,9 @@ final class AnswerRoutes {
                     }
                 })
                 .onFailure(fault -> {
-if (state.use == null) {
-uses.release(link);
-}
+                    if (state.use == null) {
+                        uses.release(link);
+                    }
                     boolean refused = Refusals.isFinal(fault);
                     String again = answer == Answer.NEXT_PERSON
                             ? "It may have escalated the alert; if so, trying again can notify one more person."
@@ -329,7 +336,9 @@ uses.release(link);
                             Tone.BAD,
                             refused ? refusal(answer, state.alert, fault) : "Tocsin did not respond in time. " + again,
                             state.alert,
-                            state.alert == null ? new Answer[] {answer} : choices(state.alert, link, state.use != null));
+                            state.alert == null
+                                    ? new Answer[] {answer}
+                                    : choices(state.alert, link, state.use != null));
                 });
     }
 
@@ -353,10 +362,16 @@ uses.release(link);
         return switch (answer) {
             case ACK ->
                 "Acknowledged by " + after.ack().by()
-                        + (after.ack().expiresAt() == null ? "" : " for " + left(after.ack().expiresAt()))
+                        + (after.ack().expiresAt() == null
+                                ? ""
+                                : " for " + left(after.ack().expiresAt()))
                         + ". Escalation has stopped"
-                        + (after.state() == AlertState.FIRING && !after.escalationPaused() ? " for your team, and goes on for the others." : ".");
-            case UNACK -> "The acknowledgement is withdrawn. Escalation resumes" + (after.acknowledged() ? " if the problem comes back." : ".");
+                        + (after.state() == AlertState.FIRING && !after.escalationPaused()
+                                ? " for your team, and goes on for the others."
+                                : ".");
+            case UNACK ->
+                "The acknowledgement is withdrawn. Escalation resumes"
+                        + (after.acknowledged() ? " if the problem comes back." : ".");
             case SILENCE -> "Silenced for " + Text.duration(Answers.SILENCE) + ". The alert stays open.";
             case RESOLVE -> "Resolved by " + by.name() + ".";
             case NEXT_PERSON -> "Escalated by " + by.name() + ". Someone else is being notified.";

@@ -1,7 +1,7 @@
 package io.tocsin.api;
 
-import io.tocsin.model.Ack;
 import io.tocsin.bus.CommandKeys;
+import io.tocsin.model.Ack;
 import io.tocsin.model.Limit;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.Commands;
@@ -36,7 +36,8 @@ final class CommandRoutes {
         return List.of(
                 HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack)
                         .audited("ack"),
-HttpRoute.post("/api/v1/alerts/:id/unack", Access.RESPONDER, this::unack).audited(Answer.UNACK.wire()),
+                HttpRoute.post("/api/v1/alerts/:id/unack", Access.RESPONDER, this::unack)
+                        .audited(Answer.UNACK.wire()),
                 HttpRoute.post("/api/v1/alerts/:id/escalate", Access.RESPONDER, this::escalate)
                         .audited(Answer.NEXT_PERSON.wire()),
                 HttpRoute.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve)
@@ -68,7 +69,8 @@ HttpRoute.post("/api/v1/alerts/:id/unack", Access.RESPONDER, this::unack).audite
     }
 
     private void unack(RoutingContext ctx) {
-        BodyFields fields = BodyFields.of(ctx, CommandKeys.UNACK, "{\"requested_by\": \"ann\", \"message\": \"pressed by mistake\"}");
+        BodyFields fields = BodyFields.of(
+                ctx, CommandKeys.UNACK, "{\"requested_by\": \"ann\", \"message\": \"pressed by mistake\"}");
         String message = fields.optional("message", MAX_MESSAGE_LENGTH);
         send(ctx, new Command.Withdraw(id(ctx), Caller.of(ctx).actorIn(fields, "requested_by"), message));
     }

@@ -1,8 +1,8 @@
 package io.tocsin.cli;
 
-import io.tocsin.model.Ack;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.model.Ack;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +34,9 @@ final class AckCommand extends RemoteCommand {
     @Option(
             names = "--for",
             paramLabel = "DURATION",
-            description = "How long the acknowledgement lasts from now, such as 2h or forever; then escalation resumes. It also changes one"
-+ " that stands. Default: oncall.ack_for, or no limit.")
+            description =
+                    "How long the acknowledgement lasts from now, such as 2h or forever; then escalation resumes. It also changes one"
+                            + " that stands. Default: oncall.ack_for, or no limit.")
     private String duration;
 
     @Mixin

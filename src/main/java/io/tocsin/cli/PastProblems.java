@@ -1,7 +1,5 @@
 package io.tocsin.cli;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,8 +8,8 @@ import io.tocsin.model.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /** Lists the problems of a period for {@code alerts --since}, each with its consequences in one line. */
 final class PastProblems {

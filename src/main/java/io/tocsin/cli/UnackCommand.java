@@ -19,7 +19,11 @@ final class UnackCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;
 
-    @Option(names = {"-m", "--message"}, paramLabel = "TEXT", defaultValue = "", description = "Reason, for those who are notified.")
+    @Option(
+            names = {"-m", "--message"},
+            paramLabel = "TEXT",
+            defaultValue = "",
+            description = "Reason, for those who are notified.")
     private String message;
 
     @Mixin
@@ -27,7 +31,8 @@ final class UnackCommand extends RemoteCommand {
 
     @Override
     int run() {
-        ObjectNode body = Json.object().put("requested_by", actor.name(terminal)).put("message", message);
+        ObjectNode body =
+                Json.object().put("requested_by", actor.name(terminal)).put("message", message);
         JsonNode alert = api().post(alertPath(id) + "/unack", body);
         String when = alert.hasNonNull("acknowledged_by")
                 ? " if the problem comes back"

@@ -113,7 +113,12 @@ final class ReportJson {
                                 ? null
                                 : whole.resolution().because())
                 .put("acted_by", one.handling().actedBy())
-                .put("acknowledged_for_teams_by", array(Stream.ofNullable(whole).flatMap(alert -> alert.teamAcks().given().stream()).map(given -> given.ack().by()).distinct()))
+                .put(
+                        "acknowledged_for_teams_by",
+                        array(Stream.ofNullable(whole)
+                                .flatMap(alert -> alert.teamAcks().given().stream())
+                                .map(given -> given.ack().by())
+                                .distinct()))
                 .put("silenced", one.isSilenced());
     }
 

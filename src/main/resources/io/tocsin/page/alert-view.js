@@ -10,7 +10,6 @@ import { escalateButton } from './alert-escalation.js';
 import { hasCause, isSilenced, startedAt } from './alert-filter.js';
 import { handBackButtons } from './alert-hand-back.js';
 import { chipsOf, labelLink } from './alert-labels.js';
-import { copyButton } from './alert-markdown.js';
 import { notesOf, notesPanel, previousNote } from './alert-notes.js';
 import { reasons, routing, suppressions } from './alert-reasons.js';
 import { actionButtons, actionError, alertClasses, alertFlags, escalationText, headline, limitText, messageWhenFired, severityLabel } from './alert-row.js';
@@ -41,8 +40,18 @@ const OWN_CLUSTER = 'tocsin';
 /** @type {?{exceptionFields: Function}} The module that offers rows of exceptions, once somebody has asked for them. */
 let exceptions = null;
 
+/** @type {?{copyButton?: Function}} The module that copies the timeline; empty while it loads. No response needs it, so it comes last. */
+let markdown = null;
+
+async function loadMarkdown() {
+  markdown = {};
+  markdown = await import('./alert-markdown.js');
+  requestRender();
+}
+
 /** The view. */
 export function view() {
+  if (!markdown) loadMarkdown();
   const { alert, error } = currentAlert();
   if (!alert) {
     return html`<div class="empty"><h1>${error?.status === 404 ? 'Alert not found' : error ? 'Alert could not be loaded' : 'Loading…'}</h1>
@@ -63,7 +72,7 @@ export function view() {
     </div>
     <div class="columns">
       <section class="panel pad" aria-labelledby="timeline-title"><div class="title-line"><h2 id="timeline-title">Timeline</h2>
-        ${why.data ? copyButton(alert, why.data, notesOf(alert), consequences) : nothing}</div>
+        ${why.data ? markdown.copyButton?.(alert, why.data, notesOf(alert), consequences) : nothing}</div>
         ${why.data ? html`${timeline(alert, why.data)}${recoveryStop(alert, why.data.transitions)}` : loading}</section>
       <section class="panel pad" aria-labelledby="reasons-title"><h2 id="reasons-title">${alert.fired_at ? 'Why it fired' : 'Reasons'}</h2>
         ${why.data ? html`${suppressions(why.data.suppressed_by)}${reasons(alert, why.data)}${routing(alert, why.data.routed_by)}${exceptionOffer(alert)}` : loading}</section>

@@ -242,12 +242,16 @@ class AnswerRoutesTest {
         String link = link(alert());
         assertPage(answer(link, "ack"), 200, "Withdraw acknowledgement", "Escalate now", "for 30 min");
         link(alert().ack(new Ack(api.now, "mail", "", null, false)).state(AlertState.ACKNOWLEDGED));
-        assertThat(api.get(link).bodyAsString()).contains("Withdraw acknowledgement").doesNotContain("Silence 2 h");
+        assertThat(api.get(link).bodyAsString())
+                .contains("Withdraw acknowledgement")
+                .doesNotContain("Silence 2 h");
 
         assertPage(answer(link, "ack&for=soon"), 400, "is not a duration");
         assertPage(answer(link, "ack&for=0s"), 400, "more than 0s");
         assertPage(answer(link, "ack&for=30m"), 200, "Acknowledged by mail");
-        assertThat(api.commands).last().isEqualTo(new Command.Acknowledge(ID, "mail", "", null, null).lasting(Duration.ofMinutes(30)));
+        assertThat(api.commands)
+                .last()
+                .isEqualTo(new Command.Acknowledge(ID, "mail", "", null, null).lasting(Duration.ofMinutes(30)));
         api.answerCommands(409, "there is no one else to escalate to");
         assertPage(answer(link, "next_person"), 409, "no one else", "Withdraw acknowledgement");
         assertPage(answer(link, "silence"), 409, "This link was used");

@@ -4,11 +4,11 @@ import static io.tocsin.api.ApiFixture.ID;
 import static io.tocsin.api.ApiFixture.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.model.AlertState;
-import io.tocsin.model.AlertKey;
+import io.tocsin.bus.Failure;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AlertBuilder;
-import io.tocsin.bus.Failure;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertState;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.Callback;
@@ -124,8 +124,13 @@ class CallbackRoutesTest {
     void keyInACallEndsOnlyThePersonsOwnAcknowledgement() throws Exception {
         api.start();
         api.answerCommands(0, null);
-        api.history.lives.put(ID, AlertBuilder.of(new AlertKey("main", "disk_usage", "n1"), api.now).id(ID)
-                .ack(new Ack(api.now, "ann", "", null, false)).state(AlertState.ACKNOWLEDGED).life());
+        api.history.lives.put(
+                ID,
+                AlertBuilder.of(new AlertKey("main", "disk_usage", "n1"), api.now)
+                        .id(ID)
+                        .ack(new Ack(api.now, "ann", "", null, false))
+                        .state(AlertState.ACKNOWLEDGED)
+                        .life());
         assertThat(send(byCall(Answer.NEXT_PERSON, "bob"))).isEqualTo("ann has acknowledged the alert");
         send(byCall(Answer.NEXT_PERSON, "ann"));
         assertThat(api.commands).containsExactly(new Command.NextPerson(ID, "ann"));

@@ -55,17 +55,23 @@ class HandBackIT {
                   people: {ann: {receivers: [ann-phone]}, bob: {receivers: [bob-phone]}, cem: {receivers: [cem-phone]}}
                 receivers:
                   pagerduty: {url: "%s", routing_key: %s, webhook_secret: "%s", api: "%s", api_key: "%s"}
-                """.formatted(PUBLIC, pagerDuty.url(), "k".repeat(32), SignedRequest.SECRET, pagerDuty.api(), FakePagerDuty.API_KEY));
+                """.formatted(
+                PUBLIC, pagerDuty.url(), "k".repeat(32), SignedRequest.SECRET, pagerDuty.api(), FakePagerDuty.API_KEY));
         for (String name : List.of("ann-phone", "bob-phone", "cem-phone", "db-chat")) {
             chats.put(name, FakeChat.start(vertx, time.clock()::instant, ChatContract.NTFY));
-            config.append("  %s: {type: webhook, preset: ntfy, url: \"%s\"}\n".formatted(name, chats.get(name).url()));
+            config.append("  %s: {type: webhook, preset: ntfy, url: \"%s\"}\n"
+                    .formatted(name, chats.get(name).url()));
         }
-        tocsin = new LocalAppliance(folder, rules).config(config.toString()).withClock(time.clock()).start();
+        tocsin = new LocalAppliance(folder, rules)
+                .config(config.toString())
+                .withClock(time.clock())
+                .start();
     }
 
     @AfterEach
     void stop() {
         tocsin.close();
+        time.close();
         vertx.close().await();
     }
 
@@ -78,27 +84,45 @@ class HandBackIT {
             bothTeamsAcknowledgeAndOneWithdrawsByItsLink(tab);
         }
         tocsin.stop();
-        PackagedJar.Result replay = tocsin.run("replay", "--rules", rules.toString(), tocsin.data().resolve("recordings").toString());
-        System.out.println(replay.all());
+        PackagedJar.Result replay = tocsin.run(
+                "replay",
+                "--rules",
+                rules.toString(),
+                tocsin.data().resolve("recordings").toString());
         assertThat(replay.code()).as(replay.all()).isZero();
     }
 
-    private void switchFails() {
-        Map.of("db-1", "db", "shop-1", "shop").forEach((node, team) -> tocsin.http().telemetry(new JsonObject("""
-                {"type": "health_check", "node": "%s", "check_name": "node", "result": "timeout", "ttl": "5h",
+    private void checksFail(String ttl) {
+        Map.of("db-1", "db", "shop-1", "shop")
+                .forEach((node, team) -> tocsin.http().telemetry(new JsonObject("""
+                {"type": "health_check", "node": "%s", "check_name": "node", "result": "timeout", "ttl": "%s",
                  "details": {"observer": "t1", "node_connection": "none"}, "labels": {"switch": "sw1", "team": "%s"}}
-                """.formatted(node, team))));
-        time.skipping(Duration.ofMinutes(2)).until(() -> !pagerDuty.incidents().isEmpty()
-                && !chats.get("ann-phone").received().isEmpty());
+                """.formatted(node, ttl, team))));
+    }
+
+    private void switchFails() {
+        // a node is down once it has been silent for as long as its check is valid
+        time.skipping(Duration.ofMinutes(3)).until(() -> {
+            checksFail("40s");
+            return tocsin.http().alerts("&alert_type=node_failure&state=firing").size() == 2;
+        });
+        checksFail("5h");
+        awaitMessage("ann-phone", "sw1");
+        awaitMessage("db-chat", "sw1");
+        await().until(() -> !pagerDuty.incidents().isEmpty());
         id = tocsin.http().alerts("&alert_type=nodes_unreachable").get(0).getString("id");
     }
 
     private void acknowledgedAtPagerDutyAndWithdrawnByACommand() {
-        tocsin.http().callBack(pagerDuty.event("incident.acknowledged", id, "PABC123", time.clock().instant()));
+        tocsin.http()
+                .callBack(pagerDuty.event(
+                        "incident.acknowledged", id, "PABC123", time.clock().instant()));
         await().until(() -> alert().getString("state").equals("acknowledged"));
-        assertThat(alert().getInstant("ack_expires_at")).isEqualTo(alert().getInstant("acknowledged_at").plusSeconds(4 * 3600));
+        assertThat(alert().getInstant("ack_expires_at"))
+                .isEqualTo(alert().getInstant("acknowledged_at").plusSeconds(4 * 3600));
 
-        assertThat(tocsin.run("unack", id, "--by", "eve", "-m", "wrong <key>").out()).contains("acknowledgement withdrawn");
+        assertThat(tocsin.run("unack", id, "--by", "eve", "-m", "wrong <key>").out())
+                .contains("acknowledgement withdrawn");
         PackagedJar.Result again = tocsin.run("unack", id);
         assertThat(again.code()).isEqualTo(1);
         assertThat(again.err()).contains("is not acknowledged");
@@ -114,7 +138,8 @@ class HandBackIT {
         page.click("[data-act=ack-for]");
         page.click("dialog .primary");
         assertThat(page.getByText("Duration changed")).isVisible();
-        assertThat(alert().getInstant("ack_expires_at")).isBefore(time.clock().instant().plusSeconds(1801));
+        assertThat(alert().getInstant("ack_expires_at"))
+                .isBefore(time.clock().instant().plusSeconds(1801));
         FleetBrowser.inspect(tab, "acknowledged");
 
         page.click("[data-act=unack]");
@@ -156,8 +181,6 @@ class HandBackIT {
         }
         awaitMessage("db-chat", "withdrawn by ann");
         assertThat(alert().getString("next_escalation_at")).isNotNull();
-        System.out.println(tocsin.run("why", id).out());
-        chats.forEach((n, c) -> c.received().forEach(r -> System.out.println(n + " " + r.headers().get("Title") + " | " + r.body().replace('\n', '|'))));
     }
 
     private JsonObject alert() {
@@ -165,6 +188,8 @@ class HandBackIT {
     }
 
     private void awaitMessage(String receiver, String text) {
-        time.skipping(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(chats.get(receiver).received().toString()).contains(text));
+        time.skipping(Duration.ofSeconds(30))
+                .untilAsserted(() ->
+                        assertThat(chats.get(receiver).received().toString()).contains(text));
     }
 }

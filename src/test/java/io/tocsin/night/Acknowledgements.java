@@ -21,7 +21,8 @@ final class Acknowledgements {
     /** Whether somebody may have stopped the calls for an alert, by answering it or its cause. */
     boolean mayCover(History alert, int at) {
         for (Acknowledgement ack : manual.transcript.acknowledgements) {
-            if (!ack.span().contains(at)) {
+            // one that is withdrawn in the same second still has the steps count anew
+            if (!ack.span().contains(at) && ack.span().from() != at) {
                 continue;
             }
             for (History answered : answered(ack)) {

@@ -10,12 +10,17 @@ final class ColleaguesAreCalled implements Invariant {
     public Optional<Violation> check(Manual manual) {
         return manual.transcript.passedOn.stream()
                 .filter(request -> manual.transcript.planned.stream()
-                        .noneMatch(one -> one.alertId().equals(request.alert().first.id())
-                                && one.receiver().equals(Installation.phone(request.to()))
-                                && one.change() == ChangeKind.ESCALATED
-                                && one.state() == NotificationState.PENDING
-                                && Span.second(one.createdAt()) == request.at()))
-                .map(request -> Violation.missing("a colleague is not called", request.toString(), request.to(), new Span(request.at(), request.at())))
+                        .noneMatch(one ->
+                                one.alertId().equals(request.alert().first.id())
+                                        && one.receiver().equals(Installation.phone(request.to()))
+                                        && one.change() == ChangeKind.ESCALATED
+                                        && one.state() == NotificationState.PENDING
+                                        && Span.second(one.createdAt()) == request.at()))
+                .map(request -> Violation.missing(
+                        "a colleague is not called",
+                        request.toString(),
+                        request.to(),
+                        new Span(request.at(), request.at())))
                 .findFirst();
     }
 }

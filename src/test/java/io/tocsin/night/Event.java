@@ -92,6 +92,10 @@ sealed interface Event {
      * @param lasts the new duration in seconds; 0 for no limit
      */
     record HandBack(Span span, Kind kind, int choice, int lasts) implements Event {
-        enum Kind { WITHDRAW, CHANGE_DURATION, PASS_ON }
+        enum Kind {
+            WITHDRAW,
+            CHANGE_DURATION,
+            PASS_ON
+        }
     }
 }

@@ -15,7 +15,8 @@ final class HandBacks {
         List<Event> events = new ArrayList<>(night.events());
         for (Event.Outage outage : night.all(Event.Outage.class)) {
             for (int i = random.nextInt(outage.nodes().size() > 1 ? 6 : 2); i > 0; i--) {
-                int at = outage.span().from() + random.nextInt(Math.min(outage.span().length(), 10 * Span.MINUTE));
+                int at = outage.span().from()
+                        + random.nextInt(Math.min(outage.span().length(), 10 * Span.MINUTE));
                 events.add(new Event.Answer(new Span(at, at), random.nextInt(1000), 0));
             }
         }
@@ -31,6 +32,10 @@ final class HandBacks {
     private static Event after(int answered, SplittableRandom random) {
         int at = answered + (random.nextInt(10) == 0 ? 0 : random.nextInt(12 * Span.MINUTE));
         Event.HandBack.Kind[] kinds = Event.HandBack.Kind.values();
-        return new Event.HandBack(new Span(at, at), kinds[random.nextInt(kinds.length)], random.nextInt(1000), random.nextInt(8) * Span.MINUTE);
+        return new Event.HandBack(
+                new Span(at, at),
+                kinds[random.nextInt(kinds.length)],
+                random.nextInt(1000),
+                random.nextInt(8) * Span.MINUTE);
     }
 }

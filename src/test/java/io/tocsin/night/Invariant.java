@@ -10,7 +10,8 @@ interface Invariant {
             new NobodyElseIsNotified(),
             new EndsAreTold(),
             new IncidentsEnd(),
-            new AnswersStopTheirOwn(), new ColleaguesAreCalled());
+            new AnswersStopTheirOwn(),
+            new ColleaguesAreCalled());
 
     /** Those of a night in which contact methods wait and fail. The others take each name for one receiver that works. */
     List<Invariant> WITH_PHONE_TROUBLES = List.of(new SomebodyIsReached(), new EndsAreTold(), new IncidentsEnd());

@@ -12,10 +12,8 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.OutputSettings;
 import io.tocsin.monitor.Step;
-import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.night.Transcript.History;
-import io.tocsin.night.Transcript.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -133,7 +131,7 @@ final class NightRun {
         } else if (event instanceof Event.Answer answer) {
             responders.answer(answer, at);
         } else if (event instanceof Event.HandBack back) {
- responders.handBack(back, at);
+            responders.handBack(back, at);
         }
         commit();
     }

@@ -44,8 +44,8 @@ final class NobodyElseIsNotified implements Invariant {
             return "a silenced alert calls";
         }
         if (wasAskedFor(manual, call)) {
- return null;
-}
+            return null;
+        }
         List<Reason> reasons = reasons(manual, call);
         if (reasons.isEmpty() && call.change() == ChangeKind.ACK_EXPIRED && wasEscalatedTo(manual, call)) {
             return null;
@@ -63,7 +63,8 @@ final class NobodyElseIsNotified implements Invariant {
         return manual.transcript.passedOn.stream()
                 .filter(request -> request.alert() == call.alert() && request.at() <= call.decidedAt())
                 .anyMatch(request -> manual.wentTo(call, request.to())
-                        || request.at() == call.decidedAt() && (isInvolved(manual, call, request.at()) || wasEscalatedTo(manual, call)));
+                        || request.at() == call.decidedAt()
+                                && (isInvolved(manual, call, request.at()) || wasEscalatedTo(manual, call)));
     }
 
     /** Whether a step has called a name that the shipped escalation or a present row has: it hears that no one works on it. */

@@ -71,8 +71,11 @@ final class Responders {
                 }
             }
             case PASS_ON -> {
-                String to = installation.people().get(event.choice() % installation.people().size());
-                if (isAccepted(new Command.NextPerson(alert.first.id(), person, to), "escalate", written.put("to", to), at)) {
+                String to = installation
+                        .people()
+                        .get(event.choice() % installation.people().size());
+                if (isAccepted(
+                        new Command.NextPerson(alert.first.id(), person, to), "escalate", written.put("to", to), at)) {
                     end(alert, ack.receiver(), at, at);
                     transcript.passedOn.add(new Transcript.PassedOn(at, alert, person, to));
                 }
@@ -86,7 +89,8 @@ final class Responders {
      */
     private void end(History alert, String receiver, int until, int at) {
         transcript.acknowledgements.replaceAll(one -> {
-            if (!one.span().contains(at) || one.alert() != alert && !(sharesMessages(alert, at) && sharesMessages(one.alert(), at))) {
+            if (!one.span().contains(at)
+                    || one.alert() != alert && !(sharesMessages(alert, at) && sharesMessages(one.alert(), at))) {
                 return one;
             }
             boolean own = one.alert() == alert && one.receiver().equals(receiver);
@@ -100,7 +104,8 @@ final class Responders {
     }
 
     private boolean isAccepted(Command command, String action, JsonObject written, int at) {
-        boolean accepted = simulator.monitor().execute(command, Span.instant(at)).reason() == null;
+        boolean accepted =
+                simulator.monitor().execute(command, Span.instant(at)).reason() == null;
         if (accepted) {
             transcript.inputs.add(new Transcript.Input(at, action, written));
         }

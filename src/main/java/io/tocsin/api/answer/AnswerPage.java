@@ -1,5 +1,6 @@
 package io.tocsin.api.answer;
 
+import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
 import io.tocsin.model.AlertNames;
@@ -8,6 +9,7 @@ import io.tocsin.model.JobOutput;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Suppression;
+import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
 import io.tocsin.notify.Answer;
@@ -41,6 +43,15 @@ public final class AnswerPage {
     private static final int FIRST_CHARACTERS = 300;
 
     private static final int FIRST_LINES = 6;
+
+    private static final String DURATION_FORM = """
+            <form class="duration" method="post" action="?"><input type="hidden" name="answer" value="ack">
+            <label for="for">Keep it acknowledged</label>
+            <select id="for" name="for"><option value="30m">for 30 min</option><option value="1h">for 1 h</option>
+            <option value="2h">for 2 h</option><option value="8h">for 8 h</option>
+            <option value="forever">until resolved</option></select>
+            <button>Change</button></form>
+            """;
 
     private final StringBuilder html = new StringBuilder();
     private final Instant now;
@@ -125,15 +136,7 @@ public final class AnswerPage {
         fact("Value", alert.open() ? NotificationText.value(alert) : "");
         fact("Since", time(alert.since()));
         fact("Cluster", alert.cluster().equals("default") ? "" : alert.cluster());
-        if (alert.ack() != null) {
-            String message = alert.ack().message();
-            fact(
-                    "Acknowledged",
-                    "by " + alert.ack().by() + ", " + time(alert.ack().at())
-                            + (message == null || message.isBlank() ? "" : ": " + message));
-        } else if (alert.open()) {
-            fact("Acknowledged", "not yet");
-        }
+        acknowledgements(alert);
         suppression(alert.suppression());
         if (alert.incident() != null && alert.incident().count() > 0) {
             fact("Consequences", Text.cut(AlertNames.consequences(alert), FIRST_CHARACTERS));
@@ -148,6 +151,26 @@ public final class AnswerPage {
             html.append("<h2>End of the output</h2>\n");
             preformatted(output.end(FIRST_LINES, FIRST_CHARACTERS));
         });
+    }
+
+    private void acknowledgements(Alert alert) {
+        List<TeamAcks.Given> ofTeams = alert.teamAcks().given();
+        if (alert.ack() == null && ofTeams.isEmpty() && alert.open()) {
+            fact("Acknowledged", "not yet");
+        }
+        // the reply to a team's acknowledgement has it in both places
+        if (alert.ack() != null && ofTeams.stream().noneMatch(one -> one.ack().equals(alert.ack()))) {
+            acknowledgement(alert.ack(), "");
+        }
+        ofTeams.forEach(one -> acknowledgement(one.ack(), " for " + String.join(" and ", one.names())));
+    }
+
+    private void acknowledgement(Ack ack, String team) {
+        fact(
+                "Acknowledged",
+                "by " + ack.by() + team + ", " + time(ack.at())
+                        + (ack.expiresAt() == null ? "" : ", until " + Rules.time(ack.expiresAt()))
+                        + (ack.message() == null || ack.message().isBlank() ? "" : ": " + ack.message()));
     }
 
     /** What is too long to stand above the buttons. */
@@ -219,6 +242,9 @@ public final class AnswerPage {
                     .append("</button>\n");
         }
         html.append("</form>\n");
+        if (choices.contains(Answer.UNACK)) {
+            html.append(DURATION_FORM);
+        }
     }
 
     /** {@code 12m ago (2026-03-01T11:48:00Z)}, for {@link #timed}. */

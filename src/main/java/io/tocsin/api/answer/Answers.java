@@ -1,6 +1,5 @@
 package io.tocsin.api.answer;
 
-import java.util.concurrent.TimeUnit;
 import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.AuditWriter;
 import io.tocsin.bus.Failure;
@@ -20,6 +19,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -71,7 +71,8 @@ public final class Answers {
         Future<Void> allowed = answer == Answer.NEXT_PERSON && !by.way().equals(Answer.Way.LINK)
                 ? unlessTakenByAnother(alertId, by)
                 : Future.succeededFuture();
-        return allowed.compose(any -> commands.execute(command)).onComplete(done -> audit(answer, alertId, by, done.cause()));
+        return allowed.compose(any -> commands.execute(command))
+                .onComplete(done -> audit(answer, alertId, by, done.cause()));
     }
 
     /** The same for a response by a link, which can have a duration. */

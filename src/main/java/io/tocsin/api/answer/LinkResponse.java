@@ -29,8 +29,9 @@ public record LinkResponse(Answer answer, boolean setsDuration, Duration lasts) 
         Matcher parts = BODY.matcher(body.strip());
         Answer answer = parts.matches() ? Answer.of(parts.group(1)).orElse(null) : null;
         if (answer == null || parts.group(2) != null && answer != Answer.ACK) {
-            throw new IllegalArgumentException("expected answer=ack, answer=ack&for=30m, answer=unack, answer=next_person,"
-                    + " answer=silence or answer=resolve");
+            throw new IllegalArgumentException(
+                    "expected answer=ack, answer=ack&for=30m, answer=unack, answer=next_person,"
+                            + " answer=silence or answer=resolve");
         }
         String written = parts.group(2);
         Duration lasts = written == null || written.equals(Ack.FOREVER) ? null : Text.duration(written);

@@ -170,6 +170,8 @@ class ScenarioSchemaTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             true  | at: 1h30m, ack: {node: n1, by: ann, ack_for: 1.5h}, resolve: {node: n1, by: ann}
+            true  | at: 1h, ack: {node: n1, for: forever}, unack: {node: n1, message: sorry}, escalate: {node: n1, to: bob}
+            false | at: 1h, unack: {node: n1, for: 1h}
             true  | at: 0s, silence: {matchers: node=n1, until: 2h}, restart: true
             true  | at: 0s, expect: {recoveries: [{action: a, attempt: 1}], escalations: [{to: [a], reason: b}]}
             false | at: 5
