@@ -90,6 +90,13 @@ final class StoredSuppressions {
                             + (ack.expiresAt() == null ? "" : ", until " + time(ack.expiresAt())),
                     ack.at(),
                     ack.expiresAt());
+        } else if (alert.escalationPaused() && !alert.teamAcks().given().isEmpty()) {
+            add(
+                    "acknowledged",
+                    "escalation is paused: acknowledged for all paged teams by "
+                            + alert.teamAcks().people(),
+                    alert.teamAcks().given().get(0).ack().at(),
+                    null);
         }
     }
 

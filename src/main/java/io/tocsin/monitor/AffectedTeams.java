@@ -200,11 +200,16 @@ final class AffectedTeams {
 
     /** Ends those of some acknowledgements that teams of a cause have. While its problem is gone, they end when it is back. */
     void withdrawAcks(Life cause, Set<Ack> acks, Signal.Withdraw signal, Instant now) {
+        Update update = new Update(cause, now);
+        // the teams under the acknowledgement of the whole cause resume when that has ended, and get the reason from
+        // here
+        cause.tracking().affected().stream()
+                .filter(team -> team.ack() != null && !team.hasOwnAck() && acks.contains(team.ack()))
+                .forEach(team -> update.tell(team, ChangeKind.ACK_EXPIRED, Set.of(), signal.detail(team.ack()), null));
         List<AffectedTeam> covered = coveredBy(cause, acks);
         if (covered.isEmpty()) {
             return;
         }
-        Update update = new Update(cause, now);
         for (AffectedTeam team : covered) {
             if (cause.tracking().isNormal()) {
                 update.teams.put(team.key(), team.acknowledged(team.ack().until(now), team.ackedFrom()));

@@ -14,11 +14,9 @@ import { ACK_DURATIONS, dialogButtons, showDialog } from './ui.js';
  * @returns {unknown} a template
  */
 export function handBackButtons(alert) {
-  const whole = alert.state === 'acknowledged';
-  if (!canResolve(alert) || !(whole || alert.incident?.team_acks?.length)) return nothing;
-  // a firing alert still has the form to acknowledge, in which a team chooses another duration
+  if (!canResolve(alert) || !(alert.state === 'acknowledged' || alert.incident?.team_acks?.length)) return nothing;
   return html`<button class="button" type="button" data-act="unack" @click=${() => askToWithdraw(alert)}>Withdraw acknowledgement</button>
-    ${whole ? html`<button class="button" type="button" data-act="ack-for" @click=${() => askForDuration(alert)}>Change duration</button>` : nothing}`;
+    <button class="button" type="button" data-act="ack-for" @click=${() => askForDuration(alert)}>Change duration</button>`;
 }
 
 /** @param {Alert} alert */

@@ -90,6 +90,7 @@ class HandBackIT {
                 rules.toString(),
                 tocsin.data().resolve("recordings").toString());
         assertThat(replay.code()).as(replay.all()).isZero();
+        assertThat(replay.all()).as("only the second withdrawal is refused").contains("1 of 12 acknowledgements");
     }
 
     private void checksFail(String ttl) {
@@ -108,6 +109,7 @@ class HandBackIT {
         });
         checksFail("5h");
         awaitMessage("ann-phone", "sw1");
+        awaitMessage("bob-phone", "sw1");
         awaitMessage("db-chat", "sw1");
         await().until(() -> !pagerDuty.incidents().isEmpty());
         id = tocsin.http().alerts("&alert_type=nodes_unreachable").get(0).getString("id");
@@ -147,6 +149,7 @@ class HandBackIT {
         FleetBrowser.inspect(tab, "withdraw");
         page.click("dialog .primary");
         assertThat(page.getByText("withdrawn by eve: on a train")).isVisible();
+        awaitMessage("db-chat", "on a train");
 
         tocsin.run("ack", id, "--by", "eve");
         assertThat(page.locator("[data-act=unack]")).isVisible();

@@ -46,9 +46,14 @@ final class PagerDutyReceiver implements Receiver {
     private final Wording wording;
     private final WebhookClient webhook;
 
-    /** The latest incidents that were closed to be opened again, each with the creation time of the page that did so. */
-    private final Map<String, Instant> openedAgain =
-            Collections.synchronizedMap(BoundedMap.lastAdded(MOST_OPENED_AGAIN));
+    private record Page(String alertId, Instant decidedAt) {
+        static Page of(Notification notification) {
+            return new Page(notification.alertId(), notification.createdAt());
+        }
+    }
+
+    /** The latest incidents that were closed to be opened again, each with the page that did so. */
+    private final Map<String, Page> openedAgain = Collections.synchronizedMap(BoundedMap.lastAdded(MOST_OPENED_AGAIN));
 
     /**
      * For one integration.
@@ -120,10 +125,10 @@ final class PagerDutyReceiver implements Receiver {
 
     /** Whether an acknowledgement is older than the page of another alert that opened the incident again. */
     private boolean openedSince(Notification notification) {
-        Instant opened = openedAgain.get(notification.alert().incidentId());
+        Page opened = openedAgain.get(notification.alert().incidentId());
         return notification.change() == ChangeKind.ACKNOWLEDGED
                 && opened != null
-                && notification.createdAt().isBefore(opened);
+                && notification.createdAt().isBefore(opened.decidedAt);
     }
 
     /** Whether a person may have resolved the incident while the alert stood; an event for an open one notifies no one again. */
@@ -177,11 +182,11 @@ final class PagerDutyReceiver implements Receiver {
      */
     private Future<DeliveryResult> triggerPage(Notification notification) {
         String incident = notification.alert().incidentId();
-        Instant decidedAt = notification.createdAt();
-        if (!mayBeAcknowledged(notification) || isOpenedAgain(incident, decidedAt)) {
+        Page page = Page.of(notification);
+        if (!mayBeAcknowledged(notification) || isOpenedAgain(incident, page)) {
             return trigger(notification);
         }
-        openedAgain.put(incident, decidedAt);
+        openedAgain.put(incident, page);
         boolean closed = notification.attempts().stream()
                 .anyMatch(attempt -> attempt.progress().equals(CLOSED));
         return closed ? trigger(notification) : closeAndTrigger(notification);
@@ -194,7 +199,7 @@ final class PagerDutyReceiver implements Receiver {
                         PagerDutyReceiver::classify)
                 .onComplete(done -> {
                     if (!(done.result() instanceof DeliveryResult.Delivered)) {
-                        openedAgain.remove(notification.alert().incidentId(), notification.createdAt());
+                        openedAgain.remove(notification.alert().incidentId(), Page.of(notification));
                     }
                 })
                 .compose(outcome -> outcome instanceof DeliveryResult.Delivered
@@ -214,9 +219,12 @@ final class PagerDutyReceiver implements Receiver {
                 || !notification.first() && Reason.heldBack(notification.reason());
     }
 
-    private boolean isOpenedAgain(String incident, Instant decidedAt) {
-        Instant last = openedAgain.get(incident);
-        return last != null && !decidedAt.isAfter(last.plus(TOGETHER));
+    /** A later page of the same alert counts however soon it comes, as people have acknowledged and withdrawn in between. */
+    private boolean isOpenedAgain(String incident, Page page) {
+        Page last = openedAgain.get(incident);
+        return last != null
+                && !page.decidedAt.isAfter(
+                        last.alertId.equals(page.alertId) ? last.decidedAt : last.decidedAt.plus(TOGETHER));
     }
 
     private static DeliveryResult afterClosing(DeliveryResult outcome) {

@@ -194,6 +194,18 @@ class PagerDutyReceiverTest {
         assertThat(incident().opened()).isEqualTo(2);
     }
 
+    @Test
+    void secondWithdrawalWithinASecondPagesAgain() {
+        deliver(1, ChangeKind.FIRED);
+        deliver(2, ChangeKind.ACKNOWLEDGED);
+        deliver(3, ChangeKind.ACK_EXPIRED);
+        deliver(4, ChangeKind.ACKNOWLEDGED);
+        Alert alert = SampleNotifications.alert("n1", Severity.CRITICAL, AlertState.FIRING, 5);
+        deliver(SampleNotifications.notification(
+                "pagerduty", alert, ChangeKind.ACK_EXPIRED, SampleNotifications.T0.plusMillis(300)));
+        assertThat(incident().state()).isEqualTo(State.TRIGGERED);
+    }
+
     private static Notification afterSilence(String node, long revision) {
         Alert alert = SampleNotifications.alert(node, Severity.CRITICAL, AlertState.FIRING, revision)
                 .in(new Incident("shared", List.of(), 0));
