@@ -25,6 +25,8 @@ public record Suppression(Kind kind, String id, String by, String comment, Insta
     /** The beginning of {@link Notification#detail} for {@link Reason#DURING_MAINTENANCE}. */
     public static final String DURING = "during maintenance ";
 
+    private static final String SILENCED_BY = "silenced by ";
+
     /** What can suppress an alert. */
     public enum Kind implements Wire {
         /** A {@link Silence}. */
@@ -67,7 +69,7 @@ public record Suppression(Kind kind, String id, String by, String comment, Insta
      */
     public String text() {
         return switch (kind) {
-            case SILENCE -> "silenced by " + by + end() + reason();
+            case SILENCE -> SILENCED_BY + by + end() + reason();
             case MAINTENANCE -> "in maintenance " + id + end() + reason();
             case CONSEQUENCE -> "consequence of " + comment + end();
             case POSSIBLE_CONSEQUENCE -> "waits" + end() + " for " + comment + ", which is pending";
@@ -126,6 +128,19 @@ public record Suppression(Kind kind, String id, String by, String comment, Insta
     /** Whether a notification with this detail was held back; {@link Reason#heldBack} says it whatever the wording. */
     public static boolean heldBack(String detail) {
         return detail != null && (detail.contains(OVER) || detail.startsWith(DURING));
+    }
+
+    /**
+     * Whether a notification tells a person that a colleague has silenced the alert. It is an acknowledgement whose detail and note are
+     * the {@link #text} of the silence, and which expires with it.
+     */
+    public static boolean isSilenceNotice(Notification one) {
+        Ack ack = one.alert().ack();
+        return one.change() == ChangeKind.ACKNOWLEDGED
+                && ack != null
+                && ack.message() != null
+                && ack.message().startsWith(SILENCED_BY)
+                && ack.message().equals(one.detail());
     }
 
     /** Whether another alert suppresses it, pending or not. */

@@ -13,6 +13,7 @@ import io.tocsin.monitor.plan.Notices;
 import io.tocsin.monitor.plan.NotificationPlanner;
 import io.tocsin.monitor.plan.PagingUpdate;
 import io.tocsin.monitor.plan.SharedIncidents;
+import io.tocsin.monitor.plan.SilenceNotices;
 import io.tocsin.monitor.plan.StandIns;
 import io.tocsin.monitor.plan.TeamNotifications;
 import io.tocsin.oncall.Recipients;
@@ -84,6 +85,7 @@ final class NotificationPipeline {
         if (!alert.life.tracking().affected().isEmpty()) {
             new TeamNotifications(notices, incidentReceivers).plan(transitions, step.teamChanges(id));
         }
+        SilenceNotices.plan(notices, transitions, incidentReceivers);
         if (!transitions.isEmpty() && StandIns.concern(alert.life, recipients)) {
             new StandIns(notices, incidentReceivers).plan();
         }

@@ -7,6 +7,7 @@ import io.tocsin.model.Headline;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -76,7 +77,7 @@ public record Digest(List<Notification> notifications, Instant at) {
             return all + " resolved";
         }
         return isOneAnswer()
-                ? all + " acknowledged" + byWhom()
+                ? all + " " + happened(ChangeKind.ACKNOWLEDGED) + byWhom()
                 : all + ", first " + NotificationText.brief(first, zone);
     }
 
@@ -203,16 +204,26 @@ public record Digest(List<Notification> notifications, Instant at) {
                 .toList();
     }
 
-    private static String count(ChangeKind change, Map<Severity, Integer> severities) {
+    /** The notices of a silence are among the acknowledgements. */
+    private String happened(ChangeKind change) {
+        return notifications.stream()
+                .filter(one -> one.change() == change)
+                .map(one -> Suppression.isSilenceNotice(one) ? "silenced" : NotificationText.happened(change))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" or "));
+    }
+
+    private String count(ChangeKind change, Map<Severity, Integer> severities) {
         int all = severities.values().stream().mapToInt(Integer::intValue).sum();
         if (severities.size() == 1 && PARTICIPLES.contains(change)) {
-            return counted(all, severities.keySet().iterator().next()) + " " + change.wire();
+            return counted(all, severities.keySet().iterator().next()) + " " + happened(change);
         }
         String each = severities.keySet().stream()
                 .sorted(Collections.reverseOrder())
                 .map(severity -> number(severities.get(severity)) + " " + severity.wire())
                 .collect(Collectors.joining(", "));
-        return number(all) + " " + NotificationText.happened(change) + ": " + each;
+        return number(all) + " " + happened(change) + ": " + each;
     }
 
     /** How long the alert has been open, or was. */

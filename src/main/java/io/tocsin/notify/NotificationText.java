@@ -13,6 +13,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Rules;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
 import io.tocsin.model.Symptom;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
@@ -103,6 +104,11 @@ public final class NotificationText {
             return plainTitle(alert);
         }
         String headline = part.apply(parts(notification));
+        if (Suppression.isSilenceNotice(notification)) {
+            Instant until = alert.ack().expiresAt();
+            return "Silenced by " + alert.ack().by() + (until == null ? "" : " until " + Rules.time(until)) + ": "
+                    + headline;
+        }
         return switch (notification.change()) {
             case RAISED, FELL -> "Now " + alert.severity().wire() + ": " + headline;
             case ESCALATED -> "Escalated: " + headline;
@@ -179,7 +185,9 @@ public final class NotificationText {
         }
         if (alert.ack() != null && !over) {
             boolean told = notification.change() == ChangeKind.ACKNOWLEDGED;
-            String note = alert.ack().message();
+            String note = Suppression.isSilenceNotice(notification) && alert.suppression() != null
+                    ? alert.suppression().comment()
+                    : alert.ack().message();
             lines.add(told ? note == null || note.isBlank() ? "" : "Note: " + note : answered(alert.ack()));
         }
         if (!over && !value(alert).isEmpty()) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nights in which calls and SMS do not get through, on a whole appliance with the shipped rules. Ann is on call, and bob is next. */
+/** Nights in which calls and SMS do not get through or are not needed, on a whole appliance with the shipped rules. Ann is on call, and bob is next. */
 class UnreachableNightTest {
     private static final String ANN = "+436601234567";
     private static final String BOB = "+436607654321";
@@ -129,6 +129,31 @@ class UnreachableNightTest {
                 .map(way -> way.getString("problem"))
                 .filter(problem -> problem != null && problem.startsWith("does not work"))
                 .toList();
+    }
+
+    @Test
+    void silenceIsToldByTheMethodsThatHavePagedAndAResolutionAfterTheShiftByNone() throws Exception {
+        twilio.beforeResponse(FakeTwilio.Sms::deliver);
+        start(person(ANN, "sms, call after 30m"), person(BOB, "sms"), "receivers,escalate\nslack oncall,never\n");
+        String id = databaseFails();
+        eventually(() -> assertThat(history(id)).contains("ann/sms fired sent"));
+
+        JsonObject silence =
+                JsonObject.of("matchers", List.of("node=n1"), "ends_at", "2026-03-03T04:00:00Z", "created_by", "bob");
+        assertThat(http.post("/api/v1/silences", silence).status()).isEqualTo(200);
+        eventually(() -> assertThat(history(id))
+                .contains("ann/sms acknowledged sent", "ann/call fired skipped", "ann/call acknowledged skipped"));
+        assertThat(twilio.messages().get(1).body()).contains("Silenced by bob until 04:00", "db is unhealthy");
+        assertThat(http.alert(id).getString("state")).isEqualTo("firing");
+
+        JsonObject cover =
+                JsonObject.of("rota", "oncall", "person", "bob", "until", "2026-03-03T10:00:00Z", "created_by", "bob");
+        assertThat(http.post("/api/v1/oncall/takeovers", cover).status()).isEqualTo(200);
+        http.telemetry(JsonObject.of("type", "component_health", "node", "n1", "component", "db", "status", "healthy"));
+        clock.advance(Duration.ofMinutes(1));
+        eventually(() -> assertThat(history(id)).contains("slack resolved sent", "ann/sms resolved skipped"));
+        assertThat(twilio.messages()).hasSize(2);
+        assertThat(twilio.calls()).isEmpty();
     }
 
     @Test

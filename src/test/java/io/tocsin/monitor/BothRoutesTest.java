@@ -2,13 +2,19 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.model.Alert;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Silence;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.WayKind;
+import io.tocsin.notify.NotificationText;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.SilenceIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -21,6 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -142,6 +149,66 @@ class BothRoutesTest extends SchedulesFixture {
         assertThat(due(2)).containsExactly("1 ann/sms FIRED");
         server(3, CRITICAL);
         assertThat(due(30)).filteredOn(one -> one.startsWith("3 ann/call")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resolutionAfterAShiftClosesIncidentsAndLeavesThePhoneAlone(boolean behindSwitch) {
+        start(behindSwitch, 5, "push", "sms every 10m", "call", "pager", "mail");
+        server(1, CRITICAL);
+        due(15);
+        recover(20);
+        assertThat(due(30))
+                .contains("20 bob/sms RESOLVED", "20 bob/push RESOLVED")
+                .filteredOn(one -> one.contains("ann"))
+                .containsExactly("20 ann-mail RESOLVED", "20 ann-pager RESOLVED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resolutionThatWouldWaitUntilAfterTheShiftIsSkipped(boolean behindSwitch) {
+        start(behindSwitch, 200, "sms");
+        server(1, WARNING);
+        due(10);
+        recover(20);
+        assertThat(fixture.notifications)
+                .filteredOn(one -> one.receiver().equals("ann/sms"))
+                .extracting(Notification::stateDetail)
+                .containsExactly("ann is no longer on call");
+    }
+
+    private void silence(int minute, String by, int until) {
+        List<LabelMatcher> both = List.of(LabelMatcher.parse("alertname=~switch|server"));
+        Silence silence = new Silence("s", both, instant(0), instant(until), by, "new cable", instant(minute));
+        fixture.silence(at(minute), SilenceIndex.of(List.of(silence), List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pagedPersonIsToldOnceOfASilenceAndPagedAgainAfterIt(boolean behindSwitch) {
+        start(behindSwitch, NEVER, "sms", "pager");
+        server(1, CRITICAL);
+        due(2);
+        silence(10, "bob", 30);
+        assertThat(fixture.notifications).singleElement().satisfies(one -> {
+            assertThat(NotificationText.title(one)).matches("Silenced by bob until \\d\\d:30.*");
+            assertThat(NotificationText.lines(one)).contains("Note: new cable");
+        });
+        assertThat(due(11)).containsExactly("10 ann/sms ACKNOWLEDGED");
+        assertThat(fixture.monitor().openAlerts()).noneMatch(Alert::acknowledged);
+        fixture.restart(at(12));
+        silence(15, "bob", 40);
+        assertThat(due(50)).containsExactly("40 ann-pager FIRED", "40 ann/sms FIRED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ann, 1000, 2", "eve, 5, 2", "eve, 1000, 1"})
+    void silenceIsNotToldToItsAuthorAfterAShiftOrInQuietHours(String by, int bobFrom, double value) {
+        start(false, bobFrom, "sms");
+        server(1, value);
+        due(2);
+        silence(10, by, 30);
+        assertThat(due(20)).isEmpty();
     }
 
     @Test

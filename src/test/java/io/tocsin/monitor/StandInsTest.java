@@ -127,6 +127,35 @@ class StandInsTest extends RotaFixture {
     }
 
     @Test
+    void standInHearsOfTheResolutionAlthoughThePersonOnCallIsBack() {
+        start(NEVER, THREE);
+        fail(0, "ann", SMS, CALL);
+        fires(1, CRITICAL);
+        fail(10, "ann");
+        put(20, "load", "n1", "db", 0);
+        assertThat(due(30)).contains("20 ann/sms RESOLVED", "20 bob/sms RESOLVED");
+    }
+
+    @Test
+    void personWhomARowNamesHearsOfTheResolutionAfterTheShift() {
+        start("receivers,escalate\noncall ann,never\n", THREE);
+        put(1, "load", "n1", "db", CRITICAL);
+        put(70, "load", "n1", "db", 0);
+        assertThat(due(80)).contains("70 ann/sms RESOLVED");
+    }
+
+    @Test
+    void resolutionThatWasSkippedAfterAShiftKeepsNoLaterOneWaiting() {
+        start("receivers,escalate,group_wait\noncall,never,5m\n", THREE);
+        put(1, "load", "n1", "db", CRITICAL);
+        put(70, "load", "n1", "db", 0);
+        assertThat(due(80)).contains("ann/sms withdrawn");
+        put(190, "load", "n2", "db", CRITICAL);
+        put(200, "load", "n2", "db", 0);
+        assertThat(due(210)).contains("200 ann/sms RESOLVED");
+    }
+
+    @Test
     void methodThatWorksAgainDoesNotCancelTheCallOfTheStandIn() {
         start(NEVER, THREE);
         fail(0, "ann", SMS, CALL);

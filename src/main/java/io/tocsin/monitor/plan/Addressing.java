@@ -8,6 +8,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Tracking;
+import io.tocsin.model.WayKind;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Duration;
@@ -39,7 +40,8 @@ import java.util.function.Predicate;
  * </pre>
  *
  * Quiet hours hold back nothing that is critical for its audience. After them, a person's contact methods follow each other with their
- * delays. A method with an interval is reminded that long after each notification that asks for an answer.
+ * delays. A method with an interval is reminded that long after each notification that asks for an answer. A call, SMS
+ * or push about a resolution is skipped if its person has handed the shift over by the time it is due.
  */
 public final class Addressing {
     private Addressing() {}
@@ -73,7 +75,9 @@ public final class Addressing {
             boolean first = !life.tracking().heard().contains(receiver);
             Instant due = due(notice, first, inPlace.test(receiver), notices.now);
             String note = notices.recipients.receivers().contains(receiver) ? null : DeliveryPlan.RECEIVER_ABSENT;
-            notifications.add(notification(alert, notice, first, notices.now, due, note));
+            boolean offDuty = isEndByPhone(notice) && notices.audiences.hasHandedOver(receiver, due);
+            Notice decided = offDuty ? notice.skipped(WayKind.person(receiver) + " is no longer on call") : notice;
+            notifications.add(notification(alert, decided, first, notices.now, due, note));
             Duration interval = interval(notice);
             if (interval != null) {
                 reminders.put(receiver, due.plus(interval));
@@ -88,6 +92,12 @@ public final class Addressing {
     /** The notification of a notice without an audience, such as the end of an incident at a receiver that was removed. */
     static Notification atOnce(Alert alert, Notice notice, boolean first, Instant now) {
         return notification(alert, notice, first, now, now, null);
+    }
+
+    private static boolean isEndByPhone(Notice notice) {
+        return notice.news().kind() == ChangeKind.RESOLVED
+                && notice.skipped() == null
+                && WayKind.isWay(notice.receiver());
     }
 
     private static Instant due(Notice notice, boolean first, boolean inPlace, Instant now) {
@@ -116,7 +126,7 @@ public final class Addressing {
                     case REPLACEMENT, MOVED_UP -> true;
                     case REMINDER -> first;
                     // an escalation or a rise does not postpone what an earlier change has not sent yet
-                    case CHANGE, REQUEST, SUPPRESSED ->
+                    case CHANGE, REQUEST, SUPPRESSED, SILENCE ->
                         first || kind != ChangeKind.ESCALATED && kind != ChangeKind.RAISED;
                 };
     }
@@ -136,7 +146,8 @@ public final class Addressing {
         if (audience == null || notice.occasion().followsUp()) {
             return true;
         }
-        return (audience.team() == null || audience.team().running())
+        return notice.occasion() != Occasion.SILENCE
+                && (audience.team() == null || audience.team().running())
                 && audience.receivers().contains(receiver)
                 && (notice.news().kind() != ChangeKind.ACKNOWLEDGED
                         || first

@@ -3,6 +3,7 @@ package io.tocsin.monitor.plan;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
+import io.tocsin.model.Paging;
 import io.tocsin.model.Suppression;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
@@ -97,6 +98,40 @@ public final class Audiences {
                         .filter(team -> receiversSoFar(team).contains(receiver))
                         .findFirst()
                         .orElse(own);
+    }
+
+    /** Whether the alert has gone to the person of a receiver only through rotas, in which others are on call at an instant. */
+    boolean hasHandedOver(String receiver, Instant at) {
+        String person = recipients.personOf(receiver).orElse(null);
+        List<String> told =
+                life.tracking().heard().stream().filter(recipients::isOnCall).toList();
+        return person != null
+                && told.stream().anyMatch(recipients.schedules()::containsKey)
+                && !isNamed(receiver)
+                && told.stream().noneMatch(name -> answersFor(person, name, at));
+    }
+
+    /** The rules no longer route an alert that is over, but its schedule still has the names of its rows. */
+    private boolean isNamed(String receiver) {
+        return of(receiver).names().contains(receiver)
+                || life.tracking().schedule().rows().stream()
+                        .anyMatch(row -> row.names().contains(receiver));
+    }
+
+    /** Somebody who was notified as the next person or as a stand-in has no shift that could end. */
+    private boolean answersFor(String person, String name, Instant at) {
+        Paging paging = life.tracking().paging();
+        boolean notifiedLast = person.equals(paging.people().get(name));
+        if (name.endsWith(Recipients.NEXT)) {
+            return notifiedLast;
+        }
+        String present = recipients.person(name, at);
+        return person.equals(present)
+                || recipients.unreachable(name, at).contains(person)
+                || notifiedLast
+                        && present != null
+                        && (paging.passedOver().contains(present)
+                                || recipients.misses(present, life.alert().severity()));
     }
 
     /** The receivers that an audience may have led to: those of all people of its rotas, and of those who have covered a shift. */

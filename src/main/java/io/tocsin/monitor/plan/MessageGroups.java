@@ -59,6 +59,9 @@ public final class MessageGroups {
      * @param grouped the routes of its alert that group
      */
     public Notification plan(Notification one, Set<Route> grouped) {
+        if (one.state() == NotificationState.SKIPPED && !one.alert().open()) {
+            leave(one, endKey(one));
+        }
         if (one.state() != NotificationState.PENDING || incidentReceivers.contains(one.receiver())) {
             return one;
         }
@@ -92,18 +95,14 @@ public final class MessageGroups {
 
     /** The end of an alert waits for that of others while they are open. */
     private Notification end(Notification one) {
-        String group = groups.isEmpty() ? null : groups.remove(List.of(one.receiver(), one.alertId()));
-        List<String> key = key(one, group == null ? "" : group);
-        Announced told = announced.get(key);
-        if (told == null || !told.alerts.remove(one.alertId())) {
+        List<String> key = endKey(one);
+        Announced told = leave(one, key);
+        if (told == null) {
             return one;
         }
         Instant now = one.createdAt();
         Batch before = batches.get(key);
         boolean last = told.alerts.isEmpty();
-        if (last) {
-            announced.remove(key);
-        }
         if (before != null && before.waits && before.due.isAfter(now)) {
             return notBefore(one, before.due);
         }
@@ -113,6 +112,23 @@ public final class MessageGroups {
         Instant due = now.plus(told.within);
         batches.put(key, new Batch(now, told.within, due, true), now);
         return notBefore(one, due);
+    }
+
+    private List<String> endKey(Notification one) {
+        return key(one, groups.getOrDefault(List.of(one.receiver(), one.alertId()), ""));
+    }
+
+    /** Takes an alert that is over out of its group, and returns the rest; null if it was in none. */
+    private Announced leave(Notification one, List<String> key) {
+        groups.remove(List.of(one.receiver(), one.alertId()));
+        Announced told = announced.get(key);
+        if (told == null || !told.alerts.remove(one.alertId())) {
+            return null;
+        }
+        if (told.alerts.isEmpty()) {
+            announced.remove(key);
+        }
+        return told;
     }
 
     private Notification inBatch(Notification one, Route route) {

@@ -39,6 +39,8 @@ record Notice(String receiver, Audience audience, News news, Occasion occasion, 
         REQUEST,
         /** The alert has changed while it is suppressed, so the notice is skipped. */
         SUPPRESSED,
+        /** A colleague has silenced the alert. It is only for a receiver that the alert has reached. */
+        SILENCE,
         /** The interval of a contact method is over. */
         REMINDER,
         /** It takes the place of a notification that has not reached a person, or would reach the wrong one or come too late. */

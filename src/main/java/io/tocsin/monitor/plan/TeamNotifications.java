@@ -236,7 +236,8 @@ public final class TeamNotifications {
             receivers.removeAll(awaited(alert.severity()));
             notices.stopReminders(receivers::contains);
             Ack ack = new Ack(notices.now, alert.teamAcks().people(), change.detail, null, false);
-            add(route, receivers, new News(change.kind, null, change.detail, ack), Occasion.CHANGE);
+            News news = new News(change.kind, null, change.detail, ack);
+            receivers.forEach(one -> notices.add(new Notice(one, notices.audiences.of(one), news, Occasion.CHANGE)));
         } else if (alert.suppression() == null) {
             Set<String> called = awaited(alert.severity());
             called.addAll(route.named(change.names).receivers());

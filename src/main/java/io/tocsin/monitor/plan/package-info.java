@@ -7,7 +7,8 @@
  * <ul>
  *   <li>{@link Audiences} finds the receivers behind an alert's own route and behind each team that it affects.
  *   <li>Planners add to {@link Notices} who is to hear what: {@link NotificationPlanner} for the changes of the alert,
- *       {@link TeamNotifications} for those of its teams, and {@link StandIns} for people who cannot be reached or go off duty.
+ *       {@link TeamNotifications} for those of its teams, {@link SilenceNotices} for a silence that begins, and
+ *       {@link StandIns} for people who cannot be reached or go off duty.
  *   <li>{@link Addressing} alone applies people's delays, quiet hours and intervals, and builds the notifications.
  *   <li>{@link MessageGroups} plans the messages of a group of alerts, and {@link SharedIncidents} the incident that
  *       they share.

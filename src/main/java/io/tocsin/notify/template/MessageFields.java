@@ -9,6 +9,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.MessageLinks;
 import io.tocsin.notify.NotificationText;
@@ -258,7 +259,11 @@ public final class MessageFields {
         fields.put("severity", alert.severity().wire());
         fields.put("state", alert.state().wire());
         fields.put("status", open ? "firing" : "resolved");
-        fields.put("change", NotificationText.happened(notification.change()));
+        fields.put(
+                "change",
+                Suppression.isSilenceNotice(notification)
+                        ? "silenced"
+                        : NotificationText.happened(notification.change()));
         fields.put("message", alert.message());
         fields.put("detail", NotificationText.detail(notification));
         fields.put("value", finite(end == null ? alert.symptom().value() : end.value()));
