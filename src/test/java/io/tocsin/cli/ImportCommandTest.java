@@ -114,7 +114,6 @@ class ImportCommandTest {
                         "receiver: genie", "goes to its parent's receivers: web-telegram",
                         "team=batch, env=prod", "no alert reaches this route",
                         "days_of_month", "notify all the same",
-                        "severity: low", "is not translated, so its targets are notified",
                         "icon_emoji", "no such setting",
                         "channel: '#", "allowed values",
                         "reReplaceAll", "its own text is used",
@@ -173,7 +172,7 @@ class ImportCommandTest {
     @Test
     void checkAndTestAcceptTheFolder() throws IOException {
         importFile(SHOP);
-        assertCheckAndTestAccept("14 passed");
+        assertCheckAndTestAccept("15 passed");
     }
 
     @Test

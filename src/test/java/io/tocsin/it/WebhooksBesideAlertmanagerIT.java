@@ -137,9 +137,9 @@ class WebhooksBesideAlertmanagerIT {
         await().until(() -> hooks.last("/theirs/no-ends").encode().contains("Second")
                 && hooks.last("/ours/no-ends").encode().contains("Second"));
         assertThat(hooks.at("/ours/no-ends"))
-                .extracting(body -> body.getJsonArray("alerts"))
+                .extracting(body -> comparable(body).getJsonArray("alerts"))
                 .isEqualTo(hooks.at("/theirs/no-ends").stream()
-                        .map(body -> body.getJsonArray("alerts"))
+                        .map(body -> comparable(body).getJsonArray("alerts"))
                         .toList());
     }
 
@@ -242,9 +242,8 @@ class WebhooksBesideAlertmanagerIT {
         assertThat(ours).isEqualTo(theirs);
     }
 
-    /** Without what has to differ: the sender's own address, and the moment at which it has learnt of an end. */
     private JsonObject latest(String path, String name, String... statuses) {
-        JsonObject body = await().until(
+        return comparable(await().until(
                         () -> hooks.at(path).stream()
                                 .filter(one -> one.encode().contains('"' + name + '"'))
                                 .reduce((earlier, later) -> later)
@@ -252,8 +251,12 @@ class WebhooksBesideAlertmanagerIT {
                         one -> alerts(one)
                                 .map(alert -> alert.getString("status"))
                                 .toList()
-                                .equals(List.of(statuses)))
-                .copy();
+                                .equals(List.of(statuses))));
+    }
+
+    /** Without what has to differ: the sender's own address, parts of a millisecond, and the moment at which it has learnt of an end. */
+    private static JsonObject comparable(JsonObject received) {
+        JsonObject body = received.copy();
         assertThat((String) body.remove("externalURL")).startsWith("http://");
         alerts(body)
                 .forEach(one -> one.put(

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  *
  * @param line where it begins
  * @param condition its own matchers, as far as Tocsin takes them
- * @param complete whether Tocsin takes all its matchers
- * @param key its own part of a {@code groupKey}; empty unless it is complete
+ * @param key its own part of a {@code groupKey}; empty unless it is {@link #complete}
  * @param receiver the name of its receiver in Alertmanager
  * @param continues whether later siblings count after it has matched
  * @param hours when it notifies
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
 record SourceRoute(
         int line,
         Condition condition,
-        boolean complete,
         String key,
         String receiver,
         boolean continues,
@@ -66,6 +64,11 @@ record SourceRoute(
         }
     }
 
+    /** Whether Tocsin takes all its matchers. */
+    boolean complete() {
+        return !key.isEmpty();
+    }
+
     List<SourceRoute> children() {
         return indexed.all;
     }
@@ -90,7 +93,7 @@ record SourceRoute(
                             : "is missing; expected the file of an Alertmanager");
         }
         SourceRoute root = new Reader(receivers, intervals, notes).read(route, Condition.ALWAYS, "", Timing.DEFAULT);
-        if (!root.condition.isAlways() || !root.complete || !root.hours.isAlways()) {
+        if (!root.condition.isAlways() || !root.complete() || !root.hours.isAlways()) {
             throw route.invalid("the first route takes every alert; it can have no matchers and no time intervals");
         }
         if (root.all().count() > MAX_ROUTES) {
@@ -110,7 +113,7 @@ record SourceRoute(
             return List.of();
         }
         List<SourceRoute> found = new ArrayList<>();
-        for (SourceRoute child : complete ? indexed.candidates(labels) : List.<SourceRoute>of()) {
+        for (SourceRoute child : complete() ? indexed.candidates(labels) : List.<SourceRoute>of()) {
             List<SourceRoute> below = child.match(labels);
             found.addAll(below);
             if (!below.isEmpty() && !child.continues) {
@@ -152,7 +155,6 @@ record SourceRoute(
             SourceRoute read = new SourceRoute(
                     route.line(),
                     condition,
-                    refused.isEmpty(),
                     refused.isEmpty() ? WebhookGroups.key(route) : "",
                     receiver,
                     route.get("continue").flag(false),
