@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("fault")
 class RuleDeploysIT {
     private static final String TABLE = "orders.csv";
+    private static final String ADDED = "refunds.csv";
 
     @TempDir
     Path folder;
@@ -108,17 +109,23 @@ class RuleDeploysIT {
             members.get(i).terminate();
             TemporaryFolders.delete(members.get(i).data());
             limit(i, 100);
+            Files.writeString(rules(i).resolve(ADDED), Files.readString(rules(i).resolve(TABLE)).replace("orders", "refunds"));
             members.get(i).start();
+            send("till", "refunds");
             assertOnlyANewFailurePages();
         }
         awaitLimit(100);
+        awaitOneIncidentOfTheAddedTable(State.TRIGGERED);
         // the rollback overtakes a further commit, so that there are three versions at once
         deploy(0, 110);
         for (int i : List.of(1, 2, 0)) {
+            Files.delete(rules(i).resolve(ADDED));
             deploy(i, 90);
+            send("till", "refunds");
             assertOnlyANewFailurePages();
         }
         awaitLimit(90);
+        awaitOneIncidentOfTheAddedTable(State.RESOLVED);
         assertThat(problems()).isEmpty();
     }
 
@@ -153,6 +160,10 @@ class RuleDeploysIT {
                 "postgresql://" + PostgresServer.USER + ":any@127.0.0.1:" + database.port() + "/" + database.database();
         for (int i = 0; i < count; i++) {
             EditedRules.only(rules(i), "routing/log", "quorum/quorum_lost", "quorum/members_differ");
+            if (count == 2) {
+                // the kill of one of two members rightly pages
+                Files.delete(rules(i).resolve("quorum/quorum_lost.drl"));
+            }
             try (Stream<Path> files = Files.walk(rules(i))) {
                 // each reload would run them
                 for (Path file :
@@ -236,15 +247,24 @@ class RuleDeploysIT {
     /** Lets a further node fail. Each node must then have one incident, which was opened once and is still open. */
     private void assertOnlyANewFailurePages() {
         failing++;
-        JsonObject reading =
-                JsonObject.of("type", "metric", "node", "shop" + failing, "name", "orders", "value", 500, "ttl", "1h");
+        send("shop" + failing, "orders");
+        await().until(() -> incidents(false).size() >= failing);
+        assertThat(incidents(false)).hasSize(failing).allMatch(one -> one.state() == State.TRIGGERED && one.opened() == 1);
+    }
+
+    private void awaitOneIncidentOfTheAddedTable(State state) {
+        await().untilAsserted(() -> assertThat(incidents(true)).singleElement().matches(one -> one.state() == state && one.opened() == 1));
+    }
+
+    private List<FakePagerDuty.Incident> incidents(boolean ofAddedTable) {
+        return pagerDuty.incidents().values().stream().filter(one -> one.payload().getString("class").equals("refunds_high") == ofAddedTable).toList();
+    }
+
+    /** Sends a value above every limit, again while the cluster changes its owner. */
+    private void send(String node, String metric) {
+        JsonObject reading = JsonObject.of("type", "metric", "node", node, "name", metric, "value", 500, "ttl", "1h");
         HttpCaller http = members.get(failing % members.size()).http();
-        HttpCaller.Answer answer =
-                await().until(() -> http.post("/api/v1/telemetry", reading), one -> one.status() != 503);
+        HttpCaller.Answer answer = await().until(() -> http.post("/api/v1/telemetry", reading), one -> one.status() != 503);
         assertThat(answer.status()).as(answer.body()).isEqualTo(202);
-        await().until(() -> pagerDuty.incidents().size() >= failing);
-        assertThat(pagerDuty.incidents().values())
-                .hasSize(failing)
-                .allMatch(one -> one.state() == State.TRIGGERED && one.opened() == 1);
     }
 }
