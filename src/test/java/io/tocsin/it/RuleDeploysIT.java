@@ -109,7 +109,9 @@ class RuleDeploysIT {
             members.get(i).terminate();
             TemporaryFolders.delete(members.get(i).data());
             limit(i, 100);
-            Files.writeString(rules(i).resolve(ADDED), Files.readString(rules(i).resolve(TABLE)).replace("orders", "refunds"));
+            Files.writeString(
+                    rules(i).resolve(ADDED),
+                    Files.readString(rules(i).resolve(TABLE)).replace("orders", "refunds"));
             members.get(i).start();
             send("till", "refunds");
             assertOnlyANewFailurePages();
@@ -249,22 +251,28 @@ class RuleDeploysIT {
         failing++;
         send("shop" + failing, "orders");
         await().until(() -> incidents(false).size() >= failing);
-        assertThat(incidents(false)).hasSize(failing).allMatch(one -> one.state() == State.TRIGGERED && one.opened() == 1);
+        assertThat(incidents(false))
+                .hasSize(failing)
+                .allMatch(one -> one.state() == State.TRIGGERED && one.opened() == 1);
     }
 
     private void awaitOneIncidentOfTheAddedTable(State state) {
-        await().untilAsserted(() -> assertThat(incidents(true)).singleElement().matches(one -> one.state() == state && one.opened() == 1));
+        await().untilAsserted(() ->
+                assertThat(incidents(true)).singleElement().matches(one -> one.state() == state && one.opened() == 1));
     }
 
     private List<FakePagerDuty.Incident> incidents(boolean ofAddedTable) {
-        return pagerDuty.incidents().values().stream().filter(one -> one.payload().getString("class").equals("refunds_high") == ofAddedTable).toList();
+        return pagerDuty.incidents().values().stream()
+                .filter(one -> one.payload().getString("class").equals("refunds_high") == ofAddedTable)
+                .toList();
     }
 
     /** Sends a value above every limit, again while the cluster changes its owner. */
     private void send(String node, String metric) {
         JsonObject reading = JsonObject.of("type", "metric", "node", node, "name", metric, "value", 500, "ttl", "1h");
         HttpCaller http = members.get(failing % members.size()).http();
-        HttpCaller.Answer answer = await().until(() -> http.post("/api/v1/telemetry", reading), one -> one.status() != 503);
+        HttpCaller.Answer answer =
+                await().until(() -> http.post("/api/v1/telemetry", reading), one -> one.status() != 503);
         assertThat(answer.status()).as(answer.body()).isEqualTo(202);
     }
 }

@@ -154,7 +154,7 @@ final class EditTransitions {
         }
         String lacking =
                 forced ? null : MemberChecks.lacking(needed, state.running().files(), known);
-        return lacking != null || view.members().ready().size() > 1
+        return lacking != null || view.members().roster().ready().size() > 1
                 ? next.checked(view.self(), lacking == null ? RuleLedger.ACCEPTED : lacking)
                 : next.committed();
     }

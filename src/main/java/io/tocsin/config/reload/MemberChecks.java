@@ -50,8 +50,8 @@ record MemberChecks(SharingView view, Duration waited) {
             return reasons;
         }
         RuleLedger ledger = view.ledger();
-        Set<String> answering = view.members().answering();
-        for (String member : view.members().ready()) {
+        Set<String> answering = view.members().roster().answering();
+        for (String member : view.members().roster().ready()) {
             String result = ledger.checks().get(member);
             if (result == null || result.equals(RuleLedger.CHECKING)) {
                 if (waited.compareTo(result != null && answering.contains(member) ? LONGEST_CHECK : SILENCE) < 0) {

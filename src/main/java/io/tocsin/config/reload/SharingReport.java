@@ -106,11 +106,11 @@ record SharingReport(SharingState state) {
         Folder own = view().known();
         if (own == null
                 || !state.edit().isSettled()
-                || !view().members().complete()
+                || !view().members().roster().complete()
                 || differences().isEmpty()) {
             return null;
         }
-        boolean same = view().members().present().stream()
+        boolean same = view().members().roster().present().stream()
                 .map(view().ledger().folders()::get)
                 .allMatch(other -> other != null && other.digest().equals(own.digest()));
         return same
@@ -138,7 +138,7 @@ record SharingReport(SharingState state) {
             return waiting();
         }
         // all members see this, and one alert is enough
-        return view().self().equals(Collections.min(view().members().ready())) ? commonFolder() : null;
+        return view().self().equals(Collections.min(view().members().roster().ready())) ? commonFolder() : null;
     }
 
     /** The {@link #problem}, once it has lasted. */
@@ -192,7 +192,7 @@ record SharingReport(SharingState state) {
         List<String> differing = files == null || state.edit().hold() != null
                 ? differences()
                 : files.differences(state.running().files());
-        List<String> members = view().members().ready().stream()
+        List<String> members = view().members().roster().ready().stream()
                 .filter(name ->
                         folders.containsKey(name) && !folders.get(name).digest().equals(inForce.digest()))
                 .toList();

@@ -26,6 +26,13 @@ record SharingView(Snapshot shared, String paused, Members members, long millis,
      * @param complete whether as many are present as the configuration lists
      * @param ready this member, and the others that are ready
      * @param answering those of {@code ready} that reach the database
+     */
+    record Roster(List<String> present, boolean complete, Set<String> ready, Set<String> answering) {}
+
+    /**
+     * This member among the others.
+     *
+     * @param self its name
      * @param single see {@link SharingMembers#isSingle}
      * @param commonRules whether this member is ready, and has the rules of the largest group
      * @param unavailable why nothing is shared for now, which other alerts report; null if there is no such reason
@@ -34,10 +41,7 @@ record SharingView(Snapshot shared, String paused, Members members, long millis,
      */
     record Members(
             String self,
-            List<String> present,
-            boolean complete,
-            Set<String> ready,
-            Set<String> answering,
+            Roster roster,
             boolean single,
             boolean commonRules,
             Unavailable unavailable,
@@ -45,11 +49,11 @@ record SharingView(Snapshot shared, String paused, Members members, long millis,
             Duration uptime) {
         /** An absent member may only be restarting, unless another one has taken its place. */
         boolean exists(String name) {
-            return !complete || present.contains(name);
+            return !roster.complete || roster.present.contains(name);
         }
 
         boolean nameIsTaken() {
-            return Collections.frequency(present, self) > 1;
+            return Collections.frequency(roster.present, self) > 1;
         }
     }
 

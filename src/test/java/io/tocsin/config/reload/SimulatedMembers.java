@@ -198,10 +198,7 @@ final class SimulatedMembers {
             Set<String> ready = new TreeSet<>(up);
             return new SharingView.Members(
                     name,
-                    up,
-                    up.size() == all.size(),
-                    ready,
-                    ready,
+                    new SharingView.Roster(up, up.size() == all.size(), ready, ready),
                     false,
                     true,
                     database.away ? Unavailable.DATABASE : null,
