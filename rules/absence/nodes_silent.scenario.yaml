@@ -30,6 +30,26 @@ cases:
   - at: 5m26s
     expect:
       notifications: [{receiver: log, change: resolved}, {receiver: slack, change: resolved}]
+- name: nodes that fail many minutes apart do not point at their switch
+  timeline:
+  - at: 0s
+    send:
+    - {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}}
+    - {type: resource_usage, node: n4, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}, ttl: 1h}
+    - {type: resource_usage, node: n5, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}, ttl: 1h}
+    - {type: resource_usage, node: n6, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}, ttl: 1h}
+  - at: 9m
+    send:
+    - {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}}
+  - at: 18m
+    send:
+    - {type: resource_usage, node: n3, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}}
+  - at: 20m
+    expect:
+      open:
+      - {alert_type: node_silent, node: n1}
+      - {alert_type: node_silent, node: n2}
+      - {alert_type: node_silent, node: n3}
 - name: a lost source of telemetry is one alert of the cluster, critical if it is configured
   clusters: {default: {nodes: [n1, n2, n3, n4], quorum: 1}}
   timeline:

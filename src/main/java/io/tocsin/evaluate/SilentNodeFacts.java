@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Incident;
 import io.tocsin.model.SilentNodes;
 import java.time.Instant;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.rule.FactHandle;
 
@@ -265,6 +267,13 @@ final class SilentNodeFacts {
         return allNodes.with(label.name, label.value) + (hadAlert ? 0 : allNodes.awaited());
     }
 
+    private static boolean fellSilentTogether(Set<SourceState> nodes) {
+        long[] lastSeen =
+                nodes.stream().mapToLong(node -> node.lastSeen).sorted().toArray();
+        return IntStream.rangeClosed(0, lastSeen.length - FEWEST)
+                .anyMatch(first -> lastSeen[first + FEWEST - 1] - lastSeen[first] <= Incident.ONE_OUTAGE.toMillis());
+    }
+
     private void put(Label label, Integer total) {
         Fact before = facts.get(label);
         if (total == null) {
@@ -274,8 +283,8 @@ final class SilentNodeFacts {
             }
             return;
         }
-        SilentNodes nodes =
-                new SilentNodes(label.name, label.value, counted.get(label).size(), total);
+        SilentNodes nodes = new SilentNodes(
+                label.name, label.value, counted.get(label).size(), total, fellSilentTogether(counted.get(label)));
         if (before == null) {
             facts.put(label, new Fact(nodes, session.insert(nodes)));
         } else if (!before.nodes.equals(nodes)) {
