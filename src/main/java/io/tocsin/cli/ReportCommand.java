@@ -2,7 +2,9 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeText;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -134,6 +136,10 @@ final class ReportCommand extends RemoteCommand {
         for (JsonNode one : all.subList(0, Math.min(MOST_ROWS, all.size()))) {
             boolean night = one.path("night").asBoolean();
             int more = one.path("alert_count").asInt() - 1;
+            String title = TimeText.in(
+                    Json.text(one.path("alerts").path(0), "title"),
+                    ZoneId.of(Json.text(report, "time_zone")),
+                    Instant.parse(Json.text(one, "at")));
             table.row(
                     PeriodOptions.time(one, "at", report),
                     Json.text(one, "name"),
@@ -143,7 +149,7 @@ final class ReportCommand extends RemoteCommand {
                             Json.texts(one.path("pages"), "method").stream()
                                     .distinct()
                                     .toList()),
-                    Json.text(one.path("alerts").path(0), "title") + (more > 0 ? " and " + more + " more" : ""));
+                    title + (more > 0 ? " and " + more + " more" : ""));
         }
         reply.table(table);
     }

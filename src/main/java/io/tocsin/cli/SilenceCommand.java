@@ -6,6 +6,8 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +28,8 @@ final class SilenceCommand extends CommandGroup {
     private static final String PATH = "/api/v1/silences";
     private static final String PREVIEW = "/api/v1/silence-preview";
     private static final String NO_NODE =
-            "warning: it matches no known node; a node must be named in full, as Nodes in the web UI lists it";
+            "warning: it matches no known node; compare the name with Nodes in the web UI";
+    private static final Pattern SHORT_NODE = Pattern.compile("node=(\"?)([\\w-]+)\\1");
 
     /** The command {@code silence add}. */
     @Command(
@@ -94,7 +97,7 @@ final class SilenceCommand extends CommandGroup {
                                 + " alerts by id or by a filter such as --node web-1");
             }
             if (byMatchers) {
-                matchers.forEach(body.putArray("matchers")::add);
+                matchers.stream().map(this::withFullNodeName).forEach(body.putArray("matchers")::add);
             }
             if (byMatchers && selection.dryRun()) {
                 JsonNode found = api().post(PREVIEW, body);
@@ -129,6 +132,41 @@ final class SilenceCommand extends CommandGroup {
                 warnOfUnknownNodes(body);
             }
             return 0;
+        }
+
+        /** Completes {@code node=db-2} to {@code node=db-2.example.org}, unless a node has the short name itself. */
+        private String withFullNodeName(String matcher) {
+            Matcher written = SHORT_NODE.matcher(matcher);
+            if (!written.matches()) {
+                return matcher;
+            }
+            String name = written.group(2);
+            List<String> meant = Json.texts(preview("node=~" + name + "[.].+").path("node_list"), "node").stream()
+                    .distinct()
+                    .toList();
+            if (meant.isEmpty()) {
+                return matcher;
+            }
+            JsonNode exact = preview(matcher);
+            if (exact.path("nodes").asInt(-1) != 0 || exact.path("alerts").asInt() > 0) {
+                return matcher;
+            }
+            if (meant.size() > 1) {
+                throw Exit.failure(matcher + ": may mean " + String.join(" or ", meant) + "; write the full name");
+            }
+            reply.note(name + " is " + meant.get(0));
+            return "node=" + meant.get(0);
+        }
+
+        /** What a matcher matches. It is empty if the member cannot tell, which must not prevent a silence. */
+        private JsonNode preview(String matcher) {
+            ObjectNode body = Json.object();
+            body.putArray("matchers").add(matcher);
+            try {
+                return api().post(PREVIEW, body);
+            } catch (Exit unknown) {
+                return Json.object();
+            }
         }
 
         private boolean namesNodes() {

@@ -68,6 +68,17 @@ public final class AlertNames {
         return String.join("; ", groups) + (more == 0 ? "" : " and " + more + " more");
     }
 
+    /** How many consequences a message about an alert mentions. It is none if they only repeat that its node is down. */
+    public static int consequencesToMention(Alert cause) {
+        Incident incident = Incident.of(cause);
+        boolean repeat = cause.alertType().equals("node_failure")
+                && incident.more() == 0
+                && incident.consequences().stream()
+                        .allMatch(name -> (name.startsWith("node_silent ") || name.startsWith("health_check_"))
+                                && parse(name, cause).where.isEmpty());
+        return repeat ? 0 : incident.count();
+    }
+
     /** One name for a reader of another alert: {@code node failure on n3}, or {@code node failure} on the same node. */
     public static String of(String stored, Alert reading) {
         Name name = parse(stored, reading);

@@ -194,7 +194,7 @@ public final class NotificationText {
             lines.add("Value: " + value(alert));
         }
         whenFired(alert).ifPresent(then -> lines.add(sentence(Text.cut(then, FIRED_MESSAGE))));
-        if (alert.incident() != null && alert.incident().count() > 0) {
+        if (AlertNames.consequencesToMention(alert) > 0) {
             lines.add("Consequences: " + Text.cut(AlertNames.consequences(alert), CONSEQUENCES));
         }
         Headline.replacedName(alert).ifPresent(name -> lines.add("Alert: " + name));
@@ -253,7 +253,8 @@ public final class NotificationText {
         Alert alert = notification.alert();
         if (notification.reason() == Reason.CONSEQUENCES && Incident.of(alert).count() > 0) {
             // the line of the consequences names them
-            return Incident.GREW + Text.counted(alert.incident().count(), "alert");
+            int count = AlertNames.consequencesToMention(alert);
+            return count == 0 ? "" : Incident.GREW + Text.counted(count, "alert");
         }
         if (notification.reason() != Reason.RELEASED
                 || Stream.of("silence by ", "maintenance ", "flapping ").anyMatch(detail::startsWith)) {

@@ -17,7 +17,8 @@
  *   <li>{@link SqlHistory} lists and filters alerts, {@link SqlStats} computes statistics, and {@link SqlAudit} keeps
  *       the audit log.
  *   <li>{@link NoteStore} keeps the notes on alerts, and their verdicts.
- *   <li>{@link AlertSummaries}, {@link MessageLog} and {@link DutyLog} have what reports read.
+ *   <li>{@link AlertSummaries}, {@link MessageLog} and {@link DutyLog} have what reports read, and {@link ProblemFolding} says
+ *       which alerts are one problem.
  *   <li>{@link Retention} deletes what is too old.
  *   <li>{@link DegradedMode} goes on without the database, and {@link TemporaryDatabase} without a writable folder.
  *   <li>{@link Rewinds} notices that PostgreSQL has gone back in time, and stores again what it has lost.

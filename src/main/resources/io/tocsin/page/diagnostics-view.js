@@ -17,7 +17,7 @@ const TYPES = [['', 'All'], ['debug_trace', 'Traces'], ['performance_analysis', 
 /** The view. */
 export function view() {
   const response = filteredList();
-  const list = response.data?.diagnostics ?? [];
+  const list = listed(response);
   const selected = list.find((each) => each.id === route.id) ?? (route.id ? linkedCapture() : list[0]);
   const clusters = [['', 'All'], ...[...live.clusters.keys()].sort().map((name) => [name, name])];
   return html`<div class="title-line"><h1>Diagnostics</h1><span class="selects push">
@@ -36,6 +36,11 @@ function filteredList() {
   return cachedGet(`/api/v1/diagnostics?${query}`, REFRESH_MS);
 }
 
+/** Tocsin's snapshot of itself says nothing about another server, so those are listed only for the type "Snapshots". */
+function listed(response) {
+  return (response.data?.diagnostics ?? []).filter(({ document }) => route.query.get('type') || document?.labels?.alert_about !== 'other');
+}
+
 /** The capture that the URL names, which need not be in the list. */
 function linkedCapture() {
   return cachedGet(`/api/v1/diagnostics/${encodeURIComponent(route.id)}`, REFRESH_MS).data;
@@ -44,7 +49,7 @@ function linkedCapture() {
 function emptyState(response) {
   if (!response.data) return html`<h3>${loadingText(response, 'Diagnostics are not available on this server.')}</h3>`;
   return html`<h3>No diagnostics</h3>
-    <p>Traces, analyses and snapshots that your systems send appear here, and a snapshot for each critical alert.</p>`;
+    <p>Traces, analyses and snapshots that your systems send appear here, and Tocsin's snapshots for critical alerts about its own host.</p>`;
 }
 
 function listEntry(capture, selected) {
@@ -57,6 +62,7 @@ function listEntry(capture, selected) {
 /** The component and the kind of a capture: "gateway · slow request". */
 function subject({ document }) {
   const { component, trace_type: trace, analysis_type: analysis, snapshot_type: snapshot } = document ?? {};
+  if (snapshot === 'alert_capture') return 'Tocsin itself, when an alert became critical';
   return [component, trace ?? analysis ?? snapshot].filter(Boolean).map(humanize).join(' · ');
 }
 
@@ -72,7 +78,7 @@ function details(capture) {
 }
 
 function select(step) {
-  const list = filteredList().data?.diagnostics ?? [];
+  const list = listed(filteredList());
   const current = Math.max(0, list.findIndex((each) => each.id === route.id));
   const next = list[Math.max(0, Math.min(list.length - 1, current + step))];
   if (next) navigate('diagnostics', next.id, Object.fromEntries(route.query));

@@ -21,7 +21,7 @@ export function statistics(report) {
   const response = cachedGet(`/api/v1/stats?since=${hours}h`, REFRESH_MS);
   if (!response.data) return html`<p class="muted panel pad">${loadingText(response)}</p>`;
   return html`<p class="small">From the start of the period until now. Every alert counts, also consequences and silenced ones.</p>
-    ${totals(response.data)}${tables(response.data)}`;
+    ${totals(response.data)}${tables(response.data, report)}`;
 }
 
 function totals(stats) {
@@ -33,7 +33,7 @@ function totals(stats) {
     ${total(formatCount(failed), 'failed notifications')}</div>`;
 }
 
-function tables(stats) {
+function tables(stats, report) {
   const noisiest = (stats.noisiest ?? Object.entries(stats.by_rule).map(([rule, fired]) => ({ rule, fired })).sort((a, b) => b.fired - a.fired))
     .map((row) => ({
       name: html`<a href=${linkTo('rules', row.rule)}>${row.rule}</a>`,
@@ -52,7 +52,7 @@ function tables(stats) {
   }));
   return html`<div class="columns even">
     ${panel('rules', 'By rule', statsTable('rules', 'Rule', noisiest))}
-    ${panel('receivers', 'Notifications', html`<p class="small note">Each change of an alert counts here, also if several shared one message.</p>${receiverTable(stats.by_receiver)}`)}
+    ${panel('receivers', 'Notifications', html`<p class="small note">Messages are all that went out in the period, also calls that nobody took. The other columns count each change of an alert.</p>${receiverTable(stats.by_receiver, report.receivers)}`)}
     ${panel('severities', 'By severity', statsTable('severities', 'Severity', bySeverity))}
     ${stats.by_node ? panel('nodes', 'By node', statsTable('nodes', 'Node', byNode)) : nothing}
   </div>`;
@@ -72,12 +72,14 @@ function statsTable(id, heading, allRows) {
       <td class="right nowrap" data-label="MTTR">${formatSeconds(mttr)}</td></tr>`)}</tbody></table></div>`;
 }
 
-function receiverTable(byReceiver) {
+function receiverTable(byReceiver, sent) {
+  const messages = new Map(sent.map((one) => [one.receiver, one.messages]));
   const rows = Object.entries(byReceiver);
   if (!rows.length) return html`<p class="muted">No notifications.</p>`;
   return html`<div class="scroll" tabindex="0" role="region" aria-labelledby="receivers-title"><table class="responsive">
-    <thead><tr><th>Receiver</th><th class="right">Sent</th><th class="right">Pending</th><th class="right">Skipped</th><th class="right">Failed</th></tr></thead>
-    <tbody>${rows.map(([name, states]) => html`<tr><td class="title">${name}</td><td class="right" data-label="sent">${states.sent ?? 0}</td>
+    <thead><tr><th>Receiver</th><th class="right">Messages</th><th class="right">Delivered</th><th class="right">Pending</th><th class="right">Skipped</th><th class="right">Failed</th></tr></thead>
+    <tbody>${rows.map(([name, states]) => html`<tr><td class="title">${name}</td><td class="right" data-label="messages">${messages.get(name) ?? 0}</td>
+      <td class="right" data-label="delivered">${states.sent ?? 0}</td>
       <td class="right" data-label="pending">${states.pending ?? 0}</td><td class="right" data-label="skipped">${states.skipped ?? 0}</td>
       <td class="right ${states.failed ? 'tone-crit' : ''}" data-label="failed"><b>${states.failed ?? 0}</b></td></tr>`)}</tbody></table></div>`;
 }

@@ -69,6 +69,6 @@ function bar(shift, monday, end, { people, me, marked, choose }) {
   const text = html`<span aria-hidden="true"><bdi>${shift.person ?? 'No one'}</bdi> <small>${begins && shift.from ? `from ${clockText(from)}` : ''}${shift.override ? ' (override)' : ''}</small></span>`;
   const style = `left: ${left}%; width: ${width}%`;
   // the rest of a shift in a later week is no further stop for the keyboard
-  return choose ? html`<button type="button" class=${classes} .style=${style} title=${label} aria-label=${label} tabindex=${begins ? 0 : -1} @click=${() => choose(shift)}>${text}</button>`
+  return choose ? html`<button type="button" class=${classes} .style=${style} title=${label} tabindex=${begins ? 0 : -1} @click=${() => choose(shift)}>${text}<b class="visually-hidden">${label}</b></button>`
     : html`<span class=${classes} .style=${style} title=${label} role="img" aria-label=${label}>${text}</span>`;
 }

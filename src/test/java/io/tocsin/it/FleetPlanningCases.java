@@ -107,6 +107,7 @@ class FleetPlanningCases extends FleetCases {
             assertThat(page.locator(".oncall-result"))
                     .hasText("dora is on call from Thu 31 Dec 18:00 until Fri 1 Jan 12:00 CET.");
             assertThat(page.locator(".shift.override")).containsText("dora");
+            assertThat(Browser.barriers(page, "label-content-name-mismatch")).isEmpty();
             page.locator("[data-act=end-takeover]").click();
             assertThat(page.locator(".shift.override")).hasCount(0);
 
@@ -146,7 +147,9 @@ class FleetPlanningCases extends FleetCases {
         PackagedJar.Result planned = fleet.run(
                 "silence", "add", "node=web-5", "--from", "2026-12-28 09:00", "--until", "11:00", "-m", "new disks");
         assertThat(planned.out()).contains("silenced from 2026-12-28 09:00 CET until 2026-12-28 11:00 CET");
-        assertThat(planned.err()).contains("it matches no known node");
+        assertThat(fleet.run("silence", "list").out()).contains("web-5" + Fleet.DOMAIN);
+        assertThat(fleet.run("silence", "add", "node=web-55", "--dry-run").err())
+                .contains("it matches no known node");
         assertThat(fleet.run("silence", "list", "-o", "json").out()).contains("2026-12-28T08:00:00");
         fleet.run("silence", "expire", lastWord(planned.out()));
         assertThat(fleet.run("silence", "add", "node=~web-[12]\\..*", "--dry-run")

@@ -218,4 +218,14 @@ class UnreachableNightTest {
                 .contains("ann cannot be reached", "21211")
                 .doesNotContain(FakeTwilio.INVALID));
     }
+
+    @Test
+    void smsTellsAStandInWhyItComes() throws Exception {
+        start(person(FakeTwilio.INVALID, "sms"), person(BOB, "sms"), "node,receivers,escalate\nn1,oncall,never\n");
+        databaseFails();
+        eventually(() -> assertThat(twilio.messages()).anyMatch(sms -> sms.to().equals(BOB)));
+        assertThat(twilio.messages())
+                .extracting(FakeTwilio.Sms::body)
+                .anyMatch(text -> text.contains("db is unhealthy (ann cannot be reached)"));
+    }
 }

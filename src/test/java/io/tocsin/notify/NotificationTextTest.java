@@ -224,4 +224,12 @@ class NotificationTextTest {
                         .alert())))
                 .isEqualTo("Many errors: snmp switch sw2");
     }
+
+    @Test
+    void consequencesThatOnlyRepeatThatTheNodeIsDownAreLeftOut() {
+        AlertBuilder down = alert("node_failure", HOST, "HOST is down");
+        assertThat(shown(fired(down.alert().in(new Incident("1", List.of("node_silent " + HOST), 0)))))
+                .doesNotContain("Consequences");
+        assertThat(consequences(down, 0, List.of("node_silent vm-1"))).endsWith("node silent on vm-1");
+    }
 }

@@ -138,7 +138,7 @@ public final class AnswerPage {
         fact("Cluster", alert.cluster().equals("default") ? "" : alert.cluster());
         acknowledgements(alert);
         suppression(alert.suppression());
-        if (alert.incident() != null && alert.incident().count() > 0) {
+        if (AlertNames.consequencesToMention(alert) > 0) {
             fact("Consequences", Text.cut(AlertNames.consequences(alert), FIRST_CHARACTERS));
         }
         if (alert.resolution() != null) {

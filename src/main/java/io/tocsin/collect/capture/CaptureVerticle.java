@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.CollectorContext;
+import io.tocsin.membership.Membership;
 import io.tocsin.model.Head;
 import io.tocsin.model.SystemState;
 import io.tocsin.model.Text;
@@ -120,9 +121,15 @@ public final class CaptureVerticle extends VerticleBase {
 
     private Future<?> keep(JsonObject alert, Instant now, Map<String, Object> state) {
         Head head = Head.of(alert.getString("cluster"), collector.node(), now, null)
-                .labelled(Map.of("alert_id", alert.getString("id")));
+                .labelled(Map.of(
+                        "alert_id", alert.getString("id"), "alert_about", isAboutTocsin(alert) ? "self" : "other"));
         TelemetryBatch batch = new TelemetryBatch(List.of(new SystemState(head, "alert_capture", state)));
         return vertx.eventBus().request(Address.INTAKE, batch, Address.LOCAL);
+    }
+
+    private boolean isAboutTocsin(JsonObject alert) {
+        return collector.node().equals(alert.getString("node"))
+                || Membership.CLUSTER.equals(alert.getString("cluster"));
     }
 
     private void count(String outcome) {

@@ -1,6 +1,7 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertNames;
 import io.tocsin.notify.Digest;
 import io.tocsin.notify.phone.PhoneMessage.Named;
 import io.vertx.core.Future;
@@ -79,7 +80,7 @@ final class CallText {
     private static String sentence(Alert alert, String headline) {
         String spoken = Speech.of(headline);
         String severity = alert.severity().wire();
-        int consequences = alert.incident() == null ? 0 : alert.incident().count();
+        int consequences = AlertNames.consequencesToMention(alert);
         return Character.toUpperCase(severity.charAt(0)) + severity.substring(1) + ": "
                 + (spoken.isEmpty() ? Speech.of(alert.alertType()) : spoken)
                 + (consequences == 0 ? "." : ", the cause of " + Summary.alerts(consequences) + ".");

@@ -1,6 +1,7 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertNames;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.notify.Digest;
@@ -10,6 +11,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +24,10 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
     private static final String SENDER = "Tocsin: ";
     private static final int AMONG_OTHERS = 70;
 
+    /** The beginning of the detail of a notification to somebody who stands in for another person. */
+    private static final Pattern STAND_IN =
+            Pattern.compile("(?:^|; )(\\S++ (?:cannot be reached|is on call now, in place of [^\\s;]++))");
+
     /** A text that is about no alert. */
     static String plain(String text) {
         return SmsCoding.fit(text.contains("Tocsin") ? text : SENDER + text, "");
@@ -29,13 +36,22 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
     /** About one alert that needs an answer. */
     String of(Notification one) {
         Alert alert = one.alert();
-        int consequences = alert.incident() == null ? 0 : alert.incident().count();
+        int consequences = AlertNames.consequencesToMention(alert);
         String title = one.change() == ChangeKind.RAISED || one.change() == ChangeKind.FELL
                 ? NotificationText.oneLine(one, zone)
                 : NotificationText.upperCase(alert.severity()) + " " + NotificationText.oneLine(one, zone);
         return SmsCoding.fit(
-                SENDER + title + (consequences == 0 ? "" : ", the cause of " + Summary.alerts(consequences)),
+                SENDER
+                        + title
+                        + (consequences == 0 ? "" : ", the cause of " + Summary.alerts(consequences))
+                        + whyThisPerson(one),
                 ending("Reply ACK", links.answer(one)));
+    }
+
+    /** A stand-in does not expect to be paged, so the reason is worth its characters. */
+    private static String whyThisPerson(Notification one) {
+        Matcher reason = STAND_IN.matcher(NotificationText.detail(one));
+        return reason.find() ? " (" + reason.group(1) + ")" : "";
     }
 
     /**
