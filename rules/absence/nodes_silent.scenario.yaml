@@ -38,18 +38,18 @@ cases:
     - {type: resource_usage, node: n4, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}, ttl: 1h}
     - {type: resource_usage, node: n5, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}, ttl: 1h}
     - {type: resource_usage, node: n6, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}, ttl: 1h}
-  - at: 9m
+  - at: 6m
     send:
     - {type: resource_usage, node: n2, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}}
-  - at: 18m
+  - at: 12m
     send:
     - {type: resource_usage, node: n3, resource_type: cpu, usage_percent: 5, labels: {switch: sw1}}
-  - at: 20m
+  - at: 14m
     expect:
-      open:
-      - {alert_type: node_silent, node: n1}
-      - {alert_type: node_silent, node: n2}
-      - {alert_type: node_silent, node: n3}
+      alerts:
+      - {alert_type: node_silent, node: n1, state: firing}
+      - {alert_type: node_silent, node: n2, state: firing}
+      - {alert_type: node_silent, node: n3, state: firing}
 - name: a lost source of telemetry is one alert of the cluster, critical if it is configured
   clusters: {default: {nodes: [n1, n2, n3, n4], quorum: 1}}
   timeline:

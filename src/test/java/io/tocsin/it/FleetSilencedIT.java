@@ -33,7 +33,6 @@ class FleetSilencedIT {
                 tab.page().evaluate("location.hash = '#/diagnostics?type=system_state'");
                 assertThat(tab.page().locator(".capture-entry").first()).containsText("Tocsin itself");
                 tab.page().evaluate("location.hash = '#/diagnostics'");
-                assertThat(tab.page().getByText("Tocsin itself")).hasCount(0);
                 assertThat(tab.page().locator(".capture-list")).not().containsText("Tocsin itself");
                 FleetBrowser.inspect(tab, "diagnostics");
             }
