@@ -15,7 +15,7 @@ final class CheckCounts {
     private static final Pattern HOST_NAME = Pattern.compile("([\\d.]*+[^:]+)(?::\\d+)?");
 
     /** Each of these maps says how many checks have the node, place or name. */
-    private final Map<String, Integer> nodes = new HashMap<>();
+    private final Map<String, Integer> nodes = new TreeMap<>();
 
     private final Map<String, Integer> reached = new HashMap<>();
     private final Map<String, Integer> lost = new HashMap<>();
@@ -71,6 +71,11 @@ final class CheckCounts {
 
     private static void add(Map<String, Integer> counts, String key, int more) {
         counts.merge(key, more, (a, b) -> a + b == 0 ? null : Integer.valueOf(a + b));
+    }
+
+    /** The nodes of all facts, sorted. */
+    Set<String> nodes() {
+        return nodes.keySet();
     }
 
     List<String> unreachable() {

@@ -115,15 +115,17 @@ public final class Rules {
     public static List<String> nodesOf(Collection<?>... facts) {
         List<String> nodes = new ArrayList<>();
         for (Collection<?> part : facts) {
-            for (Object fact : part) {
+            for (Object fact : part instanceof CollectedFacts
+                    ? CollectedFacts.countsOf(part).nodes()
+                    : part) {
                 String node = node(fact);
                 if (node != null) {
                     nodes.add(node);
                 }
             }
         }
-        nodes.sort(null); // cheap if sorted already, as when nodes pass through here twice
-        return nodes.stream().distinct().toList();
+        // cheap, as the nodes of a collected list are sorted already; a sorted stream finds duplicates without a set
+        return nodes.stream().sorted().distinct().toList();
     }
 
     /** The nodes that collected {@link ClusterHealth} facts list as unhealthy, sorted, without duplicates. */
@@ -435,7 +437,7 @@ public final class Rules {
     private static ClusterHealth clusterHealth(
             String cluster, long nodes, int quorum, Collection<?> unhealthy, Collection<?> degraded) {
         List<String> down = nodesOf(unhealthy);
-        Set<String> poor = new TreeSet<>(nodesOf(degraded));
+        List<String> poor = new ArrayList<>(nodesOf(degraded));
         poor.removeAll(new HashSet<>(down));
         long healthy = Math.max(0, nodes - down.size() - poor.size());
         boolean lost = quorum > 0 && nodes - down.size() < quorum;
@@ -454,6 +456,9 @@ public final class Rules {
     }
 
     static String node(Object fact) {
+        if (fact instanceof String name) {
+            return name;
+        }
         if (fact instanceof Telemetry telemetry) {
             return telemetry.node();
         }
@@ -463,6 +468,6 @@ public final class Rules {
         if (fact instanceof Alert alert) {
             return FailedNode.hasReportedAgain(alert) ? null : alert.node();
         }
-        return fact instanceof String name ? name : null;
+        return null;
     }
 }
