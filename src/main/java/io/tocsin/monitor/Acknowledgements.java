@@ -65,10 +65,9 @@ final class Acknowledgements {
         return answered;
     }
 
-    /** Changes the duration of the alert's acknowledgement, or else of those of the person's teams. Without any, nothing happens. */
+    /** Changes the duration of the alert's acknowledgement, and of those of the person's teams. Without any, nothing happens. */
     void change(Life life, Signal.ChangeAck signal, AnswerSource source, Instant now) {
-        Ack whole = life.alert().ack();
-        change(life, whole == null ? acksOf(teamsOf(life, signal.by(), source, null)) : Set.of(whole), signal, now);
+        change(life, standing(life.alert(), teamsOf(life, signal.by(), source, null)), signal, now);
     }
 
     private void change(Life life, Set<Ack> acks, Signal.ChangeAck signal, Instant now) {

@@ -106,6 +106,18 @@ class SharedCausesTest extends SchedulesFixture {
     }
 
     @Test
+    void newDurationAlsoRemindsTheTeamUnderAnAcknowledgementForEverybody() {
+        bothAcknowledge(2);
+        String id = ack(3, "switch", "stranger", null, null).alert().id();
+        fixture.command(
+                at(10),
+                new Command.Acknowledge(id, "bob", "", null, null)
+                        .lasting(Duration.ofMinutes(30))
+                        .json());
+        assertThat(sent(40)).contains("40 bob-phone ACK_EXPIRED switch");
+    }
+
+    @Test
     void teamPassesItOnWithoutCallingWhoAsks() {
         bothAcknowledge(16);
         fixture.command(at(20), new Command.NextPerson(fixture.alert("switch").id(), "bob", "ann").json());
