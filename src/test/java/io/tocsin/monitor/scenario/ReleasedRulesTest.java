@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Upgraders keep their rules folder: that of each release loads, and its scenarios fail only where the changelog says so. */
+/** Upgraders keep their rules folder: that of each release loads, and its scenarios fail only where its upgrade page says so. */
 class ReleasedRulesTest {
     /** By release, the file and name of each case whose result was corrected on purpose. */
     private static final Map<String, List<String>> CORRECTED = Map.of(
@@ -38,7 +38,8 @@ class ReleasedRulesTest {
             }
         }
         assertThat(failed).containsExactlyInAnyOrderElementsOf(CORRECTED.getOrDefault(release, List.of()));
-        String changelog = Files.readString(Path.of("CHANGELOG.md")).replaceAll("\\s+", " ");
-        assertThat(failed).allSatisfy(one -> assertThat(changelog).contains(one.split(": ", 2)));
+        String steps = Files.readString(Path.of("docs/operations/upgrades/from-" + release + ".md"))
+                .replaceAll("\\s+", " ");
+        assertThat(failed).allSatisfy(one -> assertThat(steps).contains(one.split(": ", 2)));
     }
 }
