@@ -13,11 +13,13 @@ import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Route;
 import io.tocsin.model.Schedule;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.plan.TeamNotifications;
+import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -612,10 +614,30 @@ final class AffectedTeams {
             return team.escalated(after, now);
         }
 
+        /** Whether the step of another team stands for one's own. A lesser one may leave contact methods out, or wait for the morning. */
+        private boolean reachesAsWell(String name, Severity other, Severity own) {
+            if (other.compareTo(own) >= 0) {
+                return true;
+            }
+            Recipients present = recipients.get();
+            Set<String> reached = present.of(alert, other, List.of(name), now).keySet();
+            return present.of(alert, own, List.of(name), now).entrySet().stream()
+                    .allMatch(method -> {
+                        PersonSettings.QuietHours hours = present.quietHours(
+                                method.getKey(), method.getKey().equals(name));
+                        return reached.contains(method.getKey())
+                                && (hours == null
+                                        || hours.endAfter(now) == null
+                                                && hours.endAfter(now.plus(method.getValue())) == null);
+                    });
+        }
+
         private Instant escalatedElsewhere(String name, AffectedTeam team) {
             List<Schedule> others = new ArrayList<>(List.of(cause.tracking().schedule()));
             teams.values().stream()
                     .filter(other -> other.ack() == null && !other.key().equals(team.key()))
+                    .filter(other -> reachesAsWell(
+                            name, other.route().severity(), team.route().severity()))
                     .forEach(other -> others.add(other.schedule()));
             return others.stream()
                     .map(other -> other.escalated().getOrDefault(name, Instant.MIN))

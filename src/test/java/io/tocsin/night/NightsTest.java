@@ -37,6 +37,12 @@ class NightsTest {
         simulate(SHIPPED, Preferences::night, Math.max(1, NIGHTS / 2));
     }
 
+    /** In the first night, a warning takes the step that both share. In the second, a call is withdrawn and then needed again. */
+    @Test
+    void criticalTeamIsCalledBesideALesserOneOfTheSamePeople() throws Exception {
+        simulate(SHIPPED, seed -> Preferences.night(seed == FIRST ? 5143 : 6682), 2);
+    }
+
     /** In this night, a silence on a node is tried for a cause and a consequence of which neither has a node. */
     @Test
     void silenceOnANodeIsTriedForAlertsWithoutOne() throws Exception {

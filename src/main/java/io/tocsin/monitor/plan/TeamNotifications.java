@@ -176,7 +176,11 @@ public final class TeamNotifications {
     private void raise(Audience routed) {
         Audience lesser = routed.ofWarning();
         Set<String> receivers = new TreeSet<>(routed.receivers());
-        receivers.removeIf(one -> notices.heard().contains(one) && lesser.morning(one, notices.now) == null);
+        // what has waited for an earlier critical consequence was withdrawn when only lesser ones were left
+        Predicate<String> mayBeWithdrawn =
+                one -> !lesser.receivers().contains(one) && !routed.delay(one).isZero();
+        receivers.removeIf(one ->
+                notices.heard().contains(one) && lesser.morning(one, notices.now) == null && !mayBeWithdrawn.test(one));
         receivers.removeAll(own);
         others(routed).stream()
                 .filter(other -> other.severity() == Severity.CRITICAL)
