@@ -72,7 +72,7 @@ public final class Addressing {
             String receiver = notice.receiver();
             AffectedTeam team = notice.audience().team();
             Alert alert = team == null ? life.alert() : shown.apply(life.alert(), team);
-            boolean first = !life.tracking().heard().contains(receiver);
+            boolean first = !notice.withdraws() && !life.tracking().heard().contains(receiver);
             Instant due = due(notice, first, inPlace.test(receiver), notices.now);
             String note = notices.recipients.receivers().contains(receiver) ? null : DeliveryPlan.RECEIVER_ABSENT;
             boolean offDuty = isEndByPhone(notice) && notices.audiences.hasHandedOver(receiver, due);

@@ -79,6 +79,11 @@ record Notice(String receiver, Audience audience, News news, Occasion occasion, 
         return new Notice(receiver, audience, longer, occasion, from, skipped);
     }
 
+    /** Whether it only takes back an earlier notification that still waits. */
+    boolean withdraws() {
+        return skipped != null && occasion == Occasion.REPLACEMENT;
+    }
+
     /** Whether it is sent, and asks people to act. */
     boolean asksForAnswer() {
         return skipped == null
