@@ -458,6 +458,7 @@ class ArchitectureTest {
         Map<String, String> reasons = Map.ofEntries(
                 Map.entry("Settings", "one component a section of the configuration; Appliance.start takes it"),
                 Map.entry("OidcSettings", released),
+                Map.entry("OnCallSettings", released),
                 Map.entry("PostgresSettings", released),
                 Map.entry("QuerySettings", released),
                 Map.entry("ScrapeSettings", released),
