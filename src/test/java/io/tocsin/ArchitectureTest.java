@@ -38,6 +38,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -395,16 +397,32 @@ class ArchitectureTest {
     }
 
     @Test
-    void noTestSleeps() {
-        noClasses()
-                .should()
-                .callMethod(Thread.class, "sleep", long.class)
-                .orShould()
-                .callMethod(Thread.class, "sleep", java.time.Duration.class)
-                .orShould()
-                .callMethod(Thread.class, "sleep", long.class, int.class)
-                .because("a test waits for a condition: a latch, Awaitility, or a time that it sets itself")
-                .check(testsThatName("sleep"));
+    void testThatSleepsHasAReason() {
+        String kills = "kills real processes at random moments";
+        Map<String, String> reasons = Map.of(
+                "ThreeMembersIT",
+                kills,
+                "OracleIT",
+                kills,
+                "CrashIT",
+                kills,
+                "CuttableProxy",
+                "is a slow network",
+                "SyntheticRecording",
+                "polls for room in the queue of the recorder",
+                "ReplayThreadTest",
+                "is a replay that runs until it is stopped");
+        Set<String> owners = Set.of(Thread.class.getName(), TimeUnit.class.getName(), LockSupport.class.getName());
+
+        assertThat(Stream.of("sleep", "parkNanos")
+                        .flatMap(method -> testsThatName(method).stream()
+                                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                                .filter(call -> call.getName().equals(method)
+                                        && owners.contains(call.getTargetOwner().getName())))
+                        .map(call -> outermost(call.getOriginOwner()).getSimpleName())
+                        .distinct())
+                .as("a test waits for a condition: a latch, Awaitility, or a time that it sets itself")
+                .containsExactlyInAnyOrderElementsOf(reasons.keySet());
     }
 
     /** A class that calls a method has its name in its file. Without the classes of libraries, as only calls are checked. */

@@ -39,7 +39,6 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
-import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * An installation as two teams run it, for tests and pictures: a whole appliance with the shipped rules that scrapes thirty
@@ -77,9 +76,6 @@ final class Fleet implements AutoCloseable {
                     "usage_percent",
                     31)
             .encode();
-
-    /** In real time. */
-    private static final Duration LONGEST_SCRAPE = Duration.ofSeconds(45);
 
     private static final Duration POLL = Duration.ofMillis(40);
 
@@ -265,13 +261,7 @@ final class Fleet implements AutoCloseable {
         Instant end = clock.instant().plus(time);
         while (clock.instant().isBefore(end)) {
             advanceOneStep();
-            try {
-                soon().atMost(LONGEST_SCRAPE).until(this::isScraped);
-            } catch (ConditionTimeoutException skipped) {
-                // a target skips its turn while the readings of its last scrape are still being evaluated
-                advanceOneStep();
-                soon().until(this::isScraped);
-            }
+            soon().until(this::isScraped);
             JsonArray alerts = prometheus.evaluate(servers());
             if (!alerts.isEmpty()) {
                 soon().until(() ->

@@ -42,10 +42,10 @@ class HeapLimitIT {
                     .start();
             List<Duration> refusals = new ArrayList<>();
             while (refusals.size() < REFUSALS) {
-                long begin = System.nanoTime();
+                Duration before = started.cpu();
                 HttpCaller.Answer answer = send(i -> "new-" + next++);
                 if (answer.status() == 400) {
-                    refusals.add(Duration.ofNanos(System.nanoTime() - begin));
+                    refusals.add(started.cpu().minus(before));
                     assertThat(answer.body()).contains("samples were refused: series: the limit is reached");
                 } else {
                     assertThat(answer.status()).as(answer.body()).isEqualTo(204);
@@ -87,7 +87,7 @@ class HeapLimitIT {
 
     private void printFigures(int megabytes, List<Duration> refusals) {
         System.out.printf(
-                "heap of %d MB: %,.0f series; a request with %d new ones is refused after %d ms (median), %d ms (maximum);"
+                "heap of %d MB: %,.0f series; a request with %d new ones is refused after %d ms of CPU time (median), %d ms (maximum);"
                         + " CPU per refused sample %.1f µs, per taken one %.1f µs%n",
                 megabytes,
                 appliance.http().metric("tocsin_series{"),
