@@ -43,9 +43,9 @@ class WebhooksBesideAlertmanagerIT {
                 group_by: [team]
                 routes:
                 - {match_re: {part: disk|net}, group_by: ["..."]}
-              - {match: {team: quiet}, receiver: no-ends, group_by: []}
+              - {match: {team: quiet}, receiver: no-ends, group_by: [team]}
               - {match: {team: many}, receiver: short}
-              - {matchers: [pair=~".+"], receiver: pairs, group_by: []}
+              - {matchers: [pair=~".+"], receiver: pairs, group_by: [team]}
             inhibit_rules:
             - {source_matchers: [alertname=Source], target_matchers: [alertname=Target], equal: [pair]}
             receivers:
