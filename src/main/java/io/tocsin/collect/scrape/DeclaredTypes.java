@@ -12,7 +12,8 @@ final class DeclaredTypes {
     private static final List<String> SUFFIXES =
             List.of("", "_bucket", "_count", "_sum", "_total", "_created", "_info", "_gcount", "_gsum");
 
-    private final Map<String, MetricType> types = new HashMap<>();
+    /** Empty between scrapes, as only new lines need it. */
+    private Map<String, MetricType> types = new HashMap<>();
 
     /** The names of samples for which no type was declared. */
     private final Set<String> undeclared = new HashSet<>();
@@ -30,13 +31,14 @@ final class DeclaredTypes {
         return known;
     }
 
-    /** Removes a type that the target no longer declares. */
-    void remove(String metric, MetricType type) {
-        types.remove(metric, type);
+    /** Notes a type that an earlier page has declared. */
+    void restore(String metric, MetricType type) {
+        types.putIfAbsent(metric, type);
     }
 
-    /** Forgets names of samples that have ended, if there are more names than series. */
-    void limit(int series) {
+    /** Ends a page. Forgets the types, and also the names of samples if there are more of them than series. */
+    void release(int series) {
+        types = new HashMap<>();
         if (undeclared.size() > series) {
             undeclared.clear();
         }

@@ -120,7 +120,12 @@ final class KnownLines<S> {
         private void buildIndex() {
             index = new HashMap<>(2 * texts.size());
             for (int position = 0; position < texts.size(); position++) {
-                index.put(texts.get(position), position);
+                LineText text = texts.get(position);
+                index.put(text, position);
+                if (text != null && text.declaration() != null) {
+                    types.restore(
+                            text.declaration().metric(), text.declaration().type());
+                }
             }
             order = IntStream.builder();
             seen.stream().forEach(order);
@@ -170,7 +175,7 @@ final class KnownLines<S> {
                     .toArray();
             texts = select(texts, kept);
             series = select(series, kept);
-            types.limit(kept.length);
+            types.release(kept.length);
         }
 
         private IntStream missing() {
@@ -181,9 +186,6 @@ final class KnownLines<S> {
         private void end(int position) {
             LineText text = texts.set(position, null);
             places.release(text.isComment() ? 0 : 1);
-            if (text.declaration() != null) {
-                types.remove(text.declaration().metric(), text.declaration().type());
-            }
             if (series.get(position) != null) {
                 ended.accept(series.get(position));
             }
