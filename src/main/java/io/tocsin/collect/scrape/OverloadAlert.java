@@ -9,8 +9,8 @@ import java.util.function.Consumer;
  * a failover does not cause. The alert ends two minutes after the skipping has. Confined to one context.
  */
 final class OverloadAlert {
-    private static final String PROBLEM = "Tocsin is overloaded and skips scrapes, so alerts on metrics may be late."
-            + " Give it more CPU or memory, check that its database is fast, or scrape less often";
+    private static final String PROBLEM =
+            "Tocsin is overloaded. Skipped scrapes can delay alerts, so check its CPU, memory and database";
 
     private static final long HOLD_NANOS = Duration.ofMinutes(1).toNanos();
     private static final long QUIET_NANOS = Duration.ofMinutes(2).toNanos();
