@@ -104,7 +104,7 @@ class BackInTimeIT {
         nodes.awaitListed(east.http(), "firing", firing);
         nodes.awaitListed(east.http(), "acknowledged", acknowledged);
         nodes.awaitListed(east.http(), "resolved", ending);
-        assertThat(east.http().get("/api/v1/silences").body()).contains("node=silenced");
+        nodes.assertSilenced(east.http(), "silenced");
         awaitEmptyOutbox();
         assertThat(nodes.notifications()).isEqualTo(notifications);
 
@@ -149,7 +149,7 @@ class BackInTimeIT {
         nodes.awaitListed(east.http(), "resolved", ending);
         west.start();
         nodes.awaitProblem(west.http(), "while this member was down");
-        assertThat(west.http().get("/api/v1/silences").body()).contains("node=silenced");
+        nodes.assertSilenced(west.http(), "silenced");
         assertAllEndsWell(west);
     }
 

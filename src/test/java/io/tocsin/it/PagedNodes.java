@@ -19,13 +19,15 @@ final class PagedNodes implements AutoCloseable {
 
             import io.tocsin.model.*;
 
-            rule "component is unhealthy"
+            /** A component has failed. Runbook: none, as nobody repairs it. */
+            rule "shop is unhealthy"
             when
-                $c : ComponentHealth(status == HealthStatus.UNHEALTHY)
+                $c : ComponentHealth(component == "shop", status == HealthStatus.UNHEALTHY)
             then
                 insertLogical(Finding.of("broken", $c).critical("it is broken"));
             end
 
+            /** Each failure has an incident of its own. Runbook: none, as it only routes. */
             rule "a broken component pages"
             when
                 $a : Alert(state != AlertState.PENDING, alertType == "broken")
@@ -35,6 +37,25 @@ final class PagedNodes implements AutoCloseable {
             end
             """;
 
+    /** {@code check} asks for one. */
+    private static final String SCENARIO = """
+            description: a broken component pages
+            cases:
+            - name: unhealthy pages
+              timeline:
+              - at: 0s
+                send: {type: component_health, node: n1, component: shop, status: unhealthy}
+              - at: 1s
+                expect:
+                  alerts: [{alert_type: broken, node: n1, state: firing}]
+            - name: healthy does not
+              timeline:
+              - at: 0s
+                send: {type: component_health, node: n1, component: shop, status: healthy}
+              - at: 1s
+                expect: {alerts: []}
+            """;
+
     private final Vertx vertx = Vertx.vertx();
     private final FakeSlack slack = FakeSlack.start(vertx);
     private final FakePagerDuty pagerDuty = FakePagerDuty.start(vertx);
@@ -42,6 +63,7 @@ final class PagedNodes implements AutoCloseable {
     /** Writes the rules into a folder, and returns it. */
     static Path rules(Path folder) throws IOException {
         Files.writeString(Files.createDirectories(folder.resolve("site")).resolve("broken.drl"), RULES);
+        Files.writeString(folder.resolve("site/broken.scenario.yaml"), SCENARIO);
         return folder;
     }
 
@@ -89,6 +111,13 @@ final class PagedNodes implements AutoCloseable {
                 member,
                 "/api/v1/silences",
                 JsonObject.of("matchers", "node=" + node, "for", "2h", "created_by", "ann", "comment", "work"));
+    }
+
+    void assertSilenced(HttpCaller member, String node) {
+        JsonObject silence =
+                member.get("/api/v1/silences").json().getJsonArray("silences").getJsonObject(0);
+        assertThat(silence.getString("state")).isEqualTo("active");
+        assertThat(silence.getJsonArray("matchers")).containsExactly("node=\"" + node + "\"");
     }
 
     private static void post(HttpCaller member, String path, JsonObject body) {

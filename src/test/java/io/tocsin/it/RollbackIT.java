@@ -160,7 +160,7 @@ class RollbackIT {
         upgrade();
         nodes.awaitListed(http, "firing", List.of("before", "since"));
         nodes.awaitListed(http, "acknowledged", List.of("acknowledged"));
-        assertThat(http.get("/api/v1/silences").body()).contains("node=silenced");
+        nodes.assertSilenced(http, "silenced");
         List<String> all = List.of("before", "acknowledged", "since");
         nodes.recover(http, all);
         nodes.assertOneClosedIncidentEach(all);
