@@ -1,4 +1,4 @@
-# expect: 6:13: expect: expected one or more of alerts, notifications, escalations, recoveries, fires, does_not_fire, found {}
+# expect: 6:13: expect: expected one or more of alerts, notifications, delivered, escalations, recoveries, fires, does_not_fire, found {}
 cases:
 - name: a case
   timeline:

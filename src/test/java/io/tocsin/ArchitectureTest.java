@@ -155,7 +155,7 @@ class ArchitectureTest {
             monitor.alert    | model                                  |                                         | the lifecycle is a pure function
             monitor.plan     | model oncall store.outbox              |                                         | who is told of a change is decided without SQL, threads and clock
             monitor          | model bus platform.call platform.settings evaluate.. oncall silence store store.outbox record monitor.alert monitor.plan monitor.port | io.vertx.core.. org.HdrHistogram.. | one cluster as a pure state machine: the only place where rules and lifecycle meet
-            monitor.simulate | model bus evaluate.. oncall silence monitor store | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
+            monitor.simulate | model bus evaluate.. oncall silence monitor store store.outbox | io.vertx.core.json           | runs monitors off line: no clock, no bus, no disk
             collect..        | model bus platform.. serve connect membership store | io.vertx.. io.micrometer.. io.netty.. com.. oshi.. javax.. | a source knows neither rules nor receivers
             """)
     void decidesWithoutTheRest(String area, String ours, String libraries, String reason) {
@@ -266,7 +266,7 @@ class ArchitectureTest {
             monitor.scenario | store | Transaction ClusterSnapshot       | a scenario keeps nothing on disk
             cli.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk
             monitor.replay | monitor.lane |                              | a replay cannot touch what is evaluated
-            monitor.simulate | store | Transaction ClusterSnapshot       | a simulated cluster keeps nothing on disk
+            monitor.simulate | store | Transaction ClusterSnapshot DeliveryPlan DeliveryQueue DeliveryTraits OutageMessage Outcome | a simulated cluster keeps nothing on disk
             cli    | api   | AccountChanges AccountsSettings HttpSettings Runbooks | user, token and check read and change the files of accounts, and check finds the sections of runbooks as the server does
             monitor.scenario | monitor.alert | Signal                    | a scenario acknowledges; what that does is the lifecycle's
             """)

@@ -98,7 +98,8 @@ final class ScenarioCheck {
                 && !(alertTypes.isEmpty() && receivers.isEmpty())
                 && expectations(one)
                         .noneMatch(expect -> anyOf(alertTypes, expect.alerts(), "alert_type")
-                                || anyOf(receivers, expect.notifications(), "receiver"));
+                                || anyOf(receivers, expect.notifications(), "receiver")
+                                || anyOf(receivers, expect.delivered(), "receiver"));
     }
 
     private static boolean anyOf(Set<String> names, List<Map<String, Object>> expected, String field) {
@@ -122,7 +123,12 @@ final class ScenarioCheck {
     }
 
     private static Stream<List<?>> lists(Scenario.Expect expect) {
-        return Stream.<List<?>>of(expect.alerts(), expect.notifications(), expect.escalations(), expect.recoveries())
+        return Stream.<List<?>>of(
+                        expect.alerts(),
+                        expect.notifications(),
+                        expect.delivered(),
+                        expect.escalations(),
+                        expect.recoveries())
                 .filter(Objects::nonNull);
     }
 }

@@ -138,8 +138,7 @@ public final class ClusterMonitor implements AutoCloseable {
         ClusterSnapshot restored = MovedInstants.notInFuture(withDerivedAsText(stored), now);
         this.settings = settings;
         this.recipients = settings.recipients();
-        this.outputs = new OutputSettings(
-                settings.recovery(), settings.updatingReceivers(), settings.incidentReceivers(), Map.of());
+        this.outputs = settings.outputs().withoutRemoved();
         this.timings = new TimingWindows(settings.timingWindow());
         this.epoch = restored.epoch();
         this.now = now;

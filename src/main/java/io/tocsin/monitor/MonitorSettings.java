@@ -15,9 +15,7 @@ import java.util.Set;
  * @param timingWindow the length of time over which timings are aggregated to throughput and latency
  * @param stuck rules that are excluded from the start because they did not return before, each with the reason
  * @param silences the silences and maintenance windows in force at the start
- * @param recovery the recovery actions of the configuration, by name
- * @param updatingReceivers the names of the receivers that show further consequences of an alert in place
- * @param incidentReceivers the names of the receivers that keep incidents
+ * @param outputs the kinds of the receivers, and the recovery actions
  */
 public record MonitorSettings(
         SessionSettings session,
@@ -25,14 +23,28 @@ public record MonitorSettings(
         Duration timingWindow,
         Map<String, String> stuck,
         SilenceIndex silences,
-        Map<String, RecoveryAction> recovery,
-        Set<String> updatingReceivers,
-        Set<String> incidentReceivers) {
+        OutputSettings outputs) {
     public MonitorSettings {
-        recovery = Map.copyOf(recovery);
-        updatingReceivers = Set.copyOf(updatingReceivers);
-        incidentReceivers = Set.copyOf(incidentReceivers);
         stuck = Map.copyOf(stuck);
+    }
+
+    /** With the parts of {@link OutputSettings} that a monitor decides by. */
+    public MonitorSettings(
+            SessionSettings session,
+            Recipients recipients,
+            Duration timingWindow,
+            Map<String, String> stuck,
+            SilenceIndex silences,
+            Map<String, RecoveryAction> recovery,
+            Set<String> updatingReceivers,
+            Set<String> incidentReceivers) {
+        this(
+                session,
+                recipients,
+                timingWindow,
+                stuck,
+                silences,
+                new OutputSettings(recovery, updatingReceivers, incidentReceivers, Map.of()));
     }
 
     /** With receivers that only take messages, and the default of all else. */
@@ -50,26 +62,32 @@ public record MonitorSettings(
 
     /** The same with other silences. */
     public MonitorSettings with(SilenceIndex other) {
-        return new MonitorSettings(
-                session, recipients, timingWindow, stuck, other, recovery, updatingReceivers, incidentReceivers);
+        return new MonitorSettings(session, recipients, timingWindow, stuck, other, outputs);
     }
 
     /** The same with other receivers and recovery actions. */
-    MonitorSettings with(Recipients others, OutputSettings outputs) {
-        return new MonitorSettings(
-                session,
-                others,
-                timingWindow,
-                stuck,
-                silences,
-                outputs.recovery(),
-                outputs.updatingReceivers(),
-                outputs.incidentReceivers());
+    MonitorSettings with(Recipients others, OutputSettings changed) {
+        return new MonitorSettings(session, others, timingWindow, stuck, silences, changed);
     }
 
     /** The names of the configured receivers. */
     public Set<String> receivers() {
         return recipients.receivers();
+    }
+
+    /** The recovery actions of the configuration, by name. */
+    public Map<String, RecoveryAction> recovery() {
+        return outputs.recovery();
+    }
+
+    /** The names of the receivers that show further consequences of an alert in place. */
+    public Set<String> updatingReceivers() {
+        return outputs.updatingReceivers();
+    }
+
+    /** The names of the receivers that keep incidents. */
+    public Set<String> incidentReceivers() {
+        return outputs.incidentReceivers();
     }
 
     String cluster() {

@@ -1,6 +1,8 @@
 package io.tocsin.monitor;
 
 import io.tocsin.monitor.plan.RemovedReceiver;
+import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.store.outbox.DeliveryTraits;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -8,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** {@link OutputSettings} in a recording. The program or host that a recovery action calls is left out. */
 public final class OutputSettingsJson {
@@ -32,6 +35,17 @@ public final class OutputSettingsJson {
                                 "keeps_incidents", receiver.keepsIncidents(),
                                 "personal", receiver.personal(),
                                 "same_incidents", array(receiver.sameIncidents()))));
+        JsonObject traits = new JsonObject();
+        outputs.traits()
+                .forEach((name, one) -> traits.put(
+                        name,
+                        JsonObject.of(
+                                "filter",
+                                one.filter().wire(),
+                                "digests",
+                                one.digests(),
+                                "send_resolved",
+                                one.sendResolved())));
         return JsonObject.of(
                         "recovery",
                         recovery,
@@ -40,7 +54,9 @@ public final class OutputSettingsJson {
                         "incidents",
                         array(outputs.incidentReceivers()),
                         "removed",
-                        removed)
+                        removed,
+                        "traits",
+                        traits)
                 .encode();
     }
 
@@ -71,7 +87,26 @@ public final class OutputSettingsJson {
                             Set.copyOf(names(receiver, "same_incidents"))));
         }
         return new OutputSettings(
-                recovery, Set.copyOf(names(json, "updating")), Set.copyOf(names(json, "incidents")), removed);
+                recovery,
+                Set.copyOf(names(json, "updating")),
+                Set.copyOf(names(json, "incidents")),
+                removed,
+                traits(json.getJsonObject("traits", new JsonObject())));
+    }
+
+    /** A receiver with a filter of a later release is left out, and so has the usual traits. */
+    private static Map<String, DeliveryTraits> traits(JsonObject json) {
+        Map<String, DeliveryTraits> traits = new HashMap<>();
+        for (String name : json.fieldNames()) {
+            JsonObject one = json.getJsonObject(name);
+            Stream.of(ChangeFilter.values())
+                    .filter(filter -> filter.wire().equals(one.getString("filter")))
+                    .findFirst()
+                    .ifPresent(filter -> traits.put(
+                            name,
+                            new DeliveryTraits(filter, one.getBoolean("digests"), one.getBoolean("send_resolved"))));
+        }
+        return traits;
     }
 
     private static JsonArray array(Set<String> names) {

@@ -7,6 +7,7 @@ import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.platform.call.Port;
+import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
  */
 public final class AlertRefresher {
     /** A notification that is older has waited. */
-    public static final Duration LATE = Duration.ofSeconds(5);
+    public static final Duration LATE = DeliveryPlan.LATE;
 
     /** The most alerts that an owner answers for at once. */
     private static final int BATCH = 5000;
@@ -43,10 +44,10 @@ public final class AlertRefresher {
 
     /** The same notifications, the late ones with present figures; never fails. */
     Future<List<Notification>> update(List<Notification> notifications) {
-        Instant late = now.get().minus(LATE);
+        Instant at = now.get();
         Map<String, List<String>> ids = new HashMap<>();
         for (Notification one : notifications) {
-            if (one.createdAt().isBefore(late) && one.alert().open()) {
+            if (DeliveryPlan.needsRefresh(one, at)) {
                 ids.computeIfAbsent(one.alert().cluster(), cluster -> new ArrayList<>())
                         .add(one.alertId());
             }
@@ -99,6 +100,6 @@ public final class AlertRefresher {
         Alert decoded = AlertJson.decode(
                 alert.put("suppression", figures.getValue("suppression", alert.getValue("suppression"))));
         Alert present = notification.alert().saying(decoded.symptom());
-        return notification.with(decoded.suppression() == null ? present : present.suppressed(decoded.suppression()));
+        return DeliveryPlan.refreshed(notification.with(present), decoded.suppression());
     }
 }

@@ -2,13 +2,11 @@ package io.tocsin.notify;
 
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
-import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
-import io.tocsin.model.WayKind;
 import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
@@ -126,17 +124,7 @@ final class DeliveryAttempts {
     }
 
     private Optional<DeliveryResult.Skip> skips(Notification one) {
-        if (DeliveryPlan.isSuppressed(one)) {
-            return Optional.of(new DeliveryResult.Skip(one.alert().suppression().notSent()));
-        }
-        if (!takesEnds && !one.alert().open()) {
-            return Optional.of(Receiver.END_NOT_WANTED);
-        }
-        boolean callsAboutContact = one.alert().symptom().context().containsKey(HealthCheck.CONTACT)
-                && WayKind.of(one.receiver()).equals(Optional.of(WayKind.CALL));
-        return callsAboutContact
-                ? Optional.of(new DeliveryResult.Skip("nobody is called about a contact method that fails"))
-                : receiver.skips(one);
+        return DeliveryPlan.skips(one, takesEnds).map(DeliveryResult.Skip::new).or(() -> receiver.skips(one));
     }
 
     /**

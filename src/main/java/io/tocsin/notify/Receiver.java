@@ -1,9 +1,9 @@
 package io.tocsin.notify;
 
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.oncall.service.PlainText;
+import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ public interface Receiver {
     DeliveryResult NOT_SENT = new DeliveryResult.Delivered("not sent: the message about a consequence stands for it");
 
     /** The result for the end of an alert at a receiver that is configured to get none. */
-    DeliveryResult.Skip END_NOT_WANTED = new DeliveryResult.Skip("the receiver has send_resolved: false");
+    DeliveryResult.Skip END_NOT_WANTED = new DeliveryResult.Skip(DeliveryPlan.END_NOT_WANTED);
 
     /**
      * Delivers once. The same notification may come again after an unknown result, so it carries the same identity each
@@ -76,22 +76,12 @@ public interface Receiver {
     }
 
     /**
-     * Why a receiver that sends messages to people skips a notification. It skips changes of which people are never notified;
-     * the end of an alert whose start it did not send, unless a silence or maintenance held the start back; and an
-     * acknowledgement that came before this receiver was due.
+     * Why a receiver that sends messages to people skips a notification; see {@link ChangeFilter#MESSAGES}.
      *
-     * @param notNotifiedReason the reason in the last two cases
+     * @param notNotifiedReason the reason if it was not notified of the alert
      */
     static Optional<DeliveryResult.Skip> skipsMessage(Notification notification, String notNotifiedReason) {
-        ChangeKind change = notification.change();
-        if (!change.told()) {
-            return Optional.of(new DeliveryResult.Skip(change.wire() + " is not notified"));
-        }
-        boolean unneeded = change == ChangeKind.RESOLVED && !Reason.heldBack(notification.reason())
-                || change == ChangeKind.ACKNOWLEDGED && !notification.routed();
-        return unneeded && notification.first()
-                ? Optional.of(new DeliveryResult.Skip(notNotifiedReason))
-                : Optional.empty();
+        return ChangeFilter.MESSAGES.skips(notification, notNotifiedReason).map(DeliveryResult.Skip::new);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.tocsin.notify;
 
 import io.tocsin.model.Secret;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.store.outbox.DeliveryTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,11 @@ public interface ReceiverSettings {
     /** Whether the ends of alerts are delivered to it. */
     default boolean takesEnds() {
         return wording().sendResolved();
+    }
+
+    /** How a replay simulates it, which has to agree with its {@link Receiver#skips} and {@link Receiver#digest}. */
+    default DeliveryTraits deliveryTraits() {
+        return DeliveryTraits.usual(name(), keepsIncidents(), wording().sendResolved());
     }
 
     /** The mistakes in its templates; messages would have the built-in wording. */

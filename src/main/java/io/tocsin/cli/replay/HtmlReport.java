@@ -110,7 +110,7 @@ final class HtmlReport {
         StringBuilder cards = new StringBuilder();
         card(cards, "alerts", ReplayStatistics::alerts);
         card(cards, "escalations", ReplayStatistics::escalations);
-        card(cards, "notifications", ReplayStatistics::notifications);
+        card(cards, "delivered notifications", ReplayStatistics::delivered);
         if (after.suppressedInAll() + (before == null ? 0 : before.suppressedInAll()) > 0) {
             card(cards, "suppressed notifications", ReplayStatistics::suppressedInAll);
         }
@@ -128,7 +128,7 @@ final class HtmlReport {
     }
 
     private static long mostToOne(ReplayStatistics statistics) {
-        return statistics.receivers().values().stream()
+        return statistics.deliveredTo().values().stream()
                 .mapToLong(Long::longValue)
                 .max()
                 .orElse(0);

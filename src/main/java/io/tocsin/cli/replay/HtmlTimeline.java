@@ -162,7 +162,7 @@ final class HtmlTimeline {
                 .forEach(change -> lines.add("▲ level " + change.level() + " to "
                         + String.join(", ", change.transition().to()) + " at "
                         + time(change.transition().at())));
-        int notifications = alert.notifications().size();
+        int notifications = alert.delivered().size();
         lines.add(Text.counted(notifications, "notification"));
         if (result.compares()) {
             String changes = pair.same()

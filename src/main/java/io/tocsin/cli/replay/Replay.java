@@ -6,6 +6,7 @@ import io.tocsin.cli.Terminal;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.replay.ReplayEngine;
@@ -211,6 +212,8 @@ public final class Replay {
             }
             JsonObject receivers = new JsonObject();
             statistics.receivers().forEach(receivers::put);
+            JsonObject deliveredTo = new JsonObject();
+            statistics.deliveredTo().forEach(deliveredTo::put);
             JsonObject suppressed = new JsonObject();
             statistics.suppressed().forEach(suppressed::put);
             return new JsonObject()
@@ -221,6 +224,8 @@ public final class Replay {
                     .put("escalations", statistics.escalations())
                     .put("notifications", statistics.notifications())
                     .put("receivers", receivers)
+                    .put("delivered", statistics.delivered())
+                    .put("delivered_to", deliveredTo)
                     .put("spared", suppressed)
                     .put("alert_minutes", statistics.alertMinutes())
                     .put("open_at_end", statistics.open())
@@ -241,6 +246,14 @@ public final class Replay {
             return result.compares() ? json.put("against", alert(pair.before())) : json;
         }
 
+        private static JsonObject notification(Notification one) {
+            return new JsonObject()
+                    .put("receiver", one.receiver())
+                    .put("change", one.change().wire())
+                    .put("revision", one.revision())
+                    .put("created_at", one.createdAt().toString());
+        }
+
         private static JsonObject alert(ReplayedAlert alert) {
             if (alert == null) {
                 return null;
@@ -258,12 +271,11 @@ public final class Replay {
                 }
             }
             JsonArray notifications = new JsonArray();
-            alert.notifications()
-                    .forEach(one -> notifications.add(new JsonObject()
-                            .put("receiver", one.receiver())
-                            .put("change", one.change().wire())
-                            .put("revision", one.revision())
-                            .put("created_at", one.createdAt().toString())));
+            alert.notifications().forEach(one -> notifications.add(notification(one)));
+            JsonArray delivered = new JsonArray();
+            alert.delivered()
+                    .forEach(one -> delivered.add(notification(one.notification())
+                            .put("delivered_at", one.at().toString())));
             return new JsonObject()
                     .put("id", alert.id())
                     .put("severity", alert.worst().wire())
@@ -276,6 +288,7 @@ public final class Replay {
                             alert.resolved() ? alert.last().resolution().because() : null)
                     .put("escalations", escalations)
                     .put("notifications", notifications)
+                    .put("delivered", delivered)
                     .put("transitions", transitions);
         }
     }

@@ -4,6 +4,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.Wire;
 import io.tocsin.monitor.replay.ReplayOutcome;
 import io.tocsin.monitor.replay.ReplayedAlert;
+import io.tocsin.monitor.simulate.Delivery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -153,7 +154,8 @@ final class ReplayDifference {
     }
 
     private static List<String> notified(ReplayedAlert alert) {
-        return alert.notifications().stream()
+        return alert.delivered().stream()
+                .map(Delivery::notification)
                 .map(one -> one.receiver() + " " + one.change())
                 .sorted()
                 .toList();

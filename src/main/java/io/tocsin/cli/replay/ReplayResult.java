@@ -52,9 +52,9 @@ record ReplayResult(Side after, Side before, ReplayDifference difference, List<S
 
     /** The receivers that were notified under any of the rule sets. */
     Set<String> receivers() {
-        Set<String> receivers = new TreeSet<>(after.statistics().receivers().keySet());
+        Set<String> receivers = new TreeSet<>(after.statistics().deliveredTo().keySet());
         if (before != null) {
-            receivers.addAll(before.statistics().receivers().keySet());
+            receivers.addAll(before.statistics().deliveredTo().keySet());
         }
         return receivers;
     }

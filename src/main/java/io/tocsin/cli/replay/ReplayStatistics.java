@@ -15,8 +15,9 @@ import java.util.TreeMap;
  * @param alerts alerts that fired
  * @param severities how many of them by highest severity
  * @param escalations how often alerts escalated
- * @param notifications how many were sent
- * @param receivers how many by receiver
+ * @param notifications how many were planned
+ * @param receivers how many were planned, by receiver
+ * @param deliveredTo how many were delivered, by receiver
  * @param suppressed how many were not sent, or not for themselves, by what held them back, such as {@code consequence}
  * @param firing the time that alerts fired, all together
  * @param open alerts that were open at the end
@@ -28,6 +29,7 @@ record ReplayStatistics(
         long escalations,
         long notifications,
         Map<String, Long> receivers,
+        Map<String, Long> deliveredTo,
         Map<String, Long> suppressed,
         Duration firing,
         long open,
@@ -36,6 +38,7 @@ record ReplayStatistics(
     static ReplayStatistics of(ReplayOutcome outcome) {
         Map<Severity, Long> severities = new EnumMap<>(Severity.class);
         Map<String, Long> receivers = new TreeMap<>();
+        Map<String, Long> deliveredTo = new TreeMap<>();
         List<ReplayedAlert> alerts = outcome.alerts();
         long escalations = 0;
         long notifications = 0;
@@ -44,6 +47,8 @@ record ReplayStatistics(
         for (ReplayedAlert alert : alerts) {
             severities.merge(alert.worst(), 1L, Long::sum);
             alert.notifications().forEach(one -> receivers.merge(one.receiver(), 1L, Long::sum));
+            alert.delivered()
+                    .forEach(one -> deliveredTo.merge(one.notification().receiver(), 1L, Long::sum));
             notifications += alert.notifications().size();
             escalations += alert.escalations();
             open += alert.resolved() ? 0 : 1;
@@ -55,6 +60,7 @@ record ReplayStatistics(
                 escalations,
                 notifications,
                 receivers,
+                deliveredTo,
                 outcome.suppressed(),
                 firing,
                 open,
@@ -66,7 +72,11 @@ record ReplayStatistics(
     }
 
     long to(String receiver) {
-        return receivers.getOrDefault(receiver, 0L);
+        return deliveredTo.getOrDefault(receiver, 0L);
+    }
+
+    long delivered() {
+        return deliveredTo.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** How many notifications were suppressed by all means together. */

@@ -110,7 +110,7 @@ final class TextReport {
             row("  " + severity.wire(), true, side -> side.of(severity));
         }
         row("escalations", false, ReplayStatistics::escalations);
-        row("notifications", false, ReplayStatistics::notifications);
+        row("delivered", false, ReplayStatistics::delivered);
         for (String receiver : result.receivers()) {
             row("  " + Text.cut(Text.clean(receiver), MAX_RECEIVER_WIDTH), true, side -> side.to(receiver));
         }
@@ -217,10 +217,10 @@ final class TextReport {
             case ESCALATES_MORE, ESCALATES_LESS ->
                 Text.counted(after.escalations(), "escalation") + ", was " + before.escalations();
             default ->
-                after.notifications().size() == before.notifications().size()
+                after.delivered().size() == before.delivered().size()
                         ? change.text()
-                        : Text.counted(after.notifications().size(), "notification") + ", was "
-                                + before.notifications().size();
+                        : Text.counted(after.delivered().size(), "notification") + ", was "
+                                + before.delivered().size();
         };
     }
 

@@ -105,7 +105,8 @@ final class CaseText {
     private void mismatches(List<ExpectationMismatch> mismatches) {
         Set<String> reasons = new LinkedHashSet<>();
         boolean alertsDiffer = false;
-        for (String list : List.of("alerts", "fires", "does_not_fire", "notifications", "escalations", "recoveries")) {
+        for (String list : List.of(
+                "alerts", "fires", "does_not_fire", "notifications", "delivered", "escalations", "recoveries")) {
             List<ExpectationMismatch> ofList =
                     mismatches.stream().filter(one -> one.list().equals(list)).toList();
             table(list, ofList);

@@ -64,7 +64,7 @@ final class Effects {
     /** Adds the alerts of other types, which rules may derive from the tuned ones or hold back as their consequences. */
     void addOthers(String tunedType, ReplayOutcome before, ReplayOutcome after) {
         for (ReplayedAlert one : before.alerts()) {
-            if (!one.key().alertType().equals(tunedType) && !one.notifications().isEmpty()) {
+            if (!one.key().alertType().equals(tunedType) && !one.accepted().isEmpty()) {
                 Firing was = firing(before, one);
                 Firing is = firing(after, one);
                 boolean differs = was != null
@@ -75,7 +75,7 @@ final class Effects {
             }
         }
         for (ReplayedAlert one : after.alerts()) {
-            if (!one.key().alertType().equals(tunedType) && !one.notifications().isEmpty()) {
+            if (!one.key().alertType().equals(tunedType) && !one.accepted().isEmpty()) {
                 Firing was = firing(before, one);
                 boolean isNew = was == null || was.notified().isEmpty();
                 if (isNew && others.add(List.of(one.key(), one.firedAt(), "new"))) {

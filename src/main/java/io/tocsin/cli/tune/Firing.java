@@ -7,6 +7,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.monitor.replay.ReplayOutcome;
 import io.tocsin.monitor.replay.ReplayedAlert;
+import io.tocsin.monitor.simulate.Delivery;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -58,9 +59,10 @@ record Firing(Instant at, Severity worst, Instant worstAt, Map<String, Instant> 
                 .orElse(at);
         Map<String, Instant> notified = new TreeMap<>();
         for (ReplayedAlert alert : alerts) {
-            for (Notification one : alert.notifications()) {
+            for (Delivery delivery : alert.accepted()) {
+                Notification one = delivery.notification();
                 if (CALLS.contains(one.change()) || one.first() && one.change() != ChangeKind.RESOLVED) {
-                    notified.putIfAbsent(one.receiver(), one.createdAt());
+                    notified.putIfAbsent(one.receiver(), delivery.at());
                 }
             }
         }

@@ -280,7 +280,8 @@ public final class RemovedReceivers implements AppliancePart<Settings> {
                 inForce.recovery().stream().collect(Collectors.toMap(RecoverySettings::name, RemovedReceivers::known)),
                 ReceiverNames.of(receivers, ReceiverSettings::updatesInPlace),
                 incidents,
-                leaving);
+                leaving,
+                receivers.stream().collect(Collectors.toMap(ReceiverSettings::name, ReceiverSettings::deliveryTraits)));
     }
 
     /** A recovery action as monitors know it. */

@@ -94,7 +94,6 @@ public record LaneSettings(
     /** The settings of one monitor; {@code stuckRules} are disabled, each with the reason. */
     MonitorSettings forCluster(String cluster, Map<String, String> stuckRules, SilenceIndex silences) {
         ReceiverHold.Receivers receivers = receiversUnder(rules);
-        OutputSettings present = receivers.outputs();
         return new MonitorSettings(
                 new SessionSettings(
                         cluster,
@@ -108,8 +107,6 @@ public record LaneSettings(
                 telemetry.timingWindow(),
                 stuckRules,
                 silences,
-                present.recovery(),
-                present.updatingReceivers(),
-                present.incidentReceivers());
+                receivers.outputs());
     }
 }

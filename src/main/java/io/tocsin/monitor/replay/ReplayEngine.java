@@ -16,6 +16,7 @@ import io.tocsin.monitor.Step;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
 import io.tocsin.monitor.simulate.ClusterSimulator;
+import io.tocsin.monitor.simulate.SimulatedOutbox;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.record.Excerpt;
 import io.tocsin.record.RecordedSettings;
@@ -43,6 +44,7 @@ public final class ReplayEngine implements AutoCloseable {
         private final String name;
         private final Lane lane;
         private final ClusterSimulator simulator;
+        private final SimulatedOutbox outbox;
         private boolean opened;
 
         /** Whether entries were lost since its state was recorded. */
@@ -53,16 +55,24 @@ public final class ReplayEngine implements AutoCloseable {
 
         private RuleSet rules;
 
-        private Cluster(String name, Lane lane, RuleSet rules) {
+        private Cluster(String name, Lane lane, RuleSet rules, ReplayOutcome outcome) {
             this.name = name;
             this.lane = lane;
             this.rules = rules;
             this.simulator = new ClusterSimulator(rules);
+            this.outbox = new SimulatedOutbox(outcome::delivered);
             lane.clusters.add(this);
         }
 
         private ClusterMonitor monitor() {
             return simulator.monitor();
+        }
+
+        /** Nothing is delivered while it is closed, since the recording does not say who responded then. */
+        private void deliverUntil(Instant at) {
+            if (monitor() != null) {
+                outbox.advance(at);
+            }
         }
 
         /** When its monitor has something to do next; null if never. */
@@ -160,6 +170,7 @@ public final class ReplayEngine implements AutoCloseable {
     /** Ends what the next entry could have continued. */
     public void finish() {
         lanes.values().forEach(this::finishOpening);
+        clusters.values().forEach(cluster -> cluster.deliverUntil(outcome.end()));
     }
 
     /** The readings that an owner takes over from the previous one belong to its first step: they come at the same instant. */
@@ -201,6 +212,7 @@ public final class ReplayEngine implements AutoCloseable {
         } else if (entry instanceof RecordingEntry.Gap gap) {
             clusters.values().forEach(cluster -> cluster.interrupted |= gap.ofAllLanes() || cluster.lane == lane);
         } else if (entry instanceof RecordingEntry.Closed closed && clusters.containsKey(closed.cluster())) {
+            clusters.get(closed.cluster()).deliverUntil(closed.at());
             clusters.get(closed.cluster()).simulator.close();
         }
     }
@@ -294,7 +306,7 @@ public final class ReplayEngine implements AutoCloseable {
     private void open(RecordingEntry.Opened opened) {
         Cluster cluster = clusters.computeIfAbsent(
                 opened.cluster(),
-                name -> new Cluster(name, lanes.computeIfAbsent(opened.lane(), number -> new Lane()), rules));
+                name -> new Cluster(name, lanes.computeIfAbsent(opened.lane(), number -> new Lane()), rules, outcome));
         if (cluster.monitor() != null && opened.continued() && !cluster.interrupted) {
             return;
         }
@@ -343,9 +355,7 @@ public final class ReplayEngine implements AutoCloseable {
                 header.timingWindow(),
                 quarantined,
                 recorded == null ? SilenceIndex.NONE : recorded.silences(),
-                outputs.recovery(),
-                outputs.updatingReceivers(),
-                outputs.incidentReceivers());
+                outputs);
     }
 
     private void open(
@@ -356,6 +366,8 @@ public final class ReplayEngine implements AutoCloseable {
             ResumePoint resume) {
         MonitorSettings settings = settings(cluster, quarantined);
         finishOpening(cluster.lane);
+        cluster.deliverUntil(at);
+        cluster.outbox.skipTo(at);
         WorkTracker.Work now = tracker.begin(cluster.name, cluster.rules);
         try {
             cluster.simulator.open(cluster.rules, settings, new ChangedRules(cluster.rules, texts), resume, at);
@@ -374,6 +386,11 @@ public final class ReplayEngine implements AutoCloseable {
         Step step = cluster.simulator.commit();
         if (!step.isEmpty()) {
             outcome.add(step);
+        }
+        if (!step.isEmpty() || cluster.outbox.outputs() != cluster.monitor().outputs()) {
+            cluster.outbox.commit(
+                    step, cluster.monitor().outputs(), cluster.monitor().now());
+            cluster.deliverUntil(cluster.monitor().now());
         }
     }
 

@@ -7,6 +7,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.Step;
+import io.tocsin.monitor.simulate.Delivery;
 import io.tocsin.store.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,6 +81,15 @@ public final class ReplayOutcome {
                 suppressed.merge(GROUP, joinsOthers(notification) ? 1L : 0L, Long::sum);
             } else if (alert != null) {
                 alert.addSuppressed(notification);
+            }
+        }
+    }
+
+    void delivered(List<Delivery> deliveries) {
+        for (Delivery one : deliveries) {
+            ReplayedAlert alert = alerts.get(one.notification().alertId());
+            if (alert != null) {
+                alert.add(one);
             }
         }
     }

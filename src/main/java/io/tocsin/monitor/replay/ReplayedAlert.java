@@ -9,6 +9,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Transition;
+import io.tocsin.monitor.simulate.Delivery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ public final class ReplayedAlert {
 
     private final List<Change> changes = new ArrayList<>();
     private final List<Notification> notifications = new ArrayList<>();
+    private final List<Delivery> accepted = new ArrayList<>();
     private final List<Notification> suppressed = new ArrayList<>();
     private final Map<String, Because> reasons = new LinkedHashMap<>();
     private Alert last;
@@ -99,6 +101,21 @@ public final class ReplayedAlert {
         return changes;
     }
 
+    void add(Delivery delivery) {
+        accepted.add(delivery);
+    }
+
+    /** What receivers got, oldest first. */
+    public List<Delivery> delivered() {
+        return accepted.stream().filter(one -> !one.continues()).toList();
+    }
+
+    /** What receivers got, and what an earlier message about a consequence stood for, oldest first. */
+    public List<Delivery> accepted() {
+        return accepted;
+    }
+
+    /** The notifications that were planned, whether or not they were {@linkplain #delivered delivered}. */
     public List<Notification> notifications() {
         return notifications;
     }

@@ -60,8 +60,8 @@ final class ExpectationReader {
             "revision",
             "rule_hash");
 
-    private static final Set<String> LISTS =
-            ScenarioReader.ordered("alerts", "notifications", "escalations", "recoveries", "fires", "does_not_fire");
+    private static final Set<String> LISTS = ScenarioReader.ordered(
+            "alerts", "notifications", "delivered", "escalations", "recoveries", "fires", "does_not_fire");
     private static final Set<String> FIRING_FIELDS =
             ScenarioReader.ordered("alert_type", "node", "subject", "cluster", "severity");
     private static final Map<String, Set<String>> FIELDS = Map.of(
@@ -72,6 +72,8 @@ final class ExpectationReader {
             "does_not_fire",
             FIRING_FIELDS,
             "notifications",
+            andAlertFields("receiver", "change", "first", "waits"),
+            "delivered",
             andAlertFields("receiver", "change", "first", "waits"),
             "escalations",
             andAlertFields("level", "to", "reason"),
@@ -119,6 +121,7 @@ final class ExpectationReader {
         return new Scenario.Expect(
                 list(lists, "alerts"),
                 list(lists, "notifications"),
+                list(lists, "delivered"),
                 list(lists, "escalations"),
                 list(lists, "recoveries"),
                 firing(lists, at));
@@ -171,7 +174,7 @@ final class ExpectationReader {
         return switch (list) {
             case "alerts" -> "alert_type: memory_usage, node: n1, state: firing";
             case "fires", "does_not_fire" -> "alert_type: memory_usage, node: n1";
-            case "notifications" -> "receiver: log, change: fired";
+            case "notifications", "delivered" -> "receiver: log, change: fired";
             case "recoveries" -> "action: restart-store, node: n1";
             default -> "level: 1, to: [oncall]";
         };

@@ -53,6 +53,7 @@ final class FailureExplanation {
         switch (list) {
             case "alerts", "recoveries" -> missingAlert(expected, why);
             case "notifications" -> missingNotification(expected, why);
+            case "delivered" -> missingDelivery(expected, why);
             default -> missingEscalation(why);
         }
         return why;
@@ -64,7 +65,7 @@ final class FailureExplanation {
         if (list.equals("escalations")) {
             String rule = observed.escalatingRule(got.getString("id"), got.getInteger("level"));
             why.add(got.getString("reason") + (rule == null ? "" : ": concluded by " + rules.title(rule)));
-        } else if (list.equals("notifications")) {
+        } else if (list.equals("notifications") || list.equals("delivered")) {
             String receiver = got.getString("receiver");
             rules.routing(receiver).stream()
                     .filter(rule -> fired(rule) > 0)
@@ -249,6 +250,16 @@ final class FailureExplanation {
                                     source.silent()))));
         }
         return facts;
+    }
+
+    private void missingDelivery(Map<String, Object> expected, List<String> why) {
+        observed.notifications().stream()
+                .filter(planned -> ListComparison.matches(expected, planned))
+                .findFirst()
+                .ifPresentOrElse(
+                        planned -> why.add("it was planned with a wait of " + planned.getString("waits")
+                                + ", but is not due yet, was superseded, or is not needed by the receiver"),
+                        () -> missingNotification(expected, why));
     }
 
     private void missingNotification(Map<String, Object> expected, List<String> why) {

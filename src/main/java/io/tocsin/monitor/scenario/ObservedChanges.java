@@ -12,6 +12,8 @@ import io.tocsin.model.Text;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.Step;
+import io.tocsin.monitor.simulate.Delivery;
+import io.tocsin.monitor.simulate.SimulatedOutbox;
 import io.tocsin.store.Transaction;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -36,6 +38,7 @@ final class ObservedChanges {
     private final Map<String, Alert> changed = new LinkedHashMap<>();
     private final Set<String> changedState = new HashSet<>();
     private final List<Notification> notifications = new ArrayList<>();
+    private final List<Delivery> delivered = new ArrayList<>();
     private final List<JsonObject> escalations = new ArrayList<>();
     private final List<JsonObject> recoveries = new ArrayList<>();
 
@@ -51,6 +54,7 @@ final class ObservedChanges {
     private final FiringPeriods firing;
     private final BiPredicate<Alert, List<Because>> ignores;
     private final Map<String, Boolean> ignored = new HashMap<>();
+    private final SimulatedOutbox outbox = new SimulatedOutbox(this::addDelivered);
 
     /**
      * For a case that begins at an instant.
@@ -73,6 +77,7 @@ final class ObservedChanges {
     }
 
     void add(ClusterMonitor monitor, Step step) {
+        outbox.commit(step, monitor.outputs(), monitor.now());
         for (Transaction.Change change : step.transaction().changes()) {
             because.put(change.life().alert().id(), change.life().because());
         }
@@ -101,13 +106,22 @@ final class ObservedChanges {
         return !ignored.computeIfAbsent(alert.id(), id -> ignores.test(alert, because(id)));
     }
 
-    /** Adds the notifications until an instant that were held back until the end of a maintenance. */
+    /** Adds the notifications until an instant that were held back until the end of a maintenance, and delivers what is due. */
     void reach(Instant now) {
         List<Notification> added =
                 later.stream().filter(one -> !one.createdAt().isAfter(now)).toList();
         later.removeAll(added);
         notifications.addAll(added);
         added.forEach(one -> changed.computeIfPresent(one.alertId(), (id, old) -> one.alert()));
+        outbox.advance(now);
+    }
+
+    private void addDelivered(List<Delivery> deliveries) {
+        List<Delivery> added = deliveries.stream()
+                .filter(one -> !one.continues() && one.notification().reason() != Reason.CONSEQUENCES)
+                .filter(one -> counts(one.notification().alert()))
+                .toList();
+        delivered.addAll(added);
         timeline.notified(added);
     }
 
@@ -163,15 +177,22 @@ final class ObservedChanges {
                 || !changedState.contains(alert.getString("id"));
     }
 
-    /** The notifications since the last expectation. */
+    /** The notifications that were planned since the last expectation. */
     List<JsonObject> notifications() {
-        return notifications.stream()
-                .map(one -> json(one.alert())
-                        .put("receiver", one.receiver())
-                        .put("change", one.change().wire())
-                        .put("first", one.first())
-                        .put("waits", Text.duration(Duration.between(one.createdAt(), one.nextAttemptAt()))))
-                .toList();
+        return notifications.stream().map(one -> json(one, one.nextAttemptAt())).toList();
+    }
+
+    /** The notifications that receivers got since the last expectation. */
+    List<JsonObject> delivered() {
+        return delivered.stream().map(one -> json(one.notification(), one.at())).toList();
+    }
+
+    private static JsonObject json(Notification one, Instant waitsUntil) {
+        return json(one.alert())
+                .put("receiver", one.receiver())
+                .put("change", one.change().wire())
+                .put("first", one.first())
+                .put("waits", Text.duration(Duration.between(one.createdAt(), waitsUntil)));
     }
 
     /** The escalations since the last expectation. */
@@ -189,6 +210,7 @@ final class ObservedChanges {
         changed.clear();
         changedState.clear();
         notifications.clear();
+        delivered.clear();
         escalations.clear();
         recoveries.clear();
     }
@@ -266,23 +288,23 @@ final class ObservedChanges {
             add(Duration.between(begin, transition.at()), transition.kind().wire(), text, 0);
         }
 
-        private void notified(List<Notification> notifications) {
-            for (int i = 0; i < notifications.size(); ) {
-                Notification first = notifications.get(i);
-                List<String> receivers = new ArrayList<>();
-                while (i < notifications.size()
-                        && notifications.get(i).alertId().equals(first.alertId())
-                        && notifications.get(i).change() == first.change()) {
-                    receivers.add(notifications.get(i++).receiver());
-                }
-                add(
-                        Duration.between(begin, first.createdAt()),
-                        "notified",
-                        String.join(", ", receivers) + ": " + first.change().wire() + ' '
-                                + first.alert().alertType() + ' '
-                                + first.alert().subject(),
-                        0);
+        /** Adds the deliveries of one instant, with one event for all receivers of a change. */
+        private void notified(List<Delivery> deliveries) {
+            Map<String, List<String>> receivers = new LinkedHashMap<>();
+            for (Delivery delivery : deliveries) {
+                Notification one = delivery.notification();
+                String change = one.change().wire()
+                        + ' '
+                        + one.alert().alertType()
+                        + ' '
+                        + one.alert().subject();
+                receivers.computeIfAbsent(change, any -> new ArrayList<>()).add(one.receiver());
             }
+            receivers.forEach((change, names) -> add(
+                    Duration.between(begin, deliveries.get(0).at()),
+                    "notified",
+                    String.join(", ", names) + ": " + change,
+                    0));
         }
 
         void add(Duration at, String what, String text, int line) {

@@ -131,6 +131,7 @@ public record Scenario(String file, String description, List<Case> cases, boolea
     public record Expect(
             List<Map<String, Object>> alerts,
             List<Map<String, Object>> notifications,
+            List<Map<String, Object>> delivered,
             List<Map<String, Object>> escalations,
             List<Map<String, Object>> recoveries,
             Firing firing)

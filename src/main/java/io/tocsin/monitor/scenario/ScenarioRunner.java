@@ -282,6 +282,9 @@ public final class ScenarioRunner {
         if (expect.notifications() != null) {
             compare(why, action, "notifications", expect.notifications(), observed.notifications(), mismatches);
         }
+        if (expect.delivered() != null) {
+            compare(why, action, "delivered", expect.delivered(), observed.delivered(), mismatches);
+        }
         if (expect.escalations() != null) {
             compare(why, action, "escalations", expect.escalations(), observed.escalations(), mismatches);
         }

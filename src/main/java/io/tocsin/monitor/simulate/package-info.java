@@ -1,11 +1,12 @@
 /**
  * Runs monitors off line for scenarios, replays, {@code route test} and benches. This package uses no clock, bus or
- * disk, and of {@code store} it may import only a transaction and a snapshot.
+ * disk, and of {@code store} it may import only a transaction, a snapshot and the decisions of the outbox.
  *
  * <h2>Where things are</h2>
  *
  * <ul>
  *   <li>{@link ClusterSimulator} runs one monitor on the caller's time.
+ *   <li>{@link SimulatedOutbox} delivers its notifications, with a {@link SimulatedDispatcher} for each receiver.
  *   <li>{@link RoutePreview} finds out who would be notified. {@link AssumedAlert} is the question, and
  *       {@link ClusterSketch} has the nodes.
  * </ul>

@@ -1,6 +1,7 @@
 package io.tocsin.notify.log;
 
 import io.tocsin.notify.ReceiverSettings;
+import io.tocsin.store.outbox.DeliveryTraits;
 import java.time.Duration;
 
 /**
@@ -17,5 +18,10 @@ public record LogSettings(String name) implements ReceiverSettings {
     @Override
     public Rate rate() {
         return new Rate(10_000, Duration.ofSeconds(1));
+    }
+
+    @Override
+    public DeliveryTraits deliveryTraits() {
+        return DeliveryTraits.LOG;
     }
 }

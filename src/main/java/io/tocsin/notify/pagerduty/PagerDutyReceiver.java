@@ -2,7 +2,6 @@ package io.tocsin.notify.pagerduty;
 
 import io.tocsin.connect.Connector;
 import io.tocsin.model.Ack;
-import io.tocsin.model.AlertState;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
@@ -98,29 +97,11 @@ final class PagerDutyReceiver implements Receiver {
 
     @Override
     public Optional<DeliveryResult.Skip> skips(Notification notification) {
-        if (notification.alert().incidentId() == null) {
-            return Optional.of(new DeliveryResult.Skip("the incident is now that of the cause"));
-        }
-        String reason = switch (notification.change()) {
-            case FIRED, RAISED, ACK_EXPIRED -> null;
-            case FELL ->
-                notification.first()
-                                && (!notification.routed()
-                                        || notification.alert().state() == AlertState.ACKNOWLEDGED)
-                        ? NOT_NOTIFIED
-                        : null;
-            case ESCALATED, ROUTED ->
-                notification.first() || notification.answered() || grew(notification) || mayBeClosed(notification)
-                        ? null
-                        : "the incident is already open at PagerDuty";
-            // other alerts may have opened the incident
-            case ACKNOWLEDGED, RESOLVED ->
-                notification.first() && notification.alert().incident() == null && !Incident.isTaken(notification)
-                        ? NOT_NOTIFIED
-                        : openedSince(notification) ? OPENED_SINCE : null;
-            case PENDING, STALE, FRESH, LAPSED -> notification.change().wire() + " is not notified";
-        };
-        return Optional.ofNullable(reason).map(DeliveryResult.Skip::new);
+        return settings.deliveryTraits()
+                .filter()
+                .skips(notification, NOT_NOTIFIED)
+                .or(() -> openedSince(notification) ? Optional.of(OPENED_SINCE) : Optional.empty())
+                .map(DeliveryResult.Skip::new);
     }
 
     /** Whether an acknowledgement is older than the page of another alert that opened the incident again. */
@@ -129,15 +110,6 @@ final class PagerDutyReceiver implements Receiver {
         return notification.change() == ChangeKind.ACKNOWLEDGED
                 && opened != null
                 && notification.createdAt().isBefore(opened.decidedAt);
-    }
-
-    /** Whether a person may have resolved the incident while the alert stood; an event for an open one notifies no one again. */
-    private boolean mayBeClosed(Notification notification) {
-        return settings.answers() != null && notification.change() == ChangeKind.ESCALATED;
-    }
-
-    private static boolean grew(Notification notification) {
-        return notification.reason() == Reason.CONSEQUENCES;
     }
 
     @Override

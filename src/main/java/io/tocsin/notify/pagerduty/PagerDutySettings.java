@@ -3,6 +3,8 @@ package io.tocsin.notify.pagerduty;
 import io.tocsin.model.Secret;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.store.outbox.DeliveryTraits;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -71,5 +73,11 @@ public record PagerDutySettings(
     @Override
     public Rate rate() {
         return new Rate(100, Duration.ofMinutes(1));
+    }
+
+    @Override
+    public DeliveryTraits deliveryTraits() {
+        return new DeliveryTraits(
+                answers() == null ? ChangeFilter.PAGERDUTY : ChangeFilter.PAGERDUTY_WITH_ANSWERS, false, takesEnds());
     }
 }

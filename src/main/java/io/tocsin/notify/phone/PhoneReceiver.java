@@ -1,9 +1,6 @@
 package io.tocsin.notify.phone;
 
-import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
-import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
@@ -18,6 +15,7 @@ import io.tocsin.notify.phone.PhoneSender.Wording;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.Ways;
 import io.tocsin.store.PhoneStore.Waiting;
+import io.tocsin.store.outbox.ChangeFilter;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,22 +82,10 @@ final class PhoneReceiver implements Receiver {
 
     @Override
     public Optional<DeliveryResult.Skip> skips(Notification one) {
-        Ack ack = one.alert().ack();
-        if (one.change() == ChangeKind.ACKNOWLEDGED && ack != null && ack.by().equals(settings.person())) {
-            return Optional.of(new DeliveryResult.Skip(ack.by() + " has acknowledged it"));
-        }
-        // for a team that is affected late, the SMS is the only word of its outage
-        boolean onlyWord = !calls && Incident.isTaken(one);
-        if (one.change() == ChangeKind.ACKNOWLEDGED && one.first() && !onlyWord
-                || calls && !asks(one) && one.change() != ChangeKind.ACKNOWLEDGED) {
-            return Optional.of(new DeliveryResult.Skip("nobody is woken for this change"));
-        }
-        return Receiver.skipsMessage(one, "the person was not notified of the alert");
-    }
-
-    /** Whether a notification asks the person for an answer. */
-    private static boolean asks(Notification one) {
-        return one.alert().open() && !one.alert().acknowledged() && (one.change() != ChangeKind.FELL || one.first());
+        return settings.deliveryTraits()
+                .filter()
+                .skips(one, "the person was not notified of the alert")
+                .map(DeliveryResult.Skip::new);
     }
 
     @Override
@@ -123,7 +109,7 @@ final class PhoneReceiver implements Receiver {
                     + (settings.phone().takesAnswers() ? CallText.KEYS : "");
         }
         SmsText sms = smsText(settings, services);
-        return asks(one)
+        return ChangeFilter.asks(one)
                 ? sms.of(one)
                 : sms.ofNotices(List.of(one), services.now().get());
     }
@@ -173,12 +159,12 @@ final class PhoneReceiver implements Receiver {
                 .filter(one -> !one.present().unanswered())
                 .collect(Collectors.toMap(Waiting::alertId, Waiting::revision));
         List<Notification> asking = notifications.stream()
-                .filter(PhoneReceiver::asks)
+                .filter(ChangeFilter::asks)
                 // also what was answered in the very call or SMS that stands for it
                 .filter(one -> answered.getOrDefault(one.alertId(), 0L) < one.revision() || earlier.isDelivered(one))
                 .toList();
         List<Notification> notices =
-                notifications.stream().filter(one -> !asks(one)).toList();
+                notifications.stream().filter(one -> !ChangeFilter.asks(one)).toList();
         if (asking.isEmpty() && (calls || notices.isEmpty())) {
             return tellWhoTookIt(notices, log);
         }

@@ -1,7 +1,6 @@
 package io.tocsin.notify.webhook;
 
 import io.tocsin.model.Alert;
-import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.SentLabels;
 import io.tocsin.notify.DeliveryResult;
@@ -57,9 +56,7 @@ final class GroupWebhook implements GroupReceiver {
 
     @Override
     public Optional<DeliveryResult.Skip> skips(Notification one) {
-        return one.change() == ChangeKind.ACKNOWLEDGED && !one.first()
-                ? Optional.of(new DeliveryResult.Skip("Alertmanager's format has no acknowledgements"))
-                : webhook.skips(one);
+        return webhook.skips(one);
     }
 
     @Override

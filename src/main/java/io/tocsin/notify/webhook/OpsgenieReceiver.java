@@ -19,6 +19,7 @@ import io.tocsin.notify.WebhookClient.Answer;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webhook.MessageWriter.Message;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.store.outbox.ChangeFilter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -82,22 +83,9 @@ final class OpsgenieReceiver implements Receiver {
 
     @Override
     public Optional<DeliveryResult.Skip> skips(Notification one) {
-        if (one.alert().incidentId() == null) {
-            return Optional.of(new DeliveryResult.Skip("the incident is now that of the cause"));
-        }
-        String unknown = settings.name() + " was not notified of the alert";
-        String reason = switch (one.change()) {
-            case FIRED, RAISED, ACK_EXPIRED, ESCALATED, ROUTED -> null;
-            case FELL ->
-                !one.first()
-                        ? "the alert keeps its priority"
-                        : one.routed() && !one.alert().acknowledged() ? null : unknown;
-            // other alerts may have opened the incident
-            case ACKNOWLEDGED, RESOLVED ->
-                one.first() && one.alert().incident() == null && !Incident.isTaken(one) ? unknown : null;
-            case PENDING, STALE, FRESH, LAPSED -> one.change().wire() + " is not notified";
-        };
-        return Optional.ofNullable(reason).map(DeliveryResult.Skip::new);
+        return ChangeFilter.OPSGENIE
+                .skips(one, settings.name() + " was not notified of the alert")
+                .map(DeliveryResult.Skip::new);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.tocsin.notify.webhook;
 
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
 import io.tocsin.notify.DeliveryResult;
@@ -330,9 +329,9 @@ final class WebhookReceiver implements Receiver {
 
     @Override
     public Optional<DeliveryResult.Skip> skips(Notification notification) {
-        return settings.updatesInPlace() && notification.reason() == Reason.CONSEQUENCES && !notification.first()
-                ? Optional.of(new DeliveryResult.Skip("further consequences do not ring again"))
-                : Receiver.skipsMessage(notification, settings.name() + " was not notified of the alert");
+        return settings.changeFilter()
+                .skips(notification, settings.name() + " was not notified of the alert")
+                .map(DeliveryResult.Skip::new);
     }
 
     @Override

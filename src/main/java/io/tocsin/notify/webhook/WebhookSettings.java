@@ -6,6 +6,8 @@ import io.tocsin.notify.template.Medium;
 import io.tocsin.notify.template.TemplateCheck;
 import io.tocsin.notify.template.TextFormat;
 import io.tocsin.notify.template.WordingSettings;
+import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.store.outbox.DeliveryTraits;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -311,5 +313,22 @@ public record WebhookSettings(
         int stated = daily != null && daily.host().equals(host) ? daily.messages() : 0;
         int messages = limits.perDay() == null ? stated : limits.perDay();
         return messages == 0 ? Optional.empty() : Optional.of(new DailyLimit(host, messages));
+    }
+
+    @Override
+    public DeliveryTraits deliveryTraits() {
+        boolean digests =
+                grouping.groups().isEmpty() && !keepsIncidents() && new MessageWriter(this).maxDigestSize() > 1;
+        return new DeliveryTraits(changeFilter(), digests, wording.sendResolved());
+    }
+
+    ChangeFilter changeFilter() {
+        if (!grouping.groups().isEmpty()) {
+            return ChangeFilter.GROUPS;
+        }
+        if (keepsIncidents()) {
+            return ChangeFilter.OPSGENIE;
+        }
+        return updatesInPlace() ? ChangeFilter.ALARMS : ChangeFilter.MESSAGES;
     }
 }

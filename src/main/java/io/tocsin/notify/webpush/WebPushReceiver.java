@@ -1,7 +1,6 @@
 package io.tocsin.notify.webpush;
 
 import io.tocsin.model.Notification;
-import io.tocsin.model.Reason;
 import io.tocsin.model.Text;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
@@ -13,6 +12,7 @@ import io.tocsin.notify.webpush.PushDevices.Subscription;
 import io.tocsin.oncall.PersonWays;
 import io.tocsin.oncall.service.PlainText;
 import io.tocsin.oncall.service.Ways;
+import io.tocsin.store.outbox.ChangeFilter;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -118,10 +118,9 @@ final class WebPushReceiver implements Receiver {
 
     @Override
     public Optional<DeliveryResult.Skip> skips(Notification notification) {
-        // an iPhone would show each of these updates as a banner
-        return notification.reason() == Reason.CONSEQUENCES && !notification.first()
-                ? Optional.of(new DeliveryResult.Skip("further consequences are not pushed"))
-                : Receiver.skipsMessage(notification, "no device was notified of the alert");
+        return ChangeFilter.PUSH
+                .skips(notification, "no device was notified of the alert")
+                .map(DeliveryResult.Skip::new);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.tocsin.store.outbox;
 
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -8,8 +9,11 @@ import io.tocsin.model.Reason;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.WayKind;
 import io.tocsin.store.outbox.OutboxRow.Fate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a receiver must know of an alert now: a pure function of what it was {@link Told} and the changes since.
@@ -42,6 +46,12 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
 
     /** The state detail of an acknowledgement or end that was planned while its receiver was not configured. Stored. */
     public static final String RECEIVER_ABSENT = "its receiver is not configured";
+
+    /** The state detail of the end of an alert at a receiver that is configured to get none. */
+    public static final String END_NOT_WANTED = "the receiver has send_resolved: false";
+
+    /** A notification that is older has waited. */
+    public static final Duration LATE = Duration.ofSeconds(5);
 
     static final DeliveryPlan UP_TO_DATE = new DeliveryPlan(null, 0, List.of());
 
@@ -132,6 +142,33 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
                     case ACKNOWLEDGED -> n.timesGivenUp() > 0;
                     default -> n.timesGivenUp() > 0 || suppression.kind() != Suppression.Kind.FLAPPING;
                 };
+    }
+
+    /** Whether a notification has waited, so that its alert has to be read again before it is sent. */
+    public static boolean needsRefresh(Notification n, Instant now) {
+        return n.createdAt().isBefore(now.minus(LATE)) && n.alert().open();
+    }
+
+    /** A notification with what suppresses its alert by now, which is null if nothing does. */
+    public static Notification refreshed(Notification n, Suppression present) {
+        return present == null ? n : n.with(n.alert().suppressed(present));
+    }
+
+    /**
+     * Why a notification that is due is not offered to its receiver; empty if it is, and the {@link ChangeFilter} decides.
+     *
+     * @param takesEnds whether the ends of alerts are delivered to the receiver
+     */
+    public static Optional<String> skips(Notification n, boolean takesEnds) {
+        if (isSuppressed(n)) {
+            return Optional.of(n.alert().suppression().notSent());
+        }
+        if (!takesEnds && !n.alert().open()) {
+            return Optional.of(END_NOT_WANTED);
+        }
+        boolean callsAboutContact = n.alert().symptom().context().containsKey(HealthCheck.CONTACT)
+                && WayKind.of(n.receiver()).equals(Optional.of(WayKind.CALL));
+        return callsAboutContact ? Optional.of("nobody is called about a contact method that fails") : Optional.empty();
     }
 
     /** Whether a notification ends an alert at a removed receiver, while the alert goes on; see {@code Rerouting}. */

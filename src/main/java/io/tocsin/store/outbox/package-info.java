@@ -6,6 +6,7 @@
  *
  * <ul>
  *   <li>{@link DeliveryPlan} has the table that says which waiting change is sent, and which is superseded.
+ *   <li>{@link ChangeFilter} says which changes each kind of receiver needs.
  *   <li>{@link DeliveryPriority} decides which alert a receiver gets next.
  *   <li>{@link IncidentOrder} orders triggers and resolves in an incident that alerts share.
  *   <li>{@link OutageMessage} makes one message of a cause and its consequences.

@@ -36,6 +36,53 @@ class ScenarioSemanticsTest {
         return result;
     }
 
+    private static CaseResult withLaterCall(String timeline) throws Exception {
+        return scenarios.runFile("""
+                cases:
+                - name: a call follows an SMS
+                  oncall:
+                    people: {ann: {phone: "+436601111111", ways: [sms, call after 2m]}}
+                  timeline:
+                  - at: 0s
+                    routes: |
+                      labels,receivers,escalate
+                      team=db,ann,never
+                    send: {type: system_alert, alert_type: Lag, severity: critical, labels: {team: db}, ttl: 12h}
+                    expect:
+                      notifications: [{receiver: log}, {receiver: ann/sms}, {receiver: ann/call, waits: 2m}]
+                      delivered: [{receiver: log}, {receiver: ann/sms}]
+                """ + timeline.indent(2));
+    }
+
+    @Test
+    void acknowledgementPreventsTheDeliveryOfAPlannedCall() throws Exception {
+        CaseResult result = withLaterCall("""
+                - {at: 1m, ack: {alert_type: Lag, by: ann}}
+                - {at: 5m, expect: {delivered: [{receiver: log, change: acknowledged}]}}
+                """);
+        assertThat(result.failures()).isEmpty();
+        assertThat(String.join("\n", result.timeline())).contains("ann/sms").doesNotContain("ann/call");
+    }
+
+    @Test
+    void callIsDeliveredAtItsTimeAlsoAfterARestart() throws Exception {
+        assertThat(withLaterCall("""
+                - {at: 1m, restart: true, expect: {delivered: []}}
+                - {at: 5m, expect: {delivered: [{receiver: ann/call, change: fired, waits: 2m}]}}
+                """).failures()).isEmpty();
+    }
+
+    @Test
+    void callThatASilencePreventsIsReportedAsMissing() throws Exception {
+        assertThat(withLaterCall("""
+                - {at: 1m, silence: {matchers: [team=db], for: 1h}}
+                - {at: 5m, expect: {delivered: [{receiver: ann/sms, change: acknowledged}, {receiver: ann/call}]}}
+                """).failures())
+                .singleElement()
+                .asString()
+                .contains("delivered: expected receiver=ann/call, got nothing");
+    }
+
     @Test
     void tableOfTheCaseRoutesOpenAlertsAndOutlastsARestart() throws Exception {
         CaseResult result = scenarios.runFile("""

@@ -1,0 +1,117 @@
+package io.tocsin.store.outbox;
+
+import io.tocsin.model.Ack;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Incident;
+import io.tocsin.model.Notification;
+import io.tocsin.model.Reason;
+import io.tocsin.model.WayKind;
+import io.tocsin.model.Wire;
+import java.util.Optional;
+
+/** Which changes of an alert a kind of receiver needs. Real and simulated receivers both ask here. Recordings store the names. */
+public enum ChangeFilter implements Wire {
+    /** The log takes every change. */
+    ALL,
+    /**
+     * A chat or mail needs no end of an alert whose start it did not send, unless a silence or maintenance held the start back. Nor
+     * does it need an acknowledgement that came before the receiver was due.
+     */
+    MESSAGES,
+    /** Like {@link #MESSAGES} without further consequences, each of which would ring. */
+    ALARMS,
+    /** Like {@link #MESSAGES} without further consequences, each of which an iPhone would show as a banner. */
+    PUSH,
+    /** Like {@link #MESSAGES} without acknowledgements, which Alertmanager's format does not have. */
+    GROUPS,
+    /** Like {@link #MESSAGES} without the person's own acknowledgement. */
+    SMS,
+    /** What asks for an answer, and a colleague's acknowledgement, of which a person who has missed the call gets an SMS. */
+    CALLS,
+    /** What opens, changes or closes an incident. */
+    PAGERDUTY,
+    /** Also each escalation, since a person may have resolved the incident while the alert went on. */
+    PAGERDUTY_WITH_ANSWERS,
+    /** What opens, repeats or closes an alert there. */
+    OPSGENIE;
+
+    /**
+     * Why a notification is not needed; empty if it is.
+     *
+     * @param unknown the reason to give if it follows up on an alert of which the receiver was not notified
+     */
+    public Optional<String> skips(Notification one, String unknown) {
+        boolean grows = one.reason() == Reason.CONSEQUENCES && !one.first();
+        String reason = switch (this) {
+            case ALL -> null;
+            case MESSAGES -> message(one, unknown);
+            case ALARMS -> grows ? "further consequences do not ring again" : message(one, unknown);
+            case PUSH -> grows ? "further consequences are not pushed" : message(one, unknown);
+            case GROUPS ->
+                one.change() == ChangeKind.ACKNOWLEDGED && !one.first()
+                        ? "Alertmanager's format has no acknowledgements"
+                        : message(one, unknown);
+            case SMS, CALLS -> phone(one, unknown);
+            case PAGERDUTY, PAGERDUTY_WITH_ANSWERS, OPSGENIE -> incident(one, unknown);
+        };
+        return Optional.ofNullable(reason);
+    }
+
+    /** Whether a notification asks the person for an answer. */
+    public static boolean asks(Notification one) {
+        return one.alert().open() && !one.alert().acknowledged() && (one.change() != ChangeKind.FELL || one.first());
+    }
+
+    private static String message(Notification one, String unknown) {
+        ChangeKind change = one.change();
+        if (!change.told()) {
+            return change.wire() + " is not notified";
+        }
+        boolean followsUp = change == ChangeKind.RESOLVED && !Reason.heldBack(one.reason())
+                || change == ChangeKind.ACKNOWLEDGED && !one.routed();
+        return followsUp && one.first() ? unknown : null;
+    }
+
+    private String phone(Notification one, String unknown) {
+        Ack ack = one.alert().ack();
+        boolean acknowledges = one.change() == ChangeKind.ACKNOWLEDGED;
+        WayKind way = this == CALLS ? WayKind.CALL : WayKind.SMS;
+        if (acknowledges && ack != null && way.receiver(ack.by()).equals(one.receiver())) {
+            return ack.by() + " has acknowledged it";
+        }
+        // for a team that is affected late, the SMS is the only word of its outage
+        boolean onlyWord = this == SMS && Incident.isTaken(one);
+        boolean needless = acknowledges ? one.first() && !onlyWord : this == CALLS && !asks(one);
+        return needless ? "nobody is woken for this change" : message(one, unknown);
+    }
+
+    private String incident(Notification one, String unknown) {
+        if (one.alert().incidentId() == null) {
+            return "the incident is now that of the cause";
+        }
+        return switch (one.change()) {
+            case FIRED, RAISED, ACK_EXPIRED -> null;
+            case FELL -> fall(one, unknown);
+            case ESCALATED, ROUTED -> triggersAgain(one) ? null : "the incident is already open at PagerDuty";
+            // other alerts may have opened the incident
+            case ACKNOWLEDGED, RESOLVED ->
+                one.first() && one.alert().incident() == null && !Incident.isTaken(one) ? unknown : null;
+            case PENDING, STALE, FRESH, LAPSED -> one.change().wire() + " is not notified";
+        };
+    }
+
+    private String fall(Notification one, String unknown) {
+        if (!one.first()) {
+            return this == OPSGENIE ? "the alert keeps its priority" : null;
+        }
+        return one.routed() && !one.alert().acknowledged() ? null : unknown;
+    }
+
+    private boolean triggersAgain(Notification one) {
+        return this == OPSGENIE
+                || one.first()
+                || one.answered()
+                || one.reason() == Reason.CONSEQUENCES
+                || this == PAGERDUTY_WITH_ANSWERS && one.change() == ChangeKind.ESCALATED;
+    }
+}
