@@ -27,7 +27,7 @@ abstract class AccountSubcommand extends Subcommand {
     abstract int runChecked();
 
     @Override
-    final int run() {
+    protected final int run() {
         try {
             return runChecked();
         } catch (IllegalArgumentException invalid) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "Exits with 1 if an alert does not exist or is resolved."
         },
         footer = {"", "Examples:", "  ./tocsin ack 3f2a", "  ./tocsin ack --node web-1 --type disk_usage -m \"on it\""})
-final class AckCommand extends RemoteCommand {
+public final class AckCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", arity = "0..*", description = "Alert id, or its unique beginning.")
     private List<String> ids = List.of();
 
@@ -46,7 +46,7 @@ final class AckCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         ObjectNode body = Json.object();
         body.put("acknowledged_by", actor.name(terminal)).put("ack_message", message);
         if (duration != null) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /** The option {@code --by}: the name recorded for an action. */
-final class ActorOption {
+public final class ActorOption {
     private static final Path HOSTNAME_FILE = Path.of("/proc/sys/kernel/hostname");
 
     @Option(
@@ -17,7 +17,8 @@ final class ActorOption {
                     "Name to record for this action. Default: user@host. With a token, the account's name is recorded.")
     private String by;
 
-    String name(Terminal terminal) {
+    /** The value of {@code --by}, or else {@code user@host}. A blank value ends the command with an error. */
+    public String name(Terminal terminal) {
         if (by != null && by.isBlank()) {
             throw Exit.failure("--by: is empty; expected a name");
         }

@@ -9,7 +9,7 @@ import java.util.Locale;
  * Completes shortened alert ids; the member does the search. An id is the hash of a problem, a dash, and the number of the
  * alert among those of this problem.
  */
-final class AlertIds {
+public final class AlertIds {
     /** The most alerts that are listed if a beginning is ambiguous. */
     private static final int MAX_LISTED = 5;
 
@@ -25,7 +25,7 @@ final class AlertIds {
     }
 
     /** Whether a word has the form of an id or of its beginning. */
-    static boolean isId(String word) {
+    public static boolean isId(String word) {
         return word.matches("(?i)[0-9a-f]{1,12}(-[0-9]*)?");
     }
 
@@ -35,7 +35,7 @@ final class AlertIds {
      *
      * @throws Exit if no alert matches, or those of several problems
      */
-    static String complete(Terminal terminal, ApiClient api, String typed) {
+    public static String complete(Terminal terminal, ApiClient api, String typed) {
         String prefix = typed.strip().toLowerCase(Locale.ROOT);
         if (prefix.isEmpty()) {
             throw Exit.failure("the alert id is empty; ./tocsin alerts lists the open alerts");

@@ -9,9 +9,9 @@ import java.util.List;
  * Formats alerts for a terminal that is too narrow for a table of all their fields. The place and the message get most of the
  * width, and further lines if they need them.
  */
-final class AlertRows {
+public final class AlertRows {
     /** A table is used as long as its messages have this many columns. */
-    static final int MIN_MESSAGE_WIDTH = 40;
+    public static final int MIN_MESSAGE_WIDTH = 40;
 
     private static final int ID_LENGTH = 6;
     private static final String CELLS = "%-4s %-" + ID_LENGTH + "s %-6s %-8s ";
@@ -25,17 +25,18 @@ final class AlertRows {
     private final int width;
 
     /** Rows as of {@code now}, of at most a width in columns. */
-    AlertRows(Instant now, int width) {
+    public AlertRows(Instant now, int width) {
         this.table = new AlertTable(new AnsiStyle(false), now, 0);
         this.width = width;
     }
 
-    String header() {
+    /** The line of headings, cut to the width. */
+    public String header() {
         return Columns.cut(CELLS.formatted("SEV", "ID", "AGE", "STATE") + "PROBLEM", width);
     }
 
     /** The one to three lines of an alert. */
-    List<String> lines(JsonNode alert) {
+    public List<String> lines(JsonNode alert) {
         String cells =
                 CELLS.formatted(severity(alert), shortId(alert), table.age(Json.text(alert, "since")), state(alert));
         List<String> lines = new ArrayList<>();
@@ -64,13 +65,13 @@ final class AlertRows {
     }
 
     /** The beginning of the id, which commands accept. */
-    static String shortId(JsonNode alert) {
+    public static String shortId(JsonNode alert) {
         String id = Json.text(alert, "id");
         return id.substring(0, Math.min(ID_LENGTH, id.length()));
     }
 
     /** Firing alerts in the colour of their severity; others are less prominent. */
-    static String coloured(AnsiStyle ansi, JsonNode alert, String line) {
+    public static String coloured(AnsiStyle ansi, JsonNode alert, String line) {
         return switch (Json.text(alert, "state")) {
             case "resolved" -> ansi.green(line);
             case "acknowledged" -> ansi.cyan(line);

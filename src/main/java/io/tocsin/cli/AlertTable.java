@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Formats alerts as a table. */
-final class AlertTable {
+public final class AlertTable {
     private static final int SEVERITY = 1;
     private static final int STATE = 2;
 
@@ -24,14 +24,14 @@ final class AlertTable {
     private final int width;
 
     /** A table as of {@code now}, cut to a width in columns; 0 for no limit. */
-    AlertTable(AnsiStyle ansi, Instant now, int width) {
+    public AlertTable(AnsiStyle ansi, Instant now, int width) {
         this.ansi = ansi;
         this.now = now;
         this.width = width;
     }
 
     /** The table; {@link AlertRows} if it would leave too little of the messages. */
-    List<String> lines(List<OpenProblem> problems, ServerTimes times) {
+    public List<String> lines(List<OpenProblem> problems, ServerTimes times) {
         List<JsonNode> alerts = withoutCommonLabels(
                 problems.stream().map(OpenProblem::alert).map(times::inMessages).toList());
         Table table = new Table("ID", "SEVERITY", "STATE", "TYPE", "SUBJECT", "SINCE", "LEVEL", "MESSAGE");
@@ -62,7 +62,7 @@ final class AlertTable {
     }
 
     /** Copies whose subjects keep only the labels that tell apart alerts of the same type and place: {@code db-1{job=redis}}. */
-    static List<JsonNode> withoutCommonLabels(List<JsonNode> alerts) {
+    public static List<JsonNode> withoutCommonLabels(List<JsonNode> alerts) {
         Map<String, Set<String>> common = new HashMap<>();
         alerts.forEach(one -> common.computeIfAbsent(typeAndPlace(one), any -> new HashSet<>(labels(one)))
                 .retainAll(labels(one)));
@@ -121,7 +121,7 @@ final class AlertTable {
     }
 
     /** Whether receivers are not notified of an open alert. */
-    static boolean isSuppressed(JsonNode alert) {
+    public static boolean isSuppressed(JsonNode alert) {
         return alert.path("suppression").isObject()
                 && !Json.text(alert, "state").equals("resolved");
     }
@@ -137,7 +137,7 @@ final class AlertTable {
     }
 
     /** Symbol and name: {@code 🚨 critical}. */
-    static String severity(String word) {
+    public static String severity(String word) {
         return switch (word) {
             case "critical" -> "🚨 critical";
             case "warning" -> "⚠️ warning";
@@ -147,12 +147,12 @@ final class AlertTable {
     }
 
     /** Id, type and subject of an alert. */
-    static String title(JsonNode alert) {
+    public static String title(JsonNode alert) {
         return Json.text(alert, "id") + "  " + Json.text(alert, "alert_type") + "  " + subject(alert);
     }
 
     /** The node and, if it differs, the subject: {@code n1 disk}. */
-    static String subject(JsonNode alert) {
+    public static String subject(JsonNode alert) {
         String node = Json.text(alert, "node");
         String subject = Json.text(alert, "subject");
         String both =
@@ -162,7 +162,7 @@ final class AlertTable {
     }
 
     /** The time since an instant, in its two largest units; the text itself if it is not an instant. */
-    String age(String instant) {
+    public String age(String instant) {
         if (instant.isEmpty()) {
             return "";
         }
@@ -174,14 +174,14 @@ final class AlertTable {
     }
 
     /** A duration rounded down to what matters at its size: {@code 3d4h}, {@code 12m}, {@code 40s}. */
-    static String span(Duration duration) {
+    public static String span(Duration duration) {
         long seconds = Math.max(0, duration.toSeconds());
         long unit = seconds >= 86_400 ? 3600 : seconds >= 600 ? 60 : 1;
         return Text.duration(Duration.ofSeconds(seconds / unit * unit));
     }
 
     /** The state; {@code lapsed} for an alert that ended before it fired. */
-    static String state(JsonNode alert) {
+    public static String state(JsonNode alert) {
         boolean lapsed = Json.text(alert, "state").equals("resolved")
                 && alert.path("fired_at").isNull();
         return (lapsed ? "lapsed" : Json.text(alert, "state"))

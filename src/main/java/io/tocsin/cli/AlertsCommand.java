@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "  ./tocsin alerts --severity critical --node web-1",
             "  ./tocsin alerts --since 7d --search disk"
         })
-final class AlertsCommand extends RemoteCommand {
+public final class AlertsCommand extends RemoteCommand {
     private static final int MAX_LIMIT = 100_000;
 
     @Mixin
@@ -51,7 +51,7 @@ final class AlertsCommand extends RemoteCommand {
     private boolean unfold;
 
     @Override
-    int run() {
+    protected int run() {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw Exit.failure("--limit " + limit + ": expected 1 to " + MAX_LIMIT);
         }

@@ -33,7 +33,7 @@ import javax.net.ssl.SSLSocketFactory;
  * Calls the HTTP API of a member; errors become an {@link Exit}. It uses {@link HttpURLConnection}, which needs no
  * threads: loading and closing {@code java.net.http.HttpClient} takes as long as the rest of a short command.
  */
-final class ApiClient {
+public final class ApiClient {
     private static final String ACCEPT = "application/json, text/plain";
     private static final int FIRST_ERROR_STATUS = 400;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
@@ -58,32 +58,32 @@ final class ApiClient {
      * @param token the API token; null for none
      * @param trust the trusted certificates; null for Java's default
      */
-    ApiClient(String url, Secret token, SSLContext trust) {
+    public ApiClient(String url, Secret token, SSLContext trust) {
         this.url = url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
         this.token = token;
         this.trust = trust == null ? null : trust.getSocketFactory();
     }
 
     /** The member's address, without a trailing slash. */
-    String url() {
+    public String url() {
         return url;
     }
 
     /** Writes times in the zone that the member has told in its latest response. */
-    ServerTimes times() {
+    public ServerTimes times() {
         return ServerTimes.of(timeZone);
     }
 
     /** A complete response of any status. */
-    record Response(int status, String body) {}
+    public record Response(int status, String body) {}
 
     /** Gets a JSON document; throws {@link Exit} on an error status. */
-    JsonNode get(String path) {
+    public JsonNode get(String path) {
         return document(path, request(path));
     }
 
     /** The same for a document that the member has to replay its recording for, which may take a minute. */
-    JsonNode getReplayed(String path) {
+    public JsonNode getReplayed(String path) {
         readTimeout = LONG_COMMAND_TIMEOUT.plusSeconds(5);
         return get(path);
     }
@@ -93,7 +93,7 @@ final class ApiClient {
      *
      * @param options the fields that are set by an option of the same name; a reason about one of them names the option
      */
-    JsonNode post(String path, JsonNode body, String... options) {
+    public JsonNode post(String path, JsonNode body, String... options) {
         try {
             return document(path, response(open(path, ACCEPT, body, "POST")));
         } catch (Exit refusal) {
@@ -108,7 +108,7 @@ final class ApiClient {
      *
      * @param field tells such a document from an error, for which {@link Exit} is thrown
      */
-    JsonNode postForResult(String path, String field) {
+    public JsonNode postForResult(String path, String field) {
         commandTimeout = LONG_COMMAND_TIMEOUT;
         Response response = response(open(path, ACCEPT, Json.object(), "POST"));
         try {
@@ -120,12 +120,12 @@ final class ApiClient {
     }
 
     /** Deletes what a path names and returns the response document; throws {@link Exit} with the reason if it is refused. */
-    JsonNode delete(String path) {
+    public JsonNode delete(String path) {
         return document(path, response(open(path, ACCEPT, null, "DELETE")));
     }
 
     /** Gets a path and returns the response, whatever its status. */
-    Response request(String path) {
+    public Response request(String path) {
         return response(open(path, ACCEPT, null, "GET"));
     }
 
@@ -134,7 +134,7 @@ final class ApiClient {
      *
      * @param body the body; reading fails after 15 seconds without data
      */
-    record OpenResponse(int status, InputStream body) implements AutoCloseable {
+    public record OpenResponse(int status, InputStream body) implements AutoCloseable {
         @Override
         public void close() throws IOException {
             body.close();
@@ -142,12 +142,12 @@ final class ApiClient {
     }
 
     /** Opens a stream of events. */
-    OpenResponse open(String path) {
+    public OpenResponse open(String path) {
         return open(path, "text/event-stream, application/json", null, "GET");
     }
 
     /** Encodes a text for a path or query. */
-    static String encode(String word) {
+    public static String encode(String word) {
         return URLEncoder.encode(word, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
@@ -235,7 +235,7 @@ final class ApiClient {
     }
 
     /** The document in a response; throws {@link Exit} on an error status. */
-    JsonNode document(String path, Response response) {
+    public JsonNode document(String path, Response response) {
         JsonNode document = null;
         try {
             document = Json.parse(response.body());

@@ -23,8 +23,9 @@ import javax.net.ssl.TrustManagerFactory;
 import picocli.CommandLine.Option;
 
 /** The options that select and authenticate to a member, and queries that several commands share. */
-final class ApiOption {
-    static final String DEFAULT = "http://127.0.0.1:8626";
+public final class ApiOption {
+    /** The address of a member with the default settings on this machine. */
+    public static final String DEFAULT = "http://127.0.0.1:8626";
     /** Query parameters for open alerts. */
     static final String OPEN = "&state=pending,firing,acknowledged";
 
@@ -55,13 +56,14 @@ final class ApiOption {
     }
 
     /** Whether the user has named a member or has a token, for commands that can do without a member. */
-    boolean isGiven(Terminal terminal) {
+    public boolean isGiven(Terminal terminal) {
         return url != null
                 || !terminal.env("TOCSIN_URL", "").isEmpty()
                 || TokenSource.find(terminal, tokenFile) != null;
     }
 
-    ApiClient connect(Terminal terminal) {
+    /** A client for {@code --url}, {@code TOCSIN_URL} or the default. An invalid address ends the command with an error. */
+    public ApiClient connect(Terminal terminal) {
         String address = url == null ? terminal.env("TOCSIN_URL", DEFAULT) : url;
         try {
             URI uri = URI.create(address);
@@ -88,14 +90,14 @@ final class ApiOption {
     }
 
     /** Gets the alerts that match a query, page by page, up to a limit. */
-    static List<JsonNode> alerts(ApiClient api, String query, int limit) {
+    public static List<JsonNode> alerts(ApiClient api, String query, int limit) {
         List<JsonNode> found = new ArrayList<>();
         forEach(api, query, limit, found::add);
         return found;
     }
 
     /** The same without keeping more than a page. */
-    static void forEach(ApiClient api, String query, int limit, Consumer<JsonNode> action) {
+    public static void forEach(ApiClient api, String query, int limit, Consumer<JsonNode> action) {
         int left = limit;
         String cursor = "";
         do {
@@ -108,7 +110,7 @@ final class ApiOption {
     }
 
     /** The number of alerts that match a query; null if the member does not count them. */
-    static Long count(ApiClient api, String query) {
+    public static Long count(ApiClient api, String query) {
         String path = "/api/v1/alerts?limit=1&total=true" + query;
         ApiClient.Response answer = api.request(path);
         if (answer.status() == 400) {

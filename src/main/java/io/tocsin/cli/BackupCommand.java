@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
                     + " its owner can read it."
         },
         footer = {"", "Example:", "  ./tocsin backup tocsin-backup.zip"})
-final class BackupCommand extends Subcommand {
+public final class BackupCommand extends Subcommand {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("'tocsin-'yyyyMMdd-HHmmss'.zip'").withZone(ZoneOffset.UTC);
 
@@ -40,7 +40,7 @@ final class BackupCommand extends Subcommand {
     private BackupOptions options;
 
     @Override
-    int run() {
+    protected int run() {
         Instant now = terminal.clock().instant();
         Path named = Path.of(file);
         boolean folder = Files.isDirectory(named);

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "  ./tocsin check rules/threshold/memory.drl",
             "  ./tocsin check --show"
         })
-final class CheckCommand extends Subcommand {
+public final class CheckCommand extends Subcommand {
     private static final List<String> RULES = List.of(".drl", ".csv");
     private static final String SCENARIO = ".scenario.yaml";
 
@@ -67,7 +67,7 @@ final class CheckCommand extends Subcommand {
     private ConfigOptions config;
 
     @Override
-    int run() throws Exception {
+    protected int run() throws Exception {
         boolean file = folder != null && Files.isRegularFile(folder);
         if (folder != null && !file && !Files.isDirectory(folder)) {
             throw Exit.failure(folder + ": no such file or folder");

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         },
         subcommands = {CheckInCommand.ListCheckIns.class, CheckInCommand.Forget.class, CheckInCommand.NewToken.class},
         footer = {"", "Example:", "  ./tocsin checkin list"})
-final class CheckInCommand extends CommandGroup {
+public final class CheckInCommand extends CommandGroup {
     private static final String PATH = "/api/v1/checkins";
 
     /** The command {@code checkin list}. */
@@ -27,7 +27,7 @@ final class CheckInCommand extends CommandGroup {
             footer = {"", "Example:", "  ./tocsin checkin list"})
     static final class ListCheckIns extends RemoteCommand {
         @Override
-        int run() {
+        protected int run() {
             JsonNode document = api().get(PATH);
             JsonNode jobs = document.path("checkins");
             return reply.list(document, Json.texts(jobs, "name"), "no check-ins", () -> table(jobs));
@@ -72,7 +72,7 @@ final class CheckInCommand extends CommandGroup {
         private List<String> names;
 
         @Override
-        int run() {
+        protected int run() {
             for (String name : names) {
                 JsonNode forgotten = api().delete(PATH + "/" + ApiClient.encode(name));
                 reply.print(forgotten, List.of(), () -> reply.done("forgotten", Json.text(forgotten, "name")));
@@ -94,7 +94,7 @@ final class CheckInCommand extends CommandGroup {
         private String name;
 
         @Override
-        int run() {
+        protected int run() {
             JsonNode made = api().post(PATH + "/" + ApiClient.encode(name) + "/token", Json.object());
             String token = Json.text(made, "token");
             reply.print(

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures, pads and cuts text by its width on a terminal. */
-final class Columns {
+public final class Columns {
     private static final int EMOJI_SELECTOR = 0xfe0f;
 
     private Columns() {}
 
-    static int of(String text) {
+    /** The number of columns that a text takes in a terminal. */
+    public static int of(String text) {
         int width = 0;
         for (int i = 0; i < text.length(); ) {
             int point = text.codePointAt(i);
@@ -21,12 +22,12 @@ final class Columns {
     }
 
     /** Pads a text with spaces. */
-    static String pad(String text, int width) {
+    public static String pad(String text, int width) {
         return text + " ".repeat(Math.max(0, width - of(text)));
     }
 
     /** Cuts a text to a width, with an ellipsis. */
-    static String cut(String text, int width) {
+    public static String cut(String text, int width) {
         return of(text) <= width ? text : text.substring(0, fitting(text, width - 1)) + "…";
     }
 

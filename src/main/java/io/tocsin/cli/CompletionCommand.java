@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
             ""
         },
         footer = {"", "Example:", "  ./tocsin completion bash > tocsin.bash"})
-final class CompletionCommand implements Callable<Integer> {
+public final class CompletionCommand implements Callable<Integer> {
     private static final List<String> SHELLS = List.of("bash", "zsh");
 
     private final Terminal terminal;
@@ -41,7 +41,8 @@ final class CompletionCommand implements Callable<Integer> {
         }
     }
 
-    CompletionCommand(Terminal terminal) {
+    /** The command prints its script on this terminal. */
+    public CompletionCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 

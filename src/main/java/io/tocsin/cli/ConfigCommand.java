@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         description = "Print all configuration keys, or their JSON schema.",
         subcommands = {ConfigCommand.Reference.class, ConfigCommand.Schema.class},
         footer = {"", "Example:", "  ./tocsin config reference | less"})
-final class ConfigCommand extends CommandGroup {
+public final class ConfigCommand extends CommandGroup {
     /** The command {@code config reference}. */
     @Command(
             name = "reference",
@@ -30,7 +30,7 @@ final class ConfigCommand extends CommandGroup {
         private boolean markdown;
 
         @Override
-        int run() {
+        protected int run() {
             reply.print(
                     () -> ConfigSchema.document(Kinds.KEYS),
                     () -> terminal.out()
@@ -57,7 +57,7 @@ final class ConfigCommand extends CommandGroup {
         private boolean scenarios;
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             reply.styled(
                     scenarios
                             ? FileText.decode(ShippedFiles.read(OF_SCENARIOS).get(OF_SCENARIOS))

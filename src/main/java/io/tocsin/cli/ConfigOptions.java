@@ -12,7 +12,7 @@ import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The options that select the configuration. */
-final class ConfigOptions {
+public final class ConfigOptions {
     private static final Path DEFAULT_FILE = Path.of("config", "tocsin.yaml");
 
     @Option(
@@ -35,29 +35,29 @@ final class ConfigOptions {
     private Map<String, String> overrides = new LinkedHashMap<>();
 
     /** The value of {@code --rules}; null if not given. */
-    Path rules() {
+    public Path rules() {
         return rules;
     }
 
     /** The configuration file of a project; null if there is none. */
-    Path file(Path project) {
+    public Path file(Path project) {
         Path defaultFile = project == null ? DEFAULT_FILE : project.resolve(DEFAULT_FILE);
         return config != null ? config : Files.exists(defaultFile) ? defaultFile : null;
     }
 
     /** Loads the configuration for a start. A default file that is written later is taken by a reload. */
-    LoadedConfig loadForStart(Terminal terminal, Path data) throws ConfigProblems {
+    public LoadedConfig loadForStart(Terminal terminal, Path data) throws ConfigProblems {
         return ConfigLoader.loadForStart(
                 new ConfigSource(place(), config == null, overrides, terminal.env(), new Overrides(rules, data)));
     }
 
     /** Loads the configuration of a project; null for the working directory. */
-    LoadedConfig load(Terminal terminal, Path project, Path rulesFolder, Path data) throws ConfigProblems {
+    public LoadedConfig load(Terminal terminal, Path project, Path rulesFolder, Path data) throws ConfigProblems {
         return ConfigLoader.load(file(project), overrides, terminal.env(), new Overrides(rulesFolder, data));
     }
 
     /** The configuration of the working directory; mistakes in it are printed and end the command with this advice. */
-    LoadedConfig valid(Terminal terminal, Path rulesFolder, String advice) {
+    public LoadedConfig valid(Terminal terminal, Path rulesFolder, String advice) {
         try {
             return load(terminal, null, rulesFolder, null);
         } catch (ConfigProblems problems) {
@@ -67,12 +67,12 @@ final class ConfigOptions {
     }
 
     /** Loads another configuration file with the same options; null for none. */
-    LoadedConfig load(Terminal terminal, Path file, Path data) throws ConfigProblems {
+    public LoadedConfig load(Terminal terminal, Path file, Path data) throws ConfigProblems {
         return ConfigLoader.load(file, overrides, terminal.env(), new Overrides(rules, data));
     }
 
     /** Where the configuration file of the working directory belongs; it may be missing. */
-    Path place() {
+    public Path place() {
         return config != null ? config : DEFAULT_FILE;
     }
 }

@@ -18,14 +18,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Warns once if a critical alert without labels would reach only the log. It tries one, as a reload does. */
-final class CriticalAlertCheck {
+public final class CriticalAlertCheck {
     /** For compiling the rules and trying the alert; a rule may never return. */
     private static final long PATIENCE_SECONDS = 120;
 
     private final LoadedConfig loaded;
     private final CriticalRouting.Receivers receivers;
 
-    CriticalAlertCheck(LoadedConfig loaded) {
+    /** Checks against the receivers and people of this configuration. */
+    public CriticalAlertCheck(LoadedConfig loaded) {
         this.loaded = loaded;
         Set<String> logs = loaded.settings().receivers().stream()
                 .filter(LogSettings.class::isInstance)
@@ -40,7 +41,8 @@ final class CriticalAlertCheck {
      * @param folder has rules without errors
      * @param config the name of the configuration file, where the warning is placed
      */
-    List<RuleProblem> found(Path folder, String config, Instant now) throws InterruptedException, ExecutionException {
+    public List<RuleProblem> found(Path folder, String config, Instant now)
+            throws InterruptedException, ExecutionException {
         // saves compiling the rules again in the usual case
         if (receivers.reachSomebody(DefaultRoutes.uneditedIn(folder))) {
             return List.of();

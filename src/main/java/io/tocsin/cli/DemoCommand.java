@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "Exits with 1 if no alert fired or one stays open."
         },
         footer = {"", "Examples:", "  ./tocsin demo", "  ./tocsin demo --minutes 5"})
-final class DemoCommand extends RemoteCommand {
+public final class DemoCommand extends RemoteCommand {
     private static final String DEFAULT_CLUSTER = "demo";
     private static final double MIN_MINUTES = 0.05;
     private static final double MAX_MINUTES = 600;
@@ -59,7 +59,7 @@ final class DemoCommand extends RemoteCommand {
     private boolean end;
 
     @Override
-    int run() throws InterruptedException {
+    protected int run() throws InterruptedException {
         if (!cluster.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
             throw Exit.failure("--cluster " + cluster + ": expected a name of letters, digits, . _ and -");
         }

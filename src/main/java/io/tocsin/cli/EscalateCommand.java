@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
             "Exits with 1, and changes nothing, if the alert is resolved or suppressed, or there is no one else to notify."
         },
         footer = {"", "Examples:", "  ./tocsin escalate 3f2a", "  ./tocsin escalate 3f2a --to db-oncall"})
-final class EscalateCommand extends RemoteCommand {
+public final class EscalateCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;
 
@@ -31,7 +31,7 @@ final class EscalateCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         ObjectNode body = Json.object().put("requested_by", actor.name(terminal));
         if (to != null) {
             body.put("to", to);

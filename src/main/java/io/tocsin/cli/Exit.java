@@ -9,10 +9,10 @@ public final class Exit extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** A negative answer, such as an unknown alert. */
-    static final int NEGATIVE = 1;
+    public static final int NEGATIVE = 1;
 
     /** Wrong usage, an invalid configuration, or no connection. */
-    static final int FAILURE = 2;
+    public static final int FAILURE = 2;
 
     private final int code;
 
@@ -29,11 +29,13 @@ public final class Exit extends RuntimeException {
         return message.toString();
     }
 
-    static Exit negative(String message) {
+    /** Ends a command that ran but has a negative result, with exit code 1. */
+    public static Exit negative(String message) {
         return negative(List.of(message));
     }
 
-    static Exit negative(List<String> lines) {
+    /** Ends a command that ran but has a negative result, with exit code 1. */
+    public static Exit negative(List<String> lines) {
         return new Exit(NEGATIVE, lines);
     }
 
@@ -57,7 +59,8 @@ public final class Exit extends RuntimeException {
         }
     }
 
-    int code() {
+    /** The exit code of the process. */
+    public int code() {
         return code;
     }
 }

@@ -30,7 +30,7 @@ final class FeedCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         if (revoke != null) {
             String by = ApiClient.encode(actor.name(terminal));
             JsonNode revoked = api().delete(FEEDS + "/" + ApiClient.encode(revoke) + "?revoked_by=" + by);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
             "If it reports again, it is monitored again. Exits with 1 if there is no such node."
         },
         footer = {"", "Example:", "  ./tocsin forget web-3 -m \"replaced by web-7\""})
-final class ForgetCommand extends RemoteCommand {
+public final class ForgetCommand extends RemoteCommand {
     @Parameters(paramLabel = "NODE", description = "Name of the node.")
     private String node;
 
@@ -37,7 +37,7 @@ final class ForgetCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         ObjectNode body = Json.object().put("forgotten_by", actor.name(terminal));
         Json.putIfSet(body, "reason", reason);
         String path = "/api/v1/clusters/" + ApiClient.encode(cluster) + "/nodes/" + ApiClient.encode(node) + "/forget";

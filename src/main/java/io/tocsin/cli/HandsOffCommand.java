@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
             "For a node, this opens an alert recovery_off; resolve it to allow them again."
         },
         footer = {"", "Examples:", "  ./tocsin hands-off 3f2a", "  ./tocsin hands-off --node db-1 -m \"repairing it\""})
-final class HandsOffCommand extends RemoteCommand {
+public final class HandsOffCommand extends RemoteCommand {
     @Parameters(arity = "0..1", paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;
 
@@ -40,7 +40,7 @@ final class HandsOffCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         if ((id == null) == (node == null)) {
             throw Exit.failure("name either an alert by its id, or a node with --node");
         }

@@ -15,7 +15,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "help",
         description = "Show the options of a command, and examples.",
         footer = {"", "Examples:", "  ./tocsin help alerts", "  ./tocsin help silence add"})
-final class HelpCommand implements Callable<Integer> {
+public final class HelpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "Exits with 1 if a set of labels leads to other receivers."
         },
         footer = {"", "Example:", "  ./tocsin import alertmanager.yml imported"})
-final class ImportCommand extends Subcommand {
+public final class ImportCommand extends Subcommand {
     private static final int MOST_LABEL_SETS = 100_000;
     private static final int MOST_SHOWN = 10;
 
@@ -65,7 +65,7 @@ final class ImportCommand extends Subcommand {
     private boolean strict;
 
     @Override
-    int run() throws InterruptedException {
+    protected int run() throws InterruptedException {
         if (labelSets < 1 || amtoolSets < 0 || Math.max(labelSets, amtoolSets) > MOST_LABEL_SETS) {
             throw Exit.failure(
                     "allowed: --label-sets 1 to " + MOST_LABEL_SETS + ", --amtool-sets 0 to " + MOST_LABEL_SETS);

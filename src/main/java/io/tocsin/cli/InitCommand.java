@@ -22,12 +22,12 @@ import picocli.CommandLine.Parameters;
             "Existing files are not overwritten."
         },
         footer = {"", "Examples:", "  ./tocsin init", "  ./tocsin init my-site"})
-final class InitCommand extends Subcommand {
+public final class InitCommand extends Subcommand {
     @Parameters(arity = "0..1", paramLabel = "DIR", description = "Folder to write to. Default: the working directory.")
     private Path folder = Path.of("");
 
     @Override
-    int run() {
+    protected int run() {
         List<String> written = new ArrayList<>();
         List<String> kept = new ArrayList<>();
         String at = "";

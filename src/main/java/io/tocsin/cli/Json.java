@@ -10,61 +10,64 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads and writes JSON. */
-final class Json {
+public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private Json() {}
 
-    static JsonNode parse(String text) throws JsonProcessingException {
+    /** Reads a text as a tree, and throws if it is not JSON. */
+    public static JsonNode parse(String text) throws JsonProcessingException {
         return MAPPER.readTree(text);
     }
 
-    static ObjectNode object() {
+    /** A new, empty object. */
+    public static ObjectNode object() {
         return MAPPER.createObjectNode();
     }
 
-    static ArrayNode array(List<? extends JsonNode> values) {
+    /** A new array with these values. */
+    public static ArrayNode array(List<? extends JsonNode> values) {
         return MAPPER.createArrayNode().addAll(values);
     }
 
     /** Adds a field unless its value is null. */
-    static void putIfSet(ObjectNode object, String field, String value) {
+    public static void putIfSet(ObjectNode object, String field, String value) {
         if (value != null) {
             object.put(field, value);
         }
     }
 
     /** Indented, for people and files. */
-    static String pretty(JsonNode node) {
+    public static String pretty(JsonNode node) {
         return node.toPrettyString();
     }
 
     /** On one line, for streams. */
-    static String line(JsonNode node) {
+    public static String line(JsonNode node) {
         return node.toString();
     }
 
     /** The values of an array as text without control characters. */
-    static List<String> texts(JsonNode array) {
+    public static List<String> texts(JsonNode array) {
         List<String> texts = new ArrayList<>();
         array.forEach(value -> texts.add(Text.clean(value.asText())));
         return texts;
     }
 
     /** The same field of several objects, as {@link #text} returns it. */
-    static List<String> texts(Iterable<JsonNode> objects, String field) {
+    public static List<String> texts(Iterable<JsonNode> objects, String field) {
         List<String> texts = new ArrayList<>();
         objects.forEach(object -> texts.add(text(object, field)));
         return texts;
     }
 
     /** A field for a table; a dash if it is missing or null. */
-    static String cell(JsonNode node, String field) {
+    public static String cell(JsonNode node, String field) {
         return node.hasNonNull(field) ? text(node, field) : "-";
     }
 
     /** A field as text without control characters; empty if it is missing or null. */
-    static String text(JsonNode node, String field) {
+    public static String text(JsonNode node, String field) {
         JsonNode value = node.path(field);
         if (value.isMissingNode() || value.isNull()) {
             return "";

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Breaks a line, which may have colours, so that it fits a terminal and loses nothing. */
-final class LineBreaks {
+public final class LineBreaks {
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[\\d;]*m");
     private static final Pattern WORD = Pattern.compile("( *+)([^ ]++)");
     private static final Pattern GAP = Pattern.compile(" {2,}");
@@ -17,7 +17,7 @@ final class LineBreaks {
      * Breaks a line at blanks. A longer word stays whole, so that an address or an id can be copied. Further lines are indented
      * like the text that they continue, which begins after the last gap of two blanks in the first third of the width.
      */
-    static List<String> fit(String line, int width) {
+    public static List<String> fit(String line, int width) {
         if (columns(line) <= width) {
             return List.of(line);
         }
@@ -42,7 +42,7 @@ final class LineBreaks {
     }
 
     /** Whether all lines fit. */
-    static boolean allFit(List<String> lines, int width) {
+    public static boolean allFit(List<String> lines, int width) {
         return lines.stream().allMatch(line -> columns(line) <= width);
     }
 

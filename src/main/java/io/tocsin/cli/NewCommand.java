@@ -13,4 +13,4 @@ import picocli.CommandLine.Command;
             "  ./tocsin new rule threshold queue_depth",
             "  ./tocsin new scenario --from 3f2a --noise"
         })
-final class NewCommand extends CommandGroup {}
+public final class NewCommand extends CommandGroup {}

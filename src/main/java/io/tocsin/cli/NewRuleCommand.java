@@ -46,7 +46,7 @@ final class NewRuleCommand extends Subcommand {
     private Path rules;
 
     @Override
-    int run() {
+    protected int run() {
         if (list) {
             reply.print(NewRuleCommand::kinds, RuleKind.words(), this::printKinds);
             return 0;

@@ -47,7 +47,7 @@ final class NewScenarioCommand extends RemoteCommand {
     private RulesFolderOption rules;
 
     @Override
-    int run() {
+    protected int run() {
         if (real && noise || redact && keepSensitive) {
             throw Exit.failure((real && noise ? "--real and --noise" : "--redact and --keep-sensitive")
                     + " contradict each other; give one of them");

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
             "The alert may have ended. Without an option, its notes are shown."
         },
         footer = {"", "Examples:", "  ./tocsin note 3f2a", "  ./tocsin note 3f2a --noise -m \"the nightly backup\""})
-final class NoteCommand extends RemoteCommand {
+public final class NoteCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;
 
@@ -38,7 +38,7 @@ final class NoteCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         boolean adds = message != null || real || noise;
         if (real && noise) {
             throw Exit.failure("--real and --noise contradict each other; give one of them");

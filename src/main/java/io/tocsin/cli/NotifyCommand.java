@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
         description = "Preview notifications, test receivers and show their state.",
         subcommands = {NotifyCommand.Test.class, NotifyPreviewCommand.class, NotifyStatusCommand.class},
         footer = {"", "Examples:", "  ./tocsin notify test slack", "  ./tocsin notify status"})
-final class NotifyCommand extends CommandGroup {
+public final class NotifyCommand extends CommandGroup {
     /** The command {@code notify test}. */
     @Command(
             name = "test",
@@ -24,7 +24,7 @@ final class NotifyCommand extends CommandGroup {
         private String receiver;
 
         @Override
-        int run() {
+        protected int run() {
             JsonNode result = api().post("/api/v1/receivers/" + ApiClient.encode(receiver) + "/test", Json.object());
             boolean accepted = result.path("accepted").asBoolean();
             String answer = Json.text(result, "answer");

@@ -42,7 +42,7 @@ final class NotifyPreviewCommand extends RemoteCommand {
     private ConfigOptions config;
 
     @Override
-    int run() {
+    protected int run() {
         List<ReceiverSettings> receivers = receivers();
         JsonNode shown = alert();
         Map<String, String> messages = services.previews()

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
         footer = {"", "Example:", "  ./tocsin notify status"})
 final class NotifyStatusCommand extends RemoteCommand {
     @Override
-    int run() {
+    protected int run() {
         JsonNode document = api().get("/api/v1/receivers");
         boolean failing = false;
         Table table = new Table("RECEIVER", "STATE", "WAITING", "GIVEN UP", "LAST", "MEMBER", "RESPONSE");

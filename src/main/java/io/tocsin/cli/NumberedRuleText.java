@@ -9,10 +9,11 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Formats the text of a rule with line numbers, and marks some lines. */
-final class NumberedRuleText {
+public final class NumberedRuleText {
     private final AnsiStyle ansi;
 
-    NumberedRuleText(AnsiStyle ansi) {
+    /** Writes in the colours of this style. */
+    public NumberedRuleText(AnsiStyle ansi) {
         this.ansi = ansi;
     }
 
@@ -23,7 +24,7 @@ final class NumberedRuleText {
      * @param first the number of its first line in the file
      * @param marked the line numbers to mark
      */
-    List<String> lines(String text, int first, Set<Integer> marked) {
+    public List<String> lines(String text, int first, Set<Integer> marked) {
         List<String> lines = new ArrayList<>();
         int number = first;
         boolean inRule = true;
@@ -42,7 +43,7 @@ final class NumberedRuleText {
      * The numbers of the lines whose patterns match the types of the given facts; all lines of {@code when} if there
      * are none.
      */
-    static Set<Integer> matched(String text, int first, JsonNode facts) {
+    public static Set<Integer> matched(String text, int first, JsonNode facts) {
         Set<String> types = new HashSet<>();
         facts.forEach(fact -> types.add(Json.text(fact.has("statistics") ? fact.get("statistics") : fact, "type")
                 .replace("_", "")

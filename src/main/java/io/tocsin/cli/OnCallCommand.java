@@ -26,12 +26,12 @@ import picocli.CommandLine.Parameters;
             WaysCommand.Ring.class
         },
         footer = {"", "Examples:", "  ./tocsin oncall", "  ./tocsin oncall take 6h"})
-final class OnCallCommand extends RemoteCommand {
+public final class OnCallCommand extends RemoteCommand {
     private static final String PATH = "/api/v1/oncall";
     private static final String TAKEOVERS = PATH + "/takeovers";
 
     @Override
-    int run() {
+    protected int run() {
         JsonNode onCall = api().get(PATH);
         JsonNode rotas = onCall.path("rotas");
         boolean complete = !rotas.isEmpty();
@@ -156,7 +156,7 @@ final class OnCallCommand extends RemoteCommand {
         private ActorOption actor;
 
         @Override
-        int run() {
+        protected int run() {
             ObjectNode body = end().put("created_by", actor.name(terminal));
             // the name that all versions read
             Json.putIfSet(body, "starts_at", from);
@@ -204,7 +204,7 @@ final class OnCallCommand extends RemoteCommand {
         private ActorOption actor;
 
         @Override
-        int run() {
+        protected int run() {
             String by = ApiClient.encode(actor.name(terminal));
             JsonNode ended = api().delete(TAKEOVERS + "/" + ApiClient.encode(id) + "?ended_by=" + by);
             reply.changed(ended, "ended", Json.text(ended, "id"));

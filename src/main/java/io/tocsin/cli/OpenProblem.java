@@ -22,23 +22,23 @@ import java.util.stream.Stream;
  * An alert of the API with those that {@link ProblemFolding} counts to it, for {@code alerts}, {@code status} and {@code watch}. A
  * pending alert stands alone.
  */
-record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
+public record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
     /** The most open alerts that a command fetches unasked in order to fold them. */
-    static final int MOST_FOLDED = 5000;
+    public static final int MOST_FOLDED = 5000;
 
     /** Alerts that need somebody come first and pending ones last, each by severity. */
-    static final Comparator<JsonNode> URGENT_FIRST = Comparator.comparing(OpenProblem::isPending)
+    public static final Comparator<JsonNode> URGENT_FIRST = Comparator.comparing(OpenProblem::isPending)
             .thenComparing(one ->
                     AlertTable.isSuppressed(one) || !Json.text(one, "state").equals("firing"))
             .thenComparing(OpenProblem::severity, Comparator.reverseOrder());
 
     /** An alert that is listed by itself. */
-    static OpenProblem alone(JsonNode alert) {
+    public static OpenProblem alone(JsonNode alert) {
         return new OpenProblem(alert, List.of());
     }
 
     /** The problems of open alerts, in the order of the alerts that stand for them. */
-    static List<OpenProblem> fold(List<JsonNode> alerts) {
+    public static List<OpenProblem> fold(List<JsonNode> alerts) {
         ProblemFolding folding = new ProblemFolding(alerts.stream()
                 .filter(one -> one.hasNonNull("fired_at"))
                 .map(OpenProblem::summary)
@@ -80,7 +80,8 @@ record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
         return Severity.ofWord(Json.text(alert, "severity")).orElse(Severity.INFO);
     }
 
-    static boolean isPending(JsonNode alert) {
+    /** Whether an alert, as the API returns it, has not fired yet. */
+    public static boolean isPending(JsonNode alert) {
         return Json.text(alert, "state").equals("pending");
     }
 
@@ -92,7 +93,7 @@ record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
     }
 
     /** @param count how many there are, of which only some may be listed */
-    static String foldedLine(Collection<JsonNode> listed, int count, boolean silenced) {
+    public static String foldedLine(Collection<JsonNode> listed, int count, boolean silenced) {
         Map<String, Integer> types = new TreeMap<>();
         listed.forEach(one -> types.merge(Json.text(one, "alert_type"), 1, Integer::sum));
         return "└ " + Text.counted(count, silenced ? "more silenced alert" : "consequence") + ": "

@@ -77,11 +77,13 @@ public final class Output {
         colour = colour == Colour.AUTO ? parent.colour : colour;
     }
 
-    boolean json() {
+    /** Whether to print JSON instead of text. */
+    public boolean json() {
         return format == Format.JSON;
     }
 
-    boolean quiet() {
+    /** Whether to print as little as possible. */
+    public boolean quiet() {
         return quiet;
     }
 
@@ -94,7 +96,7 @@ public final class Output {
     }
 
     /** Whether to colour help, which is printed before the options are parsed. */
-    static Ansi helpAnsi(String[] args, Terminal terminal) {
+    public static Ansi helpAnsi(String[] args, Terminal terminal) {
         Colour colour = Colour.AUTO;
         for (int i = 0; i < args.length; i++) {
             String value = args[i].startsWith("--color=")

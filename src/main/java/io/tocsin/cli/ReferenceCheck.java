@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * Compares the references in rules with the configuration: unknown receivers and recovery actions, receivers without a route, missing
  * runbooks, hours in another time zone. All problems are warnings.
  */
-final class ReferenceCheck {
+public final class ReferenceCheck {
     private static final Pattern PLACE = Pattern.compile("(.*):(\\d+):(\\d+)");
 
     private final List<ExternalReference> references;
@@ -46,7 +46,8 @@ final class ReferenceCheck {
     /** The settings that name another time zone than {@code rules.zone}. */
     private final List<LoadedConfig.Value> otherZones;
 
-    ReferenceCheck(List<ExternalReference> references, LoadedConfig loaded, Path configFile) {
+    /** Compares what the rules name with a configuration; {@code loaded} is null if none was loaded. */
+    public ReferenceCheck(List<ExternalReference> references, LoadedConfig loaded, Path configFile) {
         this.references = references;
         this.loaded = loaded;
         this.configFile = configFile;
@@ -82,7 +83,7 @@ final class ReferenceCheck {
      * The broken references, each at the first place that has it; a receiver at each row that names it. The unedited
      * default routes may name receivers that do not exist. So may the unedited default escalation, until there are people or rotas.
      */
-    List<RuleProblem> found(Path folder) {
+    public List<RuleProblem> found(Path folder) {
         Map<String, List<ExternalReference>> missing = new LinkedHashMap<>();
         Set<String> receivers = loaded == null ? Set.of() : receivers(loaded);
         Set<String> optional = DefaultRoutes.uneditedIn(folder);
@@ -218,7 +219,7 @@ final class ReferenceCheck {
     }
 
     /** Receivers without a route; empty if a rule takes its receiver from a fact. */
-    static List<RuleProblem> unroutedReceivers(List<ExternalReference> references, LoadedConfig loaded) {
+    public static List<RuleProblem> unroutedReceivers(List<ExternalReference> references, LoadedConfig loaded) {
         boolean dynamic = references.stream()
                 .anyMatch(reference ->
                         reference.kind() == Kind.ROUTE && reference.name().isEmpty());
@@ -312,7 +313,8 @@ final class ReferenceCheck {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    static Recipients recipients(LoadedConfig loaded) {
+    /** The receivers, people and rotas of a configuration, without overrides. */
+    public static Recipients recipients(LoadedConfig loaded) {
         return new Recipients(receivers(loaded), loaded.settings().onCall(), List.of());
     }
 

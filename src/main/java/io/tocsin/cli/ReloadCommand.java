@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
             "Saved files are reloaded by themselves too. Exits with 1 if one of the two is refused or waits for the other, or if a changed file is left out of the shared rules."
         },
         footer = {"", "Example:", "  ./tocsin reload"})
-final class ReloadCommand extends RemoteCommand {
+public final class ReloadCommand extends RemoteCommand {
     @Option(
             names = "--force",
             description =
@@ -22,13 +22,13 @@ final class ReloadCommand extends RemoteCommand {
     private boolean force;
 
     @Override
-    int run() {
+    protected int run() {
         JsonNode rules = api().postForResult("/-/reload" + (force ? "?force=true" : ""), "result");
         return print(reply, rules);
     }
 
     /** Prints the result of a reload, and returns the exit code. */
-    static int print(Reply reply, JsonNode rules) {
+    public static int print(Reply reply, JsonNode rules) {
         JsonNode configuration = rules.path("configuration");
         reply.print(rules, List.of(), () -> {
             printRules(reply, rules);

@@ -3,7 +3,7 @@ package io.tocsin.cli;
 import picocli.CommandLine.Mixin;
 
 /** The base of the commands that call a running member. It adds the options for address, token and certificates. */
-abstract class RemoteCommand extends Subcommand {
+public abstract class RemoteCommand extends Subcommand {
     @Mixin
     private ApiOption server;
 
@@ -14,7 +14,7 @@ abstract class RemoteCommand extends Subcommand {
      *
      * @throws Exit if one of these, or the address, is invalid
      */
-    final ApiClient api() {
+    public final ApiClient api() {
         if (api == null) {
             if (spec.parent().userObject() instanceof RemoteCommand parent) {
                 server.inherit(parent.server);
@@ -25,13 +25,13 @@ abstract class RemoteCommand extends Subcommand {
     }
 
     /** Whether the user has named a member or has a token, for a command that can do without a member. */
-    final boolean namesMember() {
+    protected final boolean namesMember() {
         return server.isGiven(terminal)
                 || spec.parent().userObject() instanceof RemoteCommand parent && parent.server.isGiven(terminal);
     }
 
     /** The path of an alert in the API, given its id or the beginning of it; see {@link AlertIds#complete}. */
-    final String alertPath(String typed) {
+    protected final String alertPath(String typed) {
         return "/api/v1/alerts/" + ApiClient.encode(AlertIds.complete(terminal, api(), typed));
     }
 }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Example:",
             "  ./tocsin replay --rules rules.new --against rules data/recordings"
         })
-final class ReplayCommand extends Subcommand {
+public final class ReplayCommand extends Subcommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
@@ -61,7 +61,7 @@ final class ReplayCommand extends Subcommand {
     private Map<String, String> overrides = new LinkedHashMap<>();
 
     @Override
-    int run() throws Exception {
+    protected int run() throws Exception {
         folder("--rules", rules);
         folder("--against", against);
         if (html != null

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
             "  ./tocsin report --since weekend",
             "  ./tocsin report --since 30d --csv people > people.csv"
         })
-final class ReportCommand extends RemoteCommand {
+public final class ReportCommand extends RemoteCommand {
     private static final List<String> TABLES = List.of("noise", "people", "messages", "alerts");
     private static final int MOST_ROWS = 10;
 
@@ -40,7 +40,7 @@ final class ReportCommand extends RemoteCommand {
     private String csv;
 
     @Override
-    int run() {
+    protected int run() {
         String query = period.query("last-week");
         if (csv != null) {
             printCsv(query);

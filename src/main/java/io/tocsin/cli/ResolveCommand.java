@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
             "Exits with 1 and the reason if a fresh reading still supports an alert."
         },
         footer = {"", "Examples:", "  ./tocsin resolve 3f2a", "  ./tocsin resolve --node web-1 --dry-run"})
-final class ResolveCommand extends RemoteCommand {
+public final class ResolveCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", arity = "0..*", description = "Alert id, or its unique beginning.")
     private List<String> ids = List.of();
 
@@ -27,7 +27,7 @@ final class ResolveCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         String by = actor.name(terminal);
         ObjectNode body = Json.object().put("resolved_by", by);
         if (!selection.isOne(ids)) {

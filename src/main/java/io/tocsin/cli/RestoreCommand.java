@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "Use the same options and environment variables as for run. Existing files that differ are renamed."
         },
         footer = {"", "Example:", "  ./tocsin restore tocsin-backup.zip"})
-final class RestoreCommand extends Subcommand {
+public final class RestoreCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "The backup.")
     private Path file;
 
@@ -37,7 +37,7 @@ final class RestoreCommand extends Subcommand {
     private BackupOptions options;
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         try (BackupFile backup = BackupFile.open(file)) {
             FileLocations locations = locations(backup);
             List<Restore.Restored> files = Restore.run(

@@ -17,14 +17,14 @@ import java.util.Locale;
 import java.util.Objects;
 
 /** Warns about the section {@code oncall}: times without anyone on call, shifts that the file would change, and unlimited numbers. */
-final class RotaCheck {
+public final class RotaCheck {
     private static final Duration AHEAD = Duration.ofDays(28);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm", Locale.ROOT);
 
     private RotaCheck() {}
 
     /** A warning for each rota with gaps. */
-    static List<RuleProblem> gaps(LoadedConfig loaded, Instant now) {
+    public static List<RuleProblem> gaps(LoadedConfig loaded, Instant now) {
         return loaded.settings().onCall().rotas().values().stream()
                 .map(rota -> gaps(loaded, rota, now))
                 .filter(Objects::nonNull)
@@ -32,7 +32,7 @@ final class RotaCheck {
     }
 
     /** A warning for each rota in which other people get shifts than in the one in force. */
-    static List<RuleProblem> changes(LoadedConfig loaded, ProductServices.Rotas inForce, Instant now) {
+    public static List<RuleProblem> changes(LoadedConfig loaded, ProductServices.Rotas inForce, Instant now) {
         if (loaded.settings().onCall().rotas().isEmpty()) {
             return List.of();
         }
@@ -54,7 +54,7 @@ final class RotaCheck {
     }
 
     /** A warning if calls or SMS are set up, and people can have them sent to any country. */
-    static List<RuleProblem> anyCountry(LoadedConfig loaded) {
+    public static List<RuleProblem> anyCountry(LoadedConfig loaded) {
         OnCallSettings onCall = loaded.settings().onCall();
         boolean byPhone = loaded.values().stream().anyMatch(value -> value.key().startsWith("phone."));
         return !byPhone || onCall.countryCodes() != null

@@ -35,9 +35,9 @@ import picocli.CommandLine.Parameters;
         description = "Show who would be notified of an alert.",
         subcommands = RouteCommand.Test.class,
         footer = {"", "Example:", "  ./tocsin route test team=db severity=critical"})
-final class RouteCommand extends CommandGroup {
+public final class RouteCommand extends CommandGroup {
     /** {@code routing/teams.csv:2  alerts with team=db go to db-chat}. */
-    static String rule(JsonNode rule) {
+    public static String rule(JsonNode rule) {
         return Json.text(rule, "file") + ":" + Json.text(rule, "line") + "  " + Json.text(rule, "name");
     }
 
@@ -83,7 +83,7 @@ final class RouteCommand extends CommandGroup {
         private ZoneId timeZone;
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             boolean remote = live || spec.commandLine().getParseResult().hasMatchedOption("--url");
             JsonNode answer = remote ? fromMember() : fromFiles();
             List<String> first = new ArrayList<>();

@@ -32,11 +32,11 @@ import picocli.CommandLine.Parameters;
             RulesPushCommand.class
         },
         footer = {"", "Examples:", "  ./tocsin rules", "  ./tocsin rules show \"memory is above 85\""})
-final class RulesCommand extends RemoteCommand {
+public final class RulesCommand extends RemoteCommand {
     private static final String RULES = "/api/v1/rules";
 
     @Override
-    int run() throws JsonProcessingException {
+    protected int run() throws JsonProcessingException {
         JsonNode document = inForce();
         reply.print(
                 document,
@@ -99,7 +99,7 @@ final class RulesCommand extends RemoteCommand {
             footer = {"", "Example:", "  ./tocsin rules list"})
     static final class ListRules extends RulesSubcommand {
         @Override
-        int run() {
+        protected int run() {
             List<RuleInfo> rules = review().rules();
             reply.print(
                     () -> Json.array(
@@ -140,7 +140,7 @@ final class RulesCommand extends RemoteCommand {
         private boolean drl;
 
         @Override
-        int run() {
+        protected int run() {
             RuleReview review = review();
             RuleInfo found = find(review.rules());
             reply.print(

@@ -36,7 +36,7 @@ final class RulesDiffCommand extends Subcommand {
     private record Difference(String file, String kind, List<String> lines) {}
 
     @Override
-    int run() {
+    protected int run() {
         if (!Files.isDirectory(folder)) {
             throw Exit.failure(folder + ": no such rules folder; tocsin init writes one");
         }

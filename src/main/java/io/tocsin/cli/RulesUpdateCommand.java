@@ -68,7 +68,7 @@ final class RulesUpdateCommand extends RemoteCommand {
     private DefaultFiles defaults;
 
     @Override
-    int run() throws Exception {
+    protected int run() throws Exception {
         loaded = config.valid(terminal, config.rules(), "correct them, and run the update again");
         Path rules = loaded.settings().rules().path();
         if (!Files.isDirectory(rules)) {

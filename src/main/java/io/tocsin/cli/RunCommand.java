@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
             "With -o json, the log is JSON. Exits with 2 if it cannot start."
         },
         footer = {"", "Examples:", "  ./tocsin run", "  ./tocsin run --data /var/lib/tocsin --set http.port=8700"})
-final class RunCommand extends Subcommand {
+public final class RunCommand extends Subcommand {
     @Mixin
     private ConfigOptions config;
 
@@ -29,7 +29,7 @@ final class RunCommand extends Subcommand {
     private Path data;
 
     @Override
-    int run() throws Exception {
+    protected int run() throws Exception {
         LoadedConfig loaded;
         try {
             loaded = config.loadForStart(terminal, data);

@@ -15,21 +15,21 @@ import java.util.Locale;
  * Writes the instants of the API for people, in the server's {@code time_zone} and with its name. What it writes can be typed again
  * as the time of a command. A text that is no instant stays as it is.
  */
-record ServerTimes(ZoneId zone) {
+public record ServerTimes(ZoneId zone) {
     /** For a member that does not tell its zone. */
-    static final ServerTimes UTC = new ServerTimes(ZoneOffset.UTC);
+    public static final ServerTimes UTC = new ServerTimes(ZoneOffset.UTC);
 
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm z", Locale.ENGLISH);
     private static final DateTimeFormatter SECOND =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss z", Locale.ENGLISH);
 
     /** An offset is named like {@code UTC} or {@code UTC+02:00}, not like {@code Z}. */
-    ServerTimes {
+    public ServerTimes {
         zone = zone instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : zone;
     }
 
     /** For the name of a zone; {@link #UTC} if it is null, or this Java does not know it. */
-    static ServerTimes of(String name) {
+    public static ServerTimes of(String name) {
         try {
             return name == null ? UTC : new ServerTimes(ZoneId.of(name));
         } catch (DateTimeException unknown) {
@@ -38,12 +38,12 @@ record ServerTimes(ZoneId zone) {
     }
 
     /** {@code 2026-12-28 09:00 CET} */
-    String minute(String instant) {
+    public String minute(String instant) {
         return format(MINUTE, instant);
     }
 
     /** {@code 2026-12-28 09:00:05 CET} */
-    String second(String instant) {
+    public String second(String instant) {
         return format(SECOND, instant);
     }
 
@@ -52,7 +52,7 @@ record ServerTimes(ZoneId zone) {
      *
      * @param written when it was written; a time of day means the instant nearest to this one
      */
-    String in(String text, Instant written) {
+    public String in(String text, Instant written) {
         return TimeText.replace(text, written, (at, dated) -> {
             boolean whole = at.getEpochSecond() % 60 == 0;
             return dated ? (whole ? MINUTE : SECOND).format(at.atZone(zone)) : TimeText.of(at, zone, at);
@@ -60,7 +60,7 @@ record ServerTimes(ZoneId zone) {
     }
 
     /** The same for a sentence that was written at an instant of the API. */
-    String in(String text, String written) {
+    public String in(String text, String written) {
         try {
             return in(text, Instant.parse(written));
         } catch (DateTimeException noInstant) {
@@ -69,7 +69,7 @@ record ServerTimes(ZoneId zone) {
     }
 
     /** A copy of an alert with the times in its messages in the zone. */
-    JsonNode inMessages(JsonNode alert) {
+    public JsonNode inMessages(JsonNode alert) {
         ObjectNode copy = Json.object();
         alert.properties().forEach(field -> copy.set(field.getKey(), field.getValue()));
         for (String field : List.of("message", "fired_message")) {

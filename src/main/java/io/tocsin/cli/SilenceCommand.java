@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {SilenceCommand.Add.class, SilenceCommand.ListSilences.class, SilenceCommand.Expire.class},
         footer = {"", "Examples:", "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"", "  ./tocsin silence list"
         })
-final class SilenceCommand extends CommandGroup {
+public final class SilenceCommand extends CommandGroup {
     private static final String PATH = "/api/v1/silences";
     private static final String PREVIEW = "/api/v1/silence-preview";
     private static final String NO_NODE =
@@ -88,7 +88,7 @@ final class SilenceCommand extends CommandGroup {
         private ActorOption actor;
 
         @Override
-        int run() {
+        protected int run() {
             ObjectNode body = Json.object();
             boolean byMatchers = !matchers.stream().allMatch(AlertIds::isId);
             if (byMatchers && selection.hasFilter() || matchers.isEmpty() && !selection.hasFilter()) {
@@ -214,7 +214,7 @@ final class SilenceCommand extends CommandGroup {
         private boolean expired;
 
         @Override
-        int run() {
+        protected int run() {
             List<JsonNode> silences = new ArrayList<>();
             api().get(PATH).path("silences").forEach(one -> {
                 if (expired || !Json.text(one, "state").equals("expired")) {
@@ -268,7 +268,7 @@ final class SilenceCommand extends CommandGroup {
         private ActorOption actor;
 
         @Override
-        int run() {
+        protected int run() {
             String by = ApiClient.encode(actor.name(terminal));
             for (String id : ids) {
                 JsonNode silence = api().delete(PATH + "/" + ApiClient.encode(id) + "?expired_by=" + by);

@@ -24,10 +24,10 @@ import picocli.CommandLine.Command;
             "Exits with 1 if the member is not ready."
         },
         footer = {"", "Examples:", "  ./tocsin status", "  ./tocsin status --url https://tocsin.example.org"})
-final class StatusCommand extends RemoteCommand {
+public final class StatusCommand extends RemoteCommand {
 
     @Override
-    int run() {
+    protected int run() {
         ApiClient api = api();
         ApiClient.Response ready = api.request("/-/ready");
         boolean isReady = ready.status() == 200;

@@ -9,16 +9,21 @@ import picocli.CommandLine.Spec;
  * The base of the commands below {@code tocsin}. It adds the output options, and provides terminal, services and reply
  * before {@link #run} is called.
  */
-abstract class Subcommand implements Callable<Integer> {
+public abstract class Subcommand implements Callable<Integer> {
+    /** The command as picocli has parsed it. */
     @Spec
-    CommandSpec spec;
+    protected CommandSpec spec;
 
+    /** The options for output that all commands have. */
     @Mixin
-    Output output;
+    protected Output output;
 
-    Terminal terminal;
-    ProductServices services;
-    Reply reply;
+    /** The streams and the environment of this run. */
+    protected Terminal terminal;
+    /** What the root package runs on behalf of commands. */
+    protected ProductServices services;
+    /** Prints the result in the format that the user chose. */
+    protected Reply reply;
 
     /**
      * Runs the command.
@@ -26,7 +31,7 @@ abstract class Subcommand implements Callable<Integer> {
      * @return 0, or {@link Exit#NEGATIVE} for a negative result that is printed already
      * @throws Exit to end with a message
      */
-    abstract int run() throws Exception;
+    protected abstract int run() throws Exception;
 
     @Override
     public final Integer call() throws Exception {

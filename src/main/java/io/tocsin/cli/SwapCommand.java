@@ -53,7 +53,7 @@ final class SwapCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         if ((with == null) == (undo == null)) {
             throw Exit.failure("name either the person with whom you swap, or a swap with --undo ID");
         }

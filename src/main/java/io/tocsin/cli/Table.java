@@ -7,25 +7,27 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /** Aligns rows in columns. */
-final class Table {
+public final class Table {
     private static final String GAP = "  ";
     private static final int MIN_LAST_WIDTH = 10;
 
     private final List<String> header;
     private final List<List<String>> rows = new ArrayList<>();
 
-    Table(String... header) {
+    /** An empty table with these headings. */
+    public Table(String... header) {
         this.header = List.of(header);
     }
 
     /** Adds a row of cells without colours; their control characters are escaped. */
-    void row(String... cells) {
+    public void row(String... cells) {
         List<String> row = new ArrayList<>(List.of(cells));
         row.replaceAll(Text::clean);
         rows.add(row);
     }
 
-    boolean isEmpty() {
+    /** Whether there is no row below the header. */
+    public boolean isEmpty() {
         return rows.isEmpty();
     }
 
@@ -36,7 +38,7 @@ final class Table {
      * @param ansi formats the header
      * @param cell formats a padded cell, given its column number
      */
-    List<String> lines(int width, AnsiStyle ansi, BiFunction<Integer, String, String> cell) {
+    public List<String> lines(int width, AnsiStyle ansi, BiFunction<Integer, String, String> cell) {
         int[] widths = widths();
         int lastWidth = width == 0 ? Integer.MAX_VALUE : Math.max(MIN_LAST_WIDTH, lastWidth(width));
         List<String> lines = new ArrayList<>();
@@ -48,7 +50,7 @@ final class Table {
     }
 
     /** The columns of a total width that are left for the last column; negative if the others need more. */
-    int lastWidth(int width) {
+    public int lastWidth(int width) {
         return width - Arrays.stream(widths()).map(each -> each + GAP.length()).sum();
     }
 

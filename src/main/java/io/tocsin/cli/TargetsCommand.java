@@ -16,11 +16,11 @@ import picocli.CommandLine.Command;
             "Exits with 1 if there are none."
         },
         footer = {"", "Example:", "  ./tocsin targets"})
-final class TargetsCommand extends RemoteCommand {
+public final class TargetsCommand extends RemoteCommand {
     private static final int STATE = 3;
 
     @Override
-    int run() {
+    protected int run() {
         JsonNode document = api().get("/api/v1/targets");
         List<JsonNode> targets = new ArrayList<>();
         document.path("targets").forEach(targets::add);

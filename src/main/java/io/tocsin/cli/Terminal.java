@@ -70,12 +70,12 @@ public record Terminal(
     }
 
     /** Whether a person sees a question and can answer it. */
-    boolean canAsk() {
+    public boolean canAsk() {
         return keyboard != null && errIsTerminal;
     }
 
     /** Asks a question; only {@code y} and {@code yes} confirm. Requires {@link #canAsk}. */
-    boolean confirms(String question) {
+    public boolean confirms(String question) {
         err.print(question + " [y/N] ");
         err.flush();
         try {
@@ -87,7 +87,7 @@ public record Terminal(
     }
 
     /** An environment variable; the default if it is unset or blank. */
-    String env(String name, String otherwise) {
+    public String env(String name, String otherwise) {
         String value = env.get(name);
         return value == null || value.isBlank() ? otherwise : value;
     }

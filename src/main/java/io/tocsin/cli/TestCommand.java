@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
             "Explains each failure on a timeline. Exits with 1 if a case fails."
         },
         footer = {"", "Examples:", "  ./tocsin test", "  ./tocsin test rules/threshold/memory.scenario.yaml --watch"})
-final class TestCommand extends Subcommand {
+public final class TestCommand extends Subcommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "PATH",
@@ -49,7 +49,7 @@ final class TestCommand extends Subcommand {
     private boolean verbose;
 
     @Override
-    int run() throws Exception {
+    protected int run() throws Exception {
         List<Path> wanted = paths.isEmpty() ? List.of(rules == null ? Path.of("rules") : rules) : paths;
         for (Path path : wanted) {
             if (!Files.exists(path)) {

@@ -18,11 +18,12 @@ import picocli.CommandLine.Command;
             "./tocsin help COMMAND shows the options of a command, and examples.",
             "./tocsin --version shows the version."
         })
-final class TocsinCommand extends CommandGroup {
+public final class TocsinCommand extends CommandGroup {
     final Terminal terminal;
     final ProductServices services;
 
-    TocsinCommand(Terminal terminal, ProductServices services) {
+    /** All subcommands use this terminal and these services. */
+    public TocsinCommand(Terminal terminal, ProductServices services) {
         this.terminal = terminal;
         this.services = services;
     }

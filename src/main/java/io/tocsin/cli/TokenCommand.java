@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         },
         subcommands = {TokenCommand.Create.class, TokenCommand.ListTokens.class, TokenCommand.Revoke.class},
         footer = {"", "Example:", "  ./tocsin token create shop --role ingest > shop.token"})
-final class TokenCommand extends CommandGroup {
+public final class TokenCommand extends CommandGroup {
     /** The command {@code token create}. */
     @Command(
             name = "create",

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "  ./tocsin tune memory_usage --diff | patch -p0",
             "  ./tocsin tune queue_depth_high --limit 1500"
         })
-final class TuneCommand extends RemoteCommand {
+public final class TuneCommand extends RemoteCommand {
     @Parameters(paramLabel = "ALERT_TYPE", description = "Type of the alerts, such as memory_usage.")
     private String alertType;
 
@@ -49,7 +49,7 @@ final class TuneCommand extends RemoteCommand {
     private RulesFolderOption rules;
 
     @Override
-    int run() throws JsonProcessingException {
+    protected int run() throws JsonProcessingException {
         if (hold != null && limit != null) {
             throw Exit.failure("--hold and --limit cannot be combined; try one after the other");
         }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
             "The receivers of the alert are notified again. Exits with 1 if the alert is not acknowledged."
         },
         footer = {"", "Examples:", "  ./tocsin unack 3f2a", "  ./tocsin unack 3f2a -m \"I cannot get online\""})
-final class UnackCommand extends RemoteCommand {
+public final class UnackCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;
 
@@ -30,7 +30,7 @@ final class UnackCommand extends RemoteCommand {
     private ActorOption actor;
 
     @Override
-    int run() {
+    protected int run() {
         ObjectNode body =
                 Json.object().put("requested_by", actor.name(terminal)).put("message", message);
         JsonNode alert = api().post(alertPath(id) + "/unack", body);

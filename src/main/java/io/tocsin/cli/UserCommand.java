@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             UserCommand.Remove.class
         },
         footer = {"", "Example:", "  ./tocsin user add ann --role responder"})
-final class UserCommand extends CommandGroup {
+public final class UserCommand extends CommandGroup {
     private static final String NO_MEMBER =
             "no running Tocsin was asked; that needs the token of an admin, see --token-file and --url";
 

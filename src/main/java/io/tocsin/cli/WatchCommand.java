@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
             "If the connection is lost, it reports this and reconnects."
         },
         footer = {"", "Examples:", "  ./tocsin watch", "  ./tocsin watch --severity critical"})
-final class WatchCommand extends RemoteCommand {
+public final class WatchCommand extends RemoteCommand {
     private static final int MAX_QUEUED = 10_000;
     private static final long FRAME_MS = 100;
     private static final long REFRESH_MS = 1000;
@@ -53,7 +53,7 @@ final class WatchCommand extends RemoteCommand {
     private int times;
 
     @Override
-    int run() throws InterruptedException {
+    protected int run() throws InterruptedException {
         Duration pause;
         try {
             pause = Text.duration(every);

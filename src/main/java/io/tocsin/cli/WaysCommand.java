@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "  ./tocsin oncall ways ann",
             "  ./tocsin oncall ways ann push, call after 5m every 10m if critical"
         })
-final class WaysCommand extends RemoteCommand {
+public final class WaysCommand extends RemoteCommand {
     private static final Duration POLL = Duration.ofMillis(500);
     private static final String ANY = "info";
 
@@ -40,12 +40,13 @@ final class WaysCommand extends RemoteCommand {
     @Option(names = "--reset", description = "Use the ways and quiet hours of the configuration again.")
     private boolean reset;
 
-    static String path(String person) {
+    /** The path of a person in the HTTP API. */
+    public static String path(String person) {
         return "/api/v1/oncall/people/" + ApiClient.encode(person);
     }
 
     @Override
-    int run() {
+    protected int run() {
         boolean changes = !words.isEmpty() || quietHours != null || zone != null;
         if (reset && changes) {
             throw Exit.failure("--reset: cannot be combined with ways, --quiet-hours or --time-zone");
@@ -151,7 +152,7 @@ final class WaysCommand extends RemoteCommand {
         private boolean remove;
 
         @Override
-        int run() {
+        protected int run() {
             if ((number.isEmpty() ? 0 : 1) + (code == null ? 0 : 1) + (remove ? 1 : 0) != 1) {
                 throw Exit.failure("expected one of NUMBER, --code and --remove");
             }
@@ -197,7 +198,7 @@ final class WaysCommand extends RemoteCommand {
         private String person;
 
         @Override
-        int run() {
+        protected int run() {
             JsonNode begun = api().post(path(person) + "/test", Json.object());
             JsonNode shown = settled(this, person, begun, Ring::results);
             Table table = new Table("WAY", "RESULT", "ANSWER");

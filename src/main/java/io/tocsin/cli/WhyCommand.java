@@ -22,12 +22,12 @@ import picocli.CommandLine.Parameters;
         name = "why",
         description = "Explain an alert: rule, facts, timeline and notifications.",
         footer = {"", "Example:", "  ./tocsin why 3f2a"})
-final class WhyCommand extends RemoteCommand {
+public final class WhyCommand extends RemoteCommand {
     @Parameters(paramLabel = "ID", description = "Alert id, or its unique beginning.")
     private String id;
 
     @Override
-    int run() {
+    protected int run() {
         String full = AlertIds.complete(terminal, api(), id);
         if (output.quiet()) {
             reply.line(full);

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "  ./tocsin why-not \"memory is above 85\" --node web-1",
             "  ./tocsin why-not \"memory is above 85\" --node web-1 --at \"yesterday 03:10\""
         })
-final class WhyNotCommand extends RemoteCommand {
+public final class WhyNotCommand extends RemoteCommand {
     @Parameters(paramLabel = "RULE", description = "Rule name, a unique part of it, file:line, or alert type.")
     private String rule;
 
@@ -51,7 +51,7 @@ final class WhyNotCommand extends RemoteCommand {
     private String at;
 
     @Override
-    int run() {
+    protected int run() {
         if (at != null && at.isBlank()) {
             throw Exit.failure("--at: is empty; allowed: a time such as 03:10 or \"yesterday 03:10\"");
         }

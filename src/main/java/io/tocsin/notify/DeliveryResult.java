@@ -42,7 +42,7 @@ public sealed interface DeliveryResult {
         }
 
         /** Whether a result is a delivery that is not {@link #unconfirmed}. */
-        static boolean isConfirmed(DeliveryResult result) {
+        public static boolean isConfirmed(DeliveryResult result) {
             return result instanceof Delivered && !result.progress().containsKey(UNCONFIRMED);
         }
 

@@ -32,17 +32,18 @@ public final class PartialFailure {
                 DeliveryResult.Retry.Cause.MESSAGE);
     }
 
-    static boolean is(DeliveryResult result) {
+    /** Whether a result is marked as a partial failure. */
+    public static boolean is(DeliveryResult result) {
         return result.progress().containsKey(MARK);
     }
 
     /** How many earlier attempts of a notification ended so. */
-    static int count(Notification notification) {
+    public static int count(Notification notification) {
         return notification.progress(MARK).size();
     }
 
     /** How long a notification waits after one more such attempt; empty if it is not tried again. */
-    static Optional<Duration> pause(Notification notification) {
+    public static Optional<Duration> pause(Notification notification) {
         int earlier = count(notification);
         if (earlier < FIRST_PAUSES.size()) {
             return Optional.of(FIRST_PAUSES.get(earlier));

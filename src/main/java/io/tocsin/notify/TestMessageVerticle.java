@@ -43,13 +43,13 @@ import java.util.function.Supplier;
  */
 public final class TestMessageVerticle extends VerticleBase implements TestMessages {
     /** The id of the alert in a test message begins with this; no such alert is stored. */
-    static final String ID = "test-";
+    public static final String ID = "test-";
 
     /** The type of the alert that carries a notice to a person, such as that of a shift. */
-    static final String NOTICE = "notice";
+    public static final String NOTICE = "notice";
 
     /** The type of the alert that carries the weekly report. */
-    static final String REPORT = "weekly_report";
+    public static final String REPORT = "weekly_report";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
 

@@ -11,27 +11,27 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /** Runs command lines as a shell does and captures the output. */
-final class CliFixture {
+public final class CliFixture {
     static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
     private final CapturedTerminal paper = new CapturedTerminal();
-    final Map<String, String> env = new HashMap<>(Map.of("USER", "alice", "COLUMNS", "1000"));
-    boolean onTerminal;
-    int width = 100;
+    public final Map<String, String> env = new HashMap<>(Map.of("USER", "alice", "COLUMNS", "1000"));
+    public boolean onTerminal;
+    public int width = 100;
     /** What the user answers; null if the input is no terminal. */
-    InputStream keyboard;
+    public InputStream keyboard;
 
     ProductServices.Appliance appliance = (settings, warnings, output) -> 0;
-    ProductServices.Rules rules = (folder, alone) -> new ProductServices.CheckResult(List.of(), 0, 0, List.of());
-    ProductServices.Scenarios scenarios = (options, terminal, output) -> 0;
+    public ProductServices.Rules rules = (folder, alone) -> new ProductServices.CheckResult(List.of(), 0, 0, List.of());
+    public ProductServices.Scenarios scenarios = (options, terminal, output) -> 0;
     ProductServices.Replays replays = (past, terminal, output) -> 0;
     ProductServices.Previews previews = (receivers, alert, now) -> Map.of();
     ProductServices.Rotas rotas = (settings, recipients, now) -> Map.of();
 
     /** The result of a command line. */
-    record Result(int code, String out, String err) {}
+    public record Result(int code, String out, String err) {}
 
-    Result run(String... args) {
+    public Result run(String... args) {
         paper.clear();
         Terminal terminal = paper.terminal(env, onTerminal, width, Clock.fixed(NOW, ZoneOffset.UTC), keyboard);
         int code = Cli.run(args, terminal, new ProductServices(appliance, rules, scenarios, replays, previews, rotas));
@@ -45,7 +45,7 @@ final class CliFixture {
     }
 
     /** Runs a command against a fake member. */
-    Result ask(FakeApi api, String... args) {
+    public Result ask(FakeApi api, String... args) {
         String[] all = Arrays.copyOf(args, args.length + 2);
         all[args.length] = "--url";
         all[args.length + 1] = api.url();

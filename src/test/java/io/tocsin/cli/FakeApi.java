@@ -13,16 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A fake member: responds by path and records the requests. */
-final class FakeApi implements AutoCloseable {
+public final class FakeApi implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, List<Answer>> answers = new ConcurrentHashMap<>();
 
     /** The requests: {@code GET /path?query} or {@code POST /path body}. */
-    final List<String> requests = new CopyOnWriteArrayList<>();
+    public final List<String> requests = new CopyOnWriteArrayList<>();
 
     private record Answer(int status, String body) {}
 
-    FakeApi() {
+    public FakeApi() {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -32,12 +32,12 @@ final class FakeApi implements AutoCloseable {
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
     /** Adds a response for a path without query; the last one is repeated. */
-    FakeApi answer(String path, int status, String body) {
+    public FakeApi answer(String path, int status, String body) {
         answers.computeIfAbsent(path, any -> new CopyOnWriteArrayList<>()).add(new Answer(status, body));
         return this;
     }

@@ -24,7 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * The headless Chromium of all tests in a thread. Dialogs, script errors and console warnings of a page are collected in
  * {@link Tab#complaints}.
  */
-final class Browser {
+public final class Browser {
     private static final double PATIENCE_MS = 60_000;
 
     /** Playwright is not thread-safe. */
@@ -54,7 +54,7 @@ final class Browser {
      * @param user the stored user name, or null
      * @param complaints dialogs, errors and warnings; empty if all is well
      */
-    record Tab(Page page, Look look, String user, List<String> complaints) implements AutoCloseable {
+    public record Tab(Page page, Look look, String user, List<String> complaints) implements AutoCloseable {
         @Override
         public void close() {
             if (!forgets() || IDLE.get().putIfAbsent(key(look, user), this) != null) {
@@ -86,19 +86,19 @@ final class Browser {
     }
 
     /** Size and colour scheme of a tab. */
-    record Look(int width, int height, boolean dark) {
-        static final Look WIDE = new Look(1280, 800, false);
-        static final Look PHONE = new Look(390, 844, false);
+    public record Look(int width, int height, boolean dark) {
+        public static final Look WIDE = new Look(1280, 800, false);
+        public static final Look PHONE = new Look(390, 844, false);
 
-        Look inTheDark() {
+        public Look inTheDark() {
             return new Look(width, height, true);
         }
 
-        ColorScheme scheme() {
+        public ColorScheme scheme() {
             return dark ? ColorScheme.DARK : ColorScheme.LIGHT;
         }
 
-        String name() {
+        public String name() {
             return (width < 600 ? "phone" : "wide") + (dark ? "-dark" : "");
         }
     }
@@ -128,12 +128,12 @@ final class Browser {
                         .setArgs(flags));
     }
 
-    static Tab open(String address) {
+    public static Tab open(String address) {
         return open(address, Look.WIDE, "ann");
     }
 
     /** Opens a URL with a stored user name; null stores none. */
-    static Tab open(String address, Look look, String name) {
+    public static Tab open(String address, Look look, String name) {
         Tab idle = IDLE.get().remove(key(look, name));
         Tab tab = idle == null ? create(look, name) : idle;
         tab.complaints().clear();
@@ -186,7 +186,7 @@ final class Browser {
      * Stops the clock of a page until it is loaded again: what takes seconds, such as the time to undo, ends only by
      * {@link #skip}, however slow the machine is.
      */
-    static void stopClock(Page page) {
+    public static void stopClock(Page page) {
         page.evaluate("testClock.stop()");
     }
 
@@ -196,7 +196,7 @@ final class Browser {
     }
 
     /** The text of a resource. */
-    static String script(String name) {
+    public static String script(String name) {
         try (InputStream in = Browser.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -236,7 +236,7 @@ final class Browser {
      * @param rules the rules of axe-core to check; none for all
      */
     @SuppressWarnings("unchecked")
-    static List<String> barriers(Page page, String... rules) {
+    public static List<String> barriers(Page page, String... rules) {
         if (!(boolean) page.evaluate("'axe' in window")) {
             page.evaluate(script("/axe.min.js") + "\n;void 0");
         }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A program that runs beside a test, with standard output and error in one file. Closing kills it. */
-class ChildProcess implements AutoCloseable {
+public class ChildProcess implements AutoCloseable {
     /** Long enough that only a program that hangs exceeds it, even on a busy machine. */
     private static final int TIMEOUT_SECONDS = 240;
 
@@ -20,14 +20,14 @@ class ChildProcess implements AutoCloseable {
     private final Process process;
 
     /** Starts a command in the folder of its log. */
-    ChildProcess(Path log, List<String> command) {
+    public ChildProcess(Path log, List<String> command) {
         this(
                 log,
                 new ProcessBuilder(command).directory(log.getParent().toFile()).redirectErrorStream(true));
     }
 
     /** Starts a command as the builder says, with standard output in the log. */
-    ChildProcess(Path log, ProcessBuilder builder) {
+    public ChildProcess(Path log, ProcessBuilder builder) {
         this.log = log;
         try {
             process = builder.redirectOutput(log.toFile()).start();
@@ -41,7 +41,7 @@ class ChildProcess implements AutoCloseable {
     }
 
     /** Writes to its standard input. */
-    void type(String text) {
+    public void type(String text) {
         try {
             process.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
@@ -51,7 +51,7 @@ class ChildProcess implements AutoCloseable {
     }
 
     /** What it has written so far. */
-    String output() {
+    public String output() {
         try {
             // not readString, which fails while a part of a character is written
             return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
@@ -61,26 +61,26 @@ class ChildProcess implements AutoCloseable {
     }
 
     /** Sends a signal, such as {@code HUP}. */
-    void signal(String name) {
+    public void signal(String name) {
         PackagedJar.Result sent =
                 PackagedJar.finish(log.getParent(), Map.of(), List.of("kill", "-" + name, Long.toString(pid())));
         assertThat(sent.code()).as(sent.all()).isZero();
     }
 
     /** {@code kill}; waits for the end. */
-    void terminate() {
+    public void terminate() {
         process.destroy();
         awaitExit();
     }
 
     /** {@code kill -9}; waits for the end. */
-    void kill() {
+    public void kill() {
         process.destroyForcibly();
         awaitExit();
     }
 
     /** Its exit code, once it has ended by itself or was told to. */
-    int awaitExit() {
+    public int awaitExit() {
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError(process.info() + " does not end:\n" + output());

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * A copy of the shipped rules, edited as text, as an operator does it. Each alert has its own message and incident, by which a
  * test tells it from others.
  */
-final class EditedRules {
+public final class EditedRules {
     private final Path folder;
 
     private EditedRules(Path folder) {
@@ -21,12 +21,12 @@ final class EditedRules {
     }
 
     /** Copies all rule and scenario files to a folder. */
-    static EditedRules shipped(Path to) {
+    public static EditedRules shipped(Path to) {
         return copy(to, file -> true);
     }
 
     /** Copies only the named files, such as {@code threshold/memory}; fewer rules start faster. */
-    static EditedRules only(Path to, String... names) {
+    public static EditedRules only(Path to, String... names) {
         return copy(to, file -> Stream.of(names).anyMatch(name -> file.startsWith(name + ".")));
     }
 
@@ -58,7 +58,7 @@ final class EditedRules {
     }
 
     /** Shortens holds and quiet times to a second and escalation levels to a few seconds. */
-    EditedRules withShortTimes() {
+    public EditedRules withShortTimes() {
         drl().forEach(file -> change(
                 file,
                 text -> text.replace("minutes(5)", "seconds(2)")
@@ -71,12 +71,12 @@ final class EditedRules {
      * Leaves the escalation of critical alerts to those about memory, which is what a {@link MemoryLeakStory} needs; a test can
      * count the notifications of all others.
      */
-    EditedRules withOnlyMemoryEscalated() {
+    public EditedRules withOnlyMemoryEscalated() {
         return edit("escalation/ladder_critical.drl", "alertType != \"quorum_lost\"", "alertType == \"memory_usage\"");
     }
 
     /** Sets every hold and every quiet time. */
-    EditedRules withTimes(String hold, String quiet) {
+    public EditedRules withTimes(String hold, String quiet) {
         drl().forEach(file -> change(
                 file,
                 text -> text.replaceAll("holdFor\\((\"[^\"]+\"|\\w+\\(\\$\\w+\\))\\)", "holdFor(\"" + hold + "\")")
@@ -85,7 +85,7 @@ final class EditedRules {
     }
 
     /** Replaces a text; fails if the file does not contain it. */
-    EditedRules edit(String file, String from, String to) {
+    public EditedRules edit(String file, String from, String to) {
         change(folder.resolve(file), text -> {
             if (!text.contains(from)) {
                 throw new AssertionError(file + " does not contain " + from);
@@ -95,12 +95,12 @@ final class EditedRules {
         return this;
     }
 
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 
     /** The number of the line that contains a text. */
-    int line(String file, String text) {
+    public int line(String file, String text) {
         try {
             List<String> lines = Files.readAllLines(folder.resolve(file));
             for (int i = 0; i < lines.size(); i++) {

@@ -45,7 +45,7 @@ import org.awaitility.core.ConditionFactory;
  * servers, gets the alerts of a Prometheus, and notifies fakes of Slack, mail, ntfy and Twilio. Its configuration is the resource
  * {@code fleet.yaml}. Its clock stands still until a test lets time {@linkplain #pass pass}.
  */
-final class Fleet implements AutoCloseable {
+public final class Fleet implements AutoCloseable {
     static final ZoneId ZONE = ZoneId.of("Europe/Vienna");
 
     /** A Friday, 16:00 in {@link #ZONE}. Ann is on call for the team db, and cem for the team web. */
@@ -366,7 +366,7 @@ final class Fleet implements AutoCloseable {
         return objects(get("/api/v1/alerts?limit=1000&" + query), "alerts");
     }
 
-    static List<JsonObject> objects(JsonObject answer, String field) {
+    public static List<JsonObject> objects(JsonObject answer, String field) {
         return answer.getJsonArray(field).stream().map(JsonObject.class::cast).toList();
     }
 

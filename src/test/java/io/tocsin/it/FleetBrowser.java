@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Opens the web UI of a {@link Fleet}, and checks how a view looks. */
-final class FleetBrowser {
+public final class FleetBrowser {
     private static final Path SCREENSHOTS = PackagedJar.PROJECT.resolve("target/screenshots");
 
     private FleetBrowser() {}
@@ -41,7 +41,7 @@ final class FleetBrowser {
      * colour scheme, and no script has failed. With {@code -Dtocsin.screenshots=true} it first saves
      * {@code target/screenshots/NAME-wide.png} and {@code NAME-phone.png}.
      */
-    static void inspect(Browser.Tab tab, String name) {
+    public static void inspect(Browser.Tab tab, String name) {
         Page page = tab.page();
         List<Browser.Look> looks = List.of(Browser.Look.WIDE, Browser.Look.PHONE);
         if (Boolean.getBoolean("tocsin.screenshots")) {

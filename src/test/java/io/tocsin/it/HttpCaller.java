@@ -13,15 +13,15 @@ import java.util.Base64;
 import java.util.List;
 
 /** The calls that tests make beyond those of benches. */
-final class HttpCaller extends MemberClient {
+public final class HttpCaller extends MemberClient {
     private final String token;
 
-    HttpCaller(String address) {
+    public HttpCaller(String address) {
         this(address, null);
     }
 
     /** Sends a token with each request. */
-    HttpCaller(String address, String token) {
+    public HttpCaller(String address, String token) {
         super(address);
         this.token = token;
     }
@@ -32,29 +32,29 @@ final class HttpCaller extends MemberClient {
     }
 
     /** A GET with a short time limit, such as the live {@code why-not}; again while the server says that it is too busy. */
-    Answer getOnceNotBusy(String path) {
+    public Answer getOnceNotBusy(String path) {
         return await().pollDelay(Duration.ZERO).until(() -> get(path), answer -> answer.status() != 503);
     }
 
-    Answer delete(String path) {
+    public Answer delete(String path) {
         return send(request(path).DELETE());
     }
 
-    Answer post(String path, JsonObject body) {
+    public Answer post(String path, JsonObject body) {
         return post(path, "application/json", body.encode());
     }
 
-    Answer post(String path, String contentType, String body) {
+    public Answer post(String path, String contentType, String body) {
         return send(request(path).header("Content-Type", contentType).POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
-    Answer post(String path, String contentType, byte[] body) {
+    public Answer post(String path, String contentType, byte[] body) {
         return send(
                 request(path).header("Content-Type", contentType).POST(HttpRequest.BodyPublishers.ofByteArray(body)));
     }
 
     /** A call with the password of a user; again while the server is too busy to check it. The body may be null. */
-    Answer as(String user, String password, String method, String path, JsonObject body) {
+    public Answer as(String user, String password, String method, String path, JsonObject body) {
         String login = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
         HttpRequest.Builder request = request(path)
                 .header("Authorization", "Basic " + login)
@@ -64,7 +64,7 @@ final class HttpCaller extends MemberClient {
     }
 
     /** Calls a tool of the Model Context Protocol, as an assistant does. */
-    Answer callTool(String name, JsonObject arguments) {
+    public Answer callTool(String name, JsonObject arguments) {
         JsonObject call = JsonObject.of("jsonrpc", "2.0", "id", 1, "method", "tools/call")
                 .put("params", JsonObject.of("name", name, "arguments", arguments));
         return send(request("/mcp")
@@ -74,7 +74,7 @@ final class HttpCaller extends MemberClient {
     }
 
     /** A call with a token. */
-    Answer withToken(String token, String method, String path, HttpRequest.BodyPublisher json) {
+    public Answer withToken(String token, String method, String path, HttpRequest.BodyPublisher json) {
         return send(request(path)
                 .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")
@@ -82,7 +82,7 @@ final class HttpCaller extends MemberClient {
     }
 
     /** Sends telemetry; fails if it is not accepted. */
-    void telemetry(JsonObject message) {
+    public void telemetry(JsonObject message) {
         Answer answer = post("/api/v1/telemetry", message);
         if (answer.status() != 202) {
             throw new AssertionError("not taken: " + answer);
@@ -90,7 +90,7 @@ final class HttpCaller extends MemberClient {
     }
 
     /** The alerts that match a query. */
-    List<JsonObject> alerts(String query) {
+    public List<JsonObject> alerts(String query) {
         Answer answer = get("/api/v1/alerts?limit=1000" + query);
         if (answer.status() != 200) {
             throw new AssertionError(answer.toString());
@@ -100,17 +100,17 @@ final class HttpCaller extends MemberClient {
                 .toList();
     }
 
-    JsonObject alert(String id) {
+    public JsonObject alert(String id) {
         return get("/api/v1/alerts/" + id).json();
     }
 
     /** The sum of all samples of {@code /metrics} whose name, with its labels, begins with a prefix. */
-    double metric(String prefix) {
+    public double metric(String prefix) {
         return metrics().sum(prefix);
     }
 
     /** Sends a request of Slack or PagerDuty, again as they do until it is accepted. */
-    void callBack(SignedRequest signed) {
+    public void callBack(SignedRequest signed) {
         HttpRequest.Builder request = request(signed.path())
                 .POST(HttpRequest.BodyPublishers.ofByteArray(signed.body().getBytes()));
         signed.headers().forEach(request::header);

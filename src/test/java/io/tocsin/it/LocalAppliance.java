@@ -35,7 +35,7 @@ import org.awaitility.core.ConditionFactory;
  * {@link ProcessAppliance}, for cases that are not about the packaged program. It can be stopped and started again on the same
  * data.
  */
-final class LocalAppliance implements AutoCloseable {
+public final class LocalAppliance implements AutoCloseable {
     private final Path home;
     private final Path rules;
     private final int port = FreePorts.free();
@@ -55,7 +55,7 @@ final class LocalAppliance implements AutoCloseable {
      *
      * @param home the folder of its configuration and data
      */
-    LocalAppliance(Path home, Path rules) {
+    public LocalAppliance(Path home, Path rules) {
         this.home = home;
         this.rules = rules;
         this.data = home.resolve("data");
@@ -65,7 +65,7 @@ final class LocalAppliance implements AutoCloseable {
     }
 
     /** Writes its configuration file. */
-    LocalAppliance config(String yaml) {
+    public LocalAppliance config(String yaml) {
         try {
             Files.createDirectories(home);
             Files.writeString(home.resolve("tocsin.yaml"), yaml);
@@ -81,7 +81,7 @@ final class LocalAppliance implements AutoCloseable {
     }
 
     /** Starts as a member of a Hazelcast cluster, with itself and these other ports as its members. */
-    LocalAppliance clustered(int... others) {
+    public LocalAppliance clustered(int... others) {
         StringBuilder members = new StringBuilder("127.0.0.1:" + busPort);
         for (int other : others) {
             members.append(",127.0.0.1:").append(other);
@@ -90,32 +90,32 @@ final class LocalAppliance implements AutoCloseable {
     }
 
     /** Gives it a clock whose time a test can {@linkplain #skipping skip}. */
-    LocalAppliance withSkips() {
+    public LocalAppliance withSkips() {
         time = new RunningClock();
         return withClock(time.clock());
     }
 
     /** Gives it another clock than the real one. */
-    LocalAppliance withClock(Clock other) {
+    public LocalAppliance withClock(Clock other) {
         clock = other;
         return this;
     }
 
     /** A wait that skips up to so many seconds. */
-    ConditionFactory skipping(int seconds) {
+    public ConditionFactory skipping(int seconds) {
         return Objects.requireNonNull(time, "it was started without withSkips()")
                 .skipping(Duration.ofSeconds(seconds));
     }
 
     /** Sets a value of the configuration, as {@code --set} does. */
-    LocalAppliance set(String value) {
+    public LocalAppliance set(String value) {
         int equals = value.indexOf('=');
         sets.put(value.substring(0, equals), value.substring(equals + 1));
         return this;
     }
 
     /** Starts it and waits until it is ready. */
-    LocalAppliance start() {
+    public LocalAppliance start() {
         SqliteTemplate.copyTo(data);
         try {
             begin();
@@ -126,7 +126,7 @@ final class LocalAppliance implements AutoCloseable {
     }
 
     /** Tries to start it; returns the reasons why it cannot start, a line each. */
-    String failToStart() {
+    public String failToStart() {
         try {
             begin();
         } catch (StartException e) {
@@ -157,7 +157,7 @@ final class LocalAppliance implements AutoCloseable {
     }
 
     /** Starts it again on a copy of its files that was made while it ran, which is what {@code kill -9} would leave. */
-    void restartAsAfterACrash() {
+    public void restartAsAfterACrash() {
         try {
             Path left = Files.createTempDirectory(home, "left");
             // as long as a reader is open, SQLite keeps in its journal what the copy of the database lacks
@@ -188,7 +188,7 @@ final class LocalAppliance implements AutoCloseable {
     }
 
     /** Stops it as a signal does. */
-    void stop() {
+    public void stop() {
         log.enterThread();
         try {
             appliance.close();
@@ -199,45 +199,45 @@ final class LocalAppliance implements AutoCloseable {
         log.stop();
     }
 
-    HttpCaller http() {
+    public HttpCaller http() {
         return http;
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port;
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
-    int busPort() {
+    public int busPort() {
         return busPort;
     }
 
-    Path data() {
+    public Path data() {
         return data;
     }
 
     /** Everything that it logged since the first start, as on the console. */
-    String output() {
+    public String output() {
         return log.text();
     }
 
     /** Runs a command of the program on it, in the test's process. */
-    PackagedJar.Result run(String... words) {
+    public PackagedJar.Result run(String... words) {
         return run(Map.of(), words);
     }
 
     /** The same with more environment variables. */
-    PackagedJar.Result run(Map<String, String> environment, String... words) {
+    public PackagedJar.Result run(Map<String, String> environment, String... words) {
         Map<String, String> all = new HashMap<>(environment);
         all.put("TOCSIN_URL", url());
         return command(all, words);
     }
 
     /** Runs any command of the program in the test's process, in the project's folder. */
-    static PackagedJar.Result command(Map<String, String> environment, String... words) {
+    public static PackagedJar.Result command(Map<String, String> environment, String... words) {
         Map<String, String> all = new HashMap<>(System.getenv());
         // tests look for whole sentences
         all.put("COLUMNS", "1000");

@@ -8,20 +8,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The code blocks on a page of the manual, for tests that run them. */
-final class ManualPage {
+public final class ManualPage {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+\n(.*?)^```");
 
     private final List<String> blocks;
     private final Set<String> used = new HashSet<>();
 
     /** @param name its path below {@code docs} */
-    ManualPage(String name) throws IOException {
+    public ManualPage(String name) throws IOException {
         String text = Files.readString(PackagedJar.PROJECT.resolve("docs").resolve(name));
         blocks = BLOCK.matcher(text).results().map(found -> found.group(1)).toList();
     }
 
     /** The first block that contains some words. */
-    String block(String words) {
+    public String block(String words) {
         String found = blocks.stream()
                 .filter(block -> block.contains(words))
                 .findFirst()
@@ -31,7 +31,7 @@ final class ManualPage {
     }
 
     /** The blocks that nobody has asked for. */
-    List<String> unused() {
+    public List<String> unused() {
         return blocks.stream().filter(block -> !used.contains(block)).toList();
     }
 }

@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.Set;
 
 /** Runs the packaged program. */
-final class PackagedJar {
+public final class PackagedJar {
     /** The project's folder. */
-    static final Path PROJECT = Path.of("").toAbsolutePath();
+    public static final Path PROJECT = Path.of("").toAbsolutePath();
 
     /** The program {@code java} of this process. */
-    static final String JAVA =
+    public static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     /**
      * Flags for a short run: code is compiled quickly rather than well, and large pages save a tenth of the processor time of a
      * start on virtual machines, where page faults are slow. Bytecode is not verified; {@link StartIT} turns that on for one process.
      */
-    static final List<String> QUICK = List.of(
+    public static final List<String> QUICK = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:C1MaxInlineSize=10",
             "-XX:+UseSerialGC",
@@ -44,18 +44,18 @@ final class PackagedJar {
     private PackagedJar() {}
 
     /** The result of a command. */
-    record Result(int code, String out, String err) {
-        String all() {
+    public record Result(int code, String out, String err) {
+        public String all() {
             return out + err;
         }
     }
 
     /** The command line of the program, for a short run. */
-    static List<String> command(String... words) {
+    public static List<String> command(String... words) {
         return command(QUICK, List.of(words));
     }
 
-    static List<String> command(List<String> flags, List<String> words) {
+    public static List<String> command(List<String> flags, List<String> words) {
         List<String> command = new ArrayList<>();
         command.add(JAVA);
         // tests with the same rules compile them only once
@@ -73,17 +73,17 @@ final class PackagedJar {
     }
 
     /** Spares the processes that will read these rules compiling them. */
-    static void compile(Path rules) {
+    public static void compile(Path rules) {
         RulesForJar.compile(rules, JAR, COMPILED);
     }
 
     /** Runs one of its commands in the project's folder and waits for the end. */
-    static Result run(String... words) {
+    public static Result run(String... words) {
         return finish(PROJECT, Map.of(), command(words));
     }
 
     /** Runs any command and waits for the end. */
-    static Result finish(Path folder, Map<String, String> environment, List<String> command) {
+    public static Result finish(Path folder, Map<String, String> environment, List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().putAll(environment);
         try {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every view: its content, accessibility, fit on a phone, and safety against hostile text. */
-class PageViewCases {
+public class PageViewCases {
     /** The URL of each view, and a text that it shows once it is loaded. */
     static final Map<String, String> VIEWS = Map.ofEntries(
             Map.entry("now", "quorum available"),
@@ -43,7 +43,7 @@ class PageViewCases {
             Map.entry("diagnostics", "largest_processes"));
 
     /** After these, a change is drawn. */
-    static final String TWO_FRAMES =
+    public static final String TWO_FRAMES =
             "() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))";
 
     /** One tab for each screen. */

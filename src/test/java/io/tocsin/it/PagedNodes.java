@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Nodes that report only their changes, a rule that pages for each at once, and the PagerDuty and Slack that are notified. */
-final class PagedNodes implements AutoCloseable {
+public final class PagedNodes implements AutoCloseable {
     private static final String RULES = """
             package rules;
 
@@ -61,31 +61,31 @@ final class PagedNodes implements AutoCloseable {
     private final FakePagerDuty pagerDuty = FakePagerDuty.start(vertx);
 
     /** Writes the rules into a folder, and returns it. */
-    static Path rules(Path folder) throws IOException {
+    public static Path rules(Path folder) throws IOException {
         Files.writeString(Files.createDirectories(folder.resolve("site")).resolve("broken.drl"), RULES);
         Files.writeString(folder.resolve("site/broken.scenario.yaml"), SCENARIO);
         return folder;
     }
 
     /** The receivers, and a time to live that outlasts a test. */
-    String config() {
+    public String config() {
         return ProcessAppliance.receiverSection(slack.url(), pagerDuty.url()) + "telemetry: {default_ttl: 2h}\n";
     }
 
     /** Sends the status of a node, which is in the cluster of its own name, so that the nodes spread over the members. */
-    void report(HttpCaller member, String node, String status) {
+    public void report(HttpCaller member, String node, String status) {
         await().untilAsserted(() ->
                 member.telemetry(SampleMessages.component(node, "shop", status).put("cluster", node)));
     }
 
     /** Has nodes fail, and waits for their incidents. */
-    void fail(HttpCaller member, List<String> nodes) {
+    public void fail(HttpCaller member, List<String> nodes) {
         nodes.forEach(node -> report(member, node, "unhealthy"));
         await().untilAsserted(() -> assertThat(openIncidents()).containsAll(nodes));
     }
 
     /** Has nodes recover, and waits for the end of their incidents. */
-    void recover(HttpCaller member, List<String> nodes) {
+    public void recover(HttpCaller member, List<String> nodes) {
         nodes.forEach(node -> report(member, node, "healthy"));
         await().untilAsserted(() -> assertThat(openIncidents()).doesNotContainAnyElementsOf(nodes));
     }
@@ -101,19 +101,19 @@ final class PagedNodes implements AutoCloseable {
         return incident.payload().getString("source");
     }
 
-    void acknowledge(HttpCaller member, String node) {
+    public void acknowledge(HttpCaller member, String node) {
         String id = member.alerts("&state=firing&node=" + node).get(0).getString("id");
         post(member, "/api/v1/alerts/" + id + "/ack", JsonObject.of("acknowledged_by", "ann"));
     }
 
-    void silence(HttpCaller member, String node) {
+    public void silence(HttpCaller member, String node) {
         post(
                 member,
                 "/api/v1/silences",
                 JsonObject.of("matchers", "node=" + node, "for", "2h", "created_by", "ann", "comment", "work"));
     }
 
-    void assertSilenced(HttpCaller member, String node) {
+    public void assertSilenced(HttpCaller member, String node) {
         JsonObject silence =
                 member.get("/api/v1/silences").json().getJsonArray("silences").getJsonObject(0);
         assertThat(silence.getString("state")).isEqualTo("active");
@@ -126,7 +126,7 @@ final class PagedNodes implements AutoCloseable {
     }
 
     /** Waits until a member lists alerts in a state for exactly these nodes. */
-    void awaitListed(HttpCaller member, String state, List<String> nodes) {
+    public void awaitListed(HttpCaller member, String state, List<String> nodes) {
         await().untilAsserted(() -> assertThat(member.alerts("&state=" + state))
                 .filteredOn(alert -> alert.getString("alert_type").equals("broken"))
                 .extracting(alert -> alert.getString("node"))
@@ -134,7 +134,7 @@ final class PagedNodes implements AutoCloseable {
     }
 
     /** Waits until a member lists the alert {@code member_problem} with some words. */
-    void awaitProblem(HttpCaller member, String words) {
+    public void awaitProblem(HttpCaller member, String words) {
         await().untilAsserted(() -> assertThat(member.alerts("&state=firing"))
                 .filteredOn(alert -> alert.getString("alert_type").equals("member_problem"))
                 .extracting(alert -> alert.getString("message"))
@@ -142,7 +142,7 @@ final class PagedNodes implements AutoCloseable {
     }
 
     /** Each of these nodes has had one incident, which was opened once and is resolved, and no other node has had any. */
-    void assertOneClosedIncidentEach(List<String> nodes) {
+    public void assertOneClosedIncidentEach(List<String> nodes) {
         assertThat(pagerDuty.incidents().values())
                 .allMatch(incident -> incident.opened() == 1 && incident.state() == FakePagerDuty.State.RESOLVED)
                 .extracting(PagedNodes::node)
@@ -151,7 +151,7 @@ final class PagedNodes implements AutoCloseable {
     }
 
     /** How many events and messages the two receivers have had. */
-    int notifications() {
+    public int notifications() {
         return pagerDuty.events().size() + slack.messages().size();
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * An appliance as a process: {@code java -jar target/tocsin.jar run} with its own folder and ports. It can be killed,
  * stopped and started again on the same data; its output is kept over all starts.
  */
-final class ProcessAppliance extends MemberProcess {
+public final class ProcessAppliance extends MemberProcess {
     private static final List<String> RESTORE_SIGHUP = restoreHangUpSignal();
 
     /** A warning of Vert.x, with its stack trace. */
@@ -39,7 +39,7 @@ final class ProcessAppliance extends MemberProcess {
      *
      * @param home the folder of its configuration, data and output
      */
-    ProcessAppliance(Path home, Path rules) {
+    public ProcessAppliance(Path home, Path rules) {
         super(home, new Ports(free(), free()));
         this.home = home;
         this.rules = rules;
@@ -50,7 +50,7 @@ final class ProcessAppliance extends MemberProcess {
     }
 
     /** Writes its configuration file. */
-    ProcessAppliance config(String yaml) {
+    public ProcessAppliance config(String yaml) {
         try {
             Files.createDirectories(home);
             Files.writeString(home.resolve("tocsin.yaml"), yaml);
@@ -61,11 +61,11 @@ final class ProcessAppliance extends MemberProcess {
     }
 
     /** Writes a configuration with the fake receivers. */
-    ProcessAppliance receivers(String slack, String pagerduty) {
+    public ProcessAppliance receivers(String slack, String pagerduty) {
         return config(receiverSection(slack, pagerduty));
     }
 
-    static String receiverSection(String slack, String pagerduty) {
+    public static String receiverSection(String slack, String pagerduty) {
         return String.join(
                 "\n",
                 "receivers:",
@@ -76,7 +76,7 @@ final class ProcessAppliance extends MemberProcess {
     }
 
     /** Adds {@code --set}; replaces an earlier value of the same key. */
-    ProcessAppliance set(String value) {
+    public ProcessAppliance set(String value) {
         String key = value.substring(0, value.indexOf('=') + 1);
         sets.removeIf(old -> old.startsWith(key));
         sets.add(value);
@@ -84,14 +84,14 @@ final class ProcessAppliance extends MemberProcess {
     }
 
     /** Starts as the only member of a Hazelcast cluster. */
-    ProcessAppliance clustered() {
+    public ProcessAppliance clustered() {
         set("hazelcast.enabled=true");
         set("hazelcast.port=" + busPort());
         return set("hazelcast.members=" + address());
     }
 
     /** Starts as a member of this cluster, on a shared store. */
-    ProcessAppliance joining(String store, List<Integer> busPorts) {
+    public ProcessAppliance joining(String store, List<Integer> busPorts) {
         clustered();
         set("store.url=" + store);
         return set("hazelcast.members="
@@ -99,25 +99,25 @@ final class ProcessAppliance extends MemberProcess {
     }
 
     /** Sets the data folder. */
-    ProcessAppliance data(Path other) {
+    public ProcessAppliance data(Path other) {
         data = other;
         return this;
     }
 
     /** Sets the words before the command line, of a program that runs it. */
-    ProcessAppliance within(List<String> words) {
+    public ProcessAppliance within(List<String> words) {
         before = List.copyOf(words);
         return this;
     }
 
     /** Sets the JVM flags. */
-    ProcessAppliance flags(String... given) {
+    public ProcessAppliance flags(String... given) {
         flags = List.of(given);
         return this;
     }
 
     /** Adds a JVM flag. */
-    ProcessAppliance flag(String more) {
+    public ProcessAppliance flag(String more) {
         flags = Stream.concat(flags.stream(), Stream.of(more)).toList();
         return this;
     }
@@ -169,7 +169,7 @@ final class ProcessAppliance extends MemberProcess {
     }
 
     /** Runs a process that is expected to end by itself. */
-    PackagedJar.Result runUntilExit() {
+    public PackagedJar.Result runUntilExit() {
         return PackagedJar.finish(home, Map.of(), command());
     }
 
@@ -177,13 +177,13 @@ final class ProcessAppliance extends MemberProcess {
      * Ctrl-C; returns the exit code. Child processes of a shell's background job ignore SIGINT, also in Java; then
      * SIGTERM replaces it, which has the same effect.
      */
-    int interrupt() {
+    public int interrupt() {
         signal(ignoresInterrupts() ? "TERM" : "INT");
         return awaitEnd();
     }
 
     /** {@code kill -HUP}, which reloads the rules. */
-    void hangUp() {
+    public void hangUp() {
         signal("HUP");
     }
 
@@ -203,7 +203,7 @@ final class ProcessAppliance extends MemberProcess {
     }
 
     /** Takes it out of the turn of {@link ThreeMemberProcesses#client}, or back into it. */
-    void avoided(boolean now) {
+    public void avoided(boolean now) {
         avoided = now;
     }
 
@@ -212,12 +212,12 @@ final class ProcessAppliance extends MemberProcess {
         return !avoided && super.available();
     }
 
-    Path data() {
+    public Path data() {
         return data;
     }
 
     /** The samples of {@code /metrics}, one a line. */
-    List<String> metrics() {
+    public List<String> metrics() {
         return http.get("/metrics")
                 .body()
                 .lines()
@@ -226,7 +226,7 @@ final class ProcessAppliance extends MemberProcess {
     }
 
     /** Runs one {@code jcmd} with several commands on the process. */
-    String jcmd(String... commands) {
+    public String jcmd(String... commands) {
         Path file = home.resolve("jcmd.txt");
         try {
             Files.write(file, List.of(commands));
@@ -255,12 +255,12 @@ final class ProcessAppliance extends MemberProcess {
      * Everything that it wrote to standard output and error since the first start, except that its event loop was delayed:
      * this depends on the load of the machine.
      */
-    String output() {
+    public String output() {
         return DELAYED.matcher(read(OUT) + read(ERR)).replaceAll("");
     }
 
     /** What is added to its {@link #output} from now on. */
-    Supplier<String> laterOutput() {
+    public Supplier<String> laterOutput() {
         int out = read(OUT).length();
         int err = read(ERR).length();
         return () -> DELAYED.matcher(read(OUT).substring(out) + read(ERR).substring(err))

@@ -15,12 +15,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** Webhooks at any path of one server, which keep the bodies that they get, whatever status they respond with. */
-final class RecordingHooks implements AutoCloseable {
+public final class RecordingHooks implements AutoCloseable {
     private final Map<String, List<JsonObject>> bodies = new ConcurrentHashMap<>();
     private final Map<String, Integer> statuses = new ConcurrentHashMap<>();
     private final HttpServer server;
 
-    RecordingHooks() throws IOException {
+    public RecordingHooks() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String path = exchange.getRequestURI().getPath();
@@ -39,30 +39,30 @@ final class RecordingHooks implements AutoCloseable {
     }
 
     /** Its {@code host:port}. */
-    String address() {
+    public String address() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
-    void respond(String path, int status) {
+    public void respond(String path, int status) {
         statuses.put(path, status);
     }
 
     /** The bodies that a path has got, oldest first; the list grows. */
-    List<JsonObject> at(String path) {
+    public List<JsonObject> at(String path) {
         return bodies.computeIfAbsent(path, any -> new CopyOnWriteArrayList<>());
     }
 
-    JsonObject last(String path) {
+    public JsonObject last(String path) {
         return at(path).get(at(path).size() - 1);
     }
 
     /** The alerts of a body in Alertmanager's format. */
-    static Stream<JsonObject> alerts(JsonObject body) {
+    public static Stream<JsonObject> alerts(JsonObject body) {
         return body.getJsonArray("alerts").stream().map(JsonObject.class::cast);
     }
 
     /** An alert for Alertmanager's API, with labels such as {@code alertname=Disk team=db}. */
-    static JsonObject alert(String labels) {
+    public static JsonObject alert(String labels) {
         JsonObject all = new JsonObject();
         Stream.of(labels.split(" "))
                 .map(one -> one.split("=", 2))

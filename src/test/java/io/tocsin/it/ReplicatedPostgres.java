@@ -22,7 +22,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * The PostgreSQL of the system, set up as the manual says, with a streaming replica on demand. The embedded server of other tests
  * comes without {@code pg_dump} and {@code pg_basebackup}.
  */
-final class ReplicatedPostgres implements AutoCloseable {
+public final class ReplicatedPostgres implements AutoCloseable {
     /** PostgreSQL refuses to run as root. */
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
 
@@ -31,7 +31,7 @@ final class ReplicatedPostgres implements AutoCloseable {
     private final int port = FreePorts.free();
     private final int replicaPort = FreePorts.free();
 
-    ReplicatedPostgres() throws IOException {
+    public ReplicatedPostgres() throws IOException {
         InstalledProgram.find("pg_ctlcluster");
         // not the folder of the test, which another user cannot enter
         folder = Files.createTempDirectory("tocsin-replicated");
@@ -48,32 +48,32 @@ final class ReplicatedPostgres implements AutoCloseable {
     }
 
     /** The folder of the programs in the server's version. */
-    Path programs() {
+    public Path programs() {
         return programs;
     }
 
     /** {@code host:port} of the primary, also after a promotion. */
-    String address() {
+    public String address() {
         return "127.0.0.1:" + port;
     }
 
     /** The value of {@code store.url}. */
-    String url() {
+    public String url() {
         return "postgresql://tocsin@" + address() + "/tocsin";
     }
 
     /** Connections to Tocsin's database, as its owner. */
-    DataSource database() {
+    public DataSource database() {
         return source(port, "tocsin");
     }
 
     /** Runs a statement in Tocsin's database; returns the first value of its result, if it has one. */
-    String sql(String statement) {
+    public String sql(String statement) {
         return sql(port, "tocsin", statement);
     }
 
     /** Starts a new replica, and waits until it streams. */
-    void startReplica() {
+    public void startReplica() {
         run("pg_basebackup -h 127.0.0.1 -U postgres -p " + port + " -D replica -R -c fast -N");
         start("replica", replicaPort);
         awaitReplica();
@@ -87,7 +87,7 @@ final class ReplicatedPostgres implements AutoCloseable {
     }
 
     /** The replica gets all that is committed so far, and nothing that is committed after this has returned. */
-    void beginLag() {
+    public void beginLag() {
         awaitReplica();
         sql(replicaPort, "postgres", "ALTER SYSTEM SET primary_conninfo = ''");
         sql(replicaPort, "postgres", "SELECT pg_reload_conf()");
@@ -95,20 +95,20 @@ final class ReplicatedPostgres implements AutoCloseable {
     }
 
     /** Stops the primary in good order, which sends a connected replica all that it has. */
-    void stop() {
+    public void stop() {
         run("pg_ctl stop -m fast -D primary");
     }
 
-    void crash() {
+    public void crash() {
         run("pg_ctl stop -m immediate -D primary");
     }
 
-    void restart() {
+    public void restart() {
         start("primary", port);
     }
 
     /** Makes the replica the primary, at the address of the former one. */
-    void promote() {
+    public void promote() {
         run("pg_ctl promote -D replica");
         run("pg_ctl stop -m fast -D replica && rm -r primary && mv replica primary");
         restart();

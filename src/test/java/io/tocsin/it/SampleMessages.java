@@ -3,10 +3,10 @@ package io.tocsin.it;
 import io.vertx.core.json.JsonObject;
 
 /** Telemetry messages for the tests. */
-final class SampleMessages {
+public final class SampleMessages {
     private SampleMessages() {}
 
-    static JsonObject memory(String node, double percent) {
+    public static JsonObject memory(String node, double percent) {
         return new JsonObject()
                 .put("type", "resource_usage")
                 .put("node", node)
@@ -14,7 +14,7 @@ final class SampleMessages {
                 .put("usage_percent", percent);
     }
 
-    static JsonObject component(String node, String component, String status) {
+    public static JsonObject component(String node, String component, String status) {
         return new JsonObject()
                 .put("type", "component_health")
                 .put("node", node)

@@ -21,22 +21,22 @@ import java.util.stream.Collectors;
  * Compares the members with their database: each reports exactly the stored alerts, their open alerts add up to the
  * stored ones, and the reported owners hold the leases.
  */
-final class StoreComparison {
+public final class StoreComparison {
     private static final List<String> OPEN = List.of("pending", "firing", "acknowledged");
 
     private final PostgresSettings database;
 
-    StoreComparison(PostgresSettings database) {
+    public StoreComparison(PostgresSettings database) {
         this.database = database;
     }
 
     /** The value of {@code store.url}. */
-    static String url(PostgresSettings database) {
+    public static String url(PostgresSettings database) {
         return "postgresql://" + PostgresServer.USER + ":any@127.0.0.1:" + database.port() + "/" + database.database();
     }
 
     /** Waits until they match, as members update their metrics once a second. */
-    void assertMatchDatabase(List<ProcessAppliance> members) {
+    public void assertMatchDatabase(List<ProcessAppliance> members) {
         await().untilAsserted(() -> {
             Map<String, JsonObject> stored = alerts();
             for (ProcessAppliance member : members) {
@@ -55,7 +55,7 @@ final class StoreComparison {
     }
 
     /** Notifications that are still pending. */
-    List<List<String>> pendingNotifications() {
+    public List<List<String>> pendingNotifications() {
         return rows("SELECT receiver, alert_id, change_kind, state FROM notification"
                 + " WHERE state NOT IN ('sent', 'skipped') AND alert_id NOT IN"
                 + " (SELECT id FROM alert WHERE cluster = 'tocsin')");

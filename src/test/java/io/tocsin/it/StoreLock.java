@@ -7,14 +7,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** Locks the SQLite file of a store, as another program would: nothing can be written until it is closed. */
-final class StoreLock implements AutoCloseable {
+public final class StoreLock implements AutoCloseable {
     private final Connection connection;
 
     private StoreLock(Connection connection) {
         this.connection = connection;
     }
 
-    static StoreLock on(Path file) throws SQLException {
+    public static StoreLock on(Path file) throws SQLException {
         Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         try (Statement statement = connection.createStatement()) {
             // longer than a machine that stalls takes for a write
@@ -24,7 +24,7 @@ final class StoreLock implements AutoCloseable {
         return new StoreLock(connection);
     }
 
-    void release() throws SQLException {
+    public void release() throws SQLException {
         connection.close();
     }
 

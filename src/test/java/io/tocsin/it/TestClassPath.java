@@ -18,7 +18,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** A class path with some of the tests' jars; compiles sources against it. */
-final class TestClassPath {
+public final class TestClassPath {
     private final List<Path> jars;
 
     private TestClassPath(List<Path> jars) {
@@ -26,7 +26,7 @@ final class TestClassPath {
     }
 
     /** The jars of these artifacts; fails if one is missing. */
-    static TestClassPath of(String... names) {
+    public static TestClassPath of(String... names) {
         List<Path> all = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(jar -> jar.toString().endsWith(".jar"))
@@ -45,13 +45,13 @@ final class TestClassPath {
     }
 
     /** This class path with another entry. */
-    TestClassPath and(Path jarOrFolder) {
+    public TestClassPath and(Path jarOrFolder) {
         return new TestClassPath(
                 Stream.concat(jars.stream(), Stream.of(jarOrFolder)).toList());
     }
 
     /** These, but for the libraries of which a folder has another version. */
-    TestClassPath replacedBy(Path folder) {
+    public TestClassPath replacedBy(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             List<Path> others = files.toList();
             Set<String> names = others.stream().map(TestClassPath::library).collect(Collectors.toSet());
@@ -72,12 +72,12 @@ final class TestClassPath {
     }
 
     /** The value of {@code -cp}. */
-    String path() {
+    public String path() {
         return jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
     /** Compiles all sources of a folder for Java 17. */
-    void compile(Path sources, Path into) {
+    public void compile(Path sources, Path into) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         List<String> options = List.of("--release", "17", "-proc:none", "-cp", path(), "-d", into.toString());

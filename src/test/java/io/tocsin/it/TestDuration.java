@@ -6,17 +6,17 @@ import io.tocsin.model.Text;
 import java.time.Duration;
 
 /** Durations that a system property can extend. */
-final class TestDuration {
+public final class TestDuration {
     private TestDuration() {}
 
     /** The value of {@code -Dkey=60s}, or else a default that is short enough for every build. */
-    static Duration of(String key, Duration usual) {
+    public static Duration of(String key, Duration usual) {
         String configured = System.getProperty(key);
         return configured == null ? usual : Text.duration(configured);
     }
 
     /** Waits until a duration has passed since an instant of {@code System.nanoTime}. */
-    static void until(long beganNanos, Duration lasts) {
+    public static void until(long beganNanos, Duration lasts) {
         await().atMost(lasts.plusMinutes(2)).until(() -> System.nanoTime() - beganNanos >= lasts.toNanos());
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
  * Finds the aggregates and calculations that Drools evaluates wrongly and that {@link DrlRewriter} cannot put right. Those that
  * earlier releases loaded are warnings, so that they still load.
  */
-final class AggregateCheck {
+public final class AggregateCheck {
     private static final String INSTEAD_OF_OR =
             "write one pattern with || or in, such as Metric(name in (\"a\", \"b\")), or one accumulate for each";
 
@@ -20,7 +20,7 @@ final class AggregateCheck {
     }
 
     /** The errors and warnings of a rule. */
-    static List<RuleProblem> problems(RuleOutline rule) {
+    public static List<RuleProblem> problems(RuleOutline rule) {
         AggregateCheck check = new AggregateCheck(rule.text());
         Section left = new Section(rule.when() + "when".length(), rule.then());
         AggregateText.in(rule.text(), left).forEach(check::check);

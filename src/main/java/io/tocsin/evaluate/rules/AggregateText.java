@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * @param arguments what stands between the brackets of each function; none if it has {@code init} and {@code action}
  * @param conditions the conditions after the last function
  */
-record AggregateText(
+public record AggregateText(
         DrlText text,
         Section left,
         Section whole,
@@ -34,7 +34,7 @@ record AggregateText(
     private static final Pattern NAME = Pattern.compile("(?<![\\w$.])[A-Za-z_$][\\w$]*");
 
     /** The aggregates of a left side in the order written, with those inside others. */
-    static List<AggregateText> in(DrlText text, Section left) {
+    public static List<AggregateText> in(DrlText text, Section left) {
         List<AggregateText> found = new ArrayList<>();
         Matcher keyword = KEYWORD.matcher(text.code()).region(left.start(), left.end());
         while (keyword.find()) {
@@ -108,7 +108,7 @@ record AggregateText(
      * Whether a condition is about neither a result nor an earlier variable, such as {@code value > 3}. Drools accepts such a
      * condition and never tests it.
      */
-    boolean isWithoutEffect(Section condition) {
+    public boolean isWithoutEffect(Section condition) {
         Set<String> names = names(text, condition);
         if (names.stream().anyMatch(resultNames()::contains)) {
             return false;
@@ -137,7 +137,7 @@ record AggregateText(
     }
 
     /** The code of an expression without what is inside its brackets. */
-    static String outline(DrlText text, Section expression) {
+    public static String outline(DrlText text, Section expression) {
         StringBuilder outline = new StringBuilder();
         for (int i = expression.start(); i < expression.end(); i++) {
             char c = text.code().charAt(i);

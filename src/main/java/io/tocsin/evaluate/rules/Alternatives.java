@@ -95,7 +95,7 @@ public final class Alternatives {
     }
 
     /** What to write instead of a pattern with {@code over window:time(…)}: the window of the same metric and period. */
-    static String toWindow(FactPattern pattern) {
+    public static String toWindow(FactPattern pattern) {
         String period = pattern.tree().getBehaviors().stream()
                 .filter(window -> "time".equals(window.getSubType()))
                 .flatMap(window -> window.getParameters().stream())
@@ -120,7 +120,7 @@ public final class Alternatives {
     }
 
     /** What to write instead of a keyword or attribute. */
-    static String to(String word) {
+    public static String to(String word) {
         return to(word, "leave it out");
     }
 
@@ -140,7 +140,7 @@ public final class Alternatives {
     }
 
     /** The end of the hint for an unknown fact type: how to do without it. */
-    static String toFact(String type) {
+    public static String toFact(String type) {
         return switch (type) {
             case "Finding" -> "; to build on a finding, match its Alert(alertType == \"…\")";
             case "Route", "Escalation", "Recovery", "Consequence" ->

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * Checks what a person on call needs to read. The comment above a rule begins with its meaning and ends with {@code Runbook:}
  * and a file or address, or {@code none} and a reason; a finding has a severity and the same runbook.
  */
-final class CommentCheck {
+public final class CommentCheck {
     private static final Pattern LABEL =
             Pattern.compile("(?<![\\w])(Input|Withdrawn|Why[^:.]{0,80}|Noise|Runbook):(?=\\s|$)");
     private static final Pattern RUNBOOK = Pattern.compile("(?<![\\w])Runbook:\\s*(\\S+)(?s:(.*))");
@@ -25,7 +25,8 @@ final class CommentCheck {
         this.comment = rule.info().doc();
     }
 
-    static List<RuleProblem> problems(RuleOutline rule) {
+    /** What is wrong with the comment of a rule; empty if nothing is. */
+    public static List<RuleProblem> problems(RuleOutline rule) {
         CommentCheck check = new CommentCheck(rule);
         check.checkMeaning();
         String runbook = check.runbook();

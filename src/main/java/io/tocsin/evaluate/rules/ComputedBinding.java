@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
  * @param compared whether a comparison follows the calculation, as in {@code $mb : value / 1024 > 5}
  * @param otherVariable whether the calculation uses a variable other than that of its own pattern
  */
-record ComputedBinding(String variable, Section expression, boolean compared, boolean otherVariable) {
+public record ComputedBinding(String variable, Section expression, boolean compared, boolean otherVariable) {
     private static final Pattern CALCULATION = Pattern.compile("[^<>=!&|?]*[\\w)\\]\"]\\s*[-+*/%].*", Pattern.DOTALL);
     private static final Pattern COMPARISON =
             Pattern.compile("[<>=!&|?]|\\b(?:in|matches|contains|memberOf|str|soundslike|instanceof)\\b");
 
     /** Those of a left side that Drools would not compute as they are written. */
-    static List<ComputedBinding> in(DrlText text, Section left) {
+    public static List<ComputedBinding> in(DrlText text, Section left) {
         List<ComputedBinding> found = new ArrayList<>();
         Set<String> variables = AggregateText.bound(text, left);
         for (PatternText pattern : PatternText.in(text, left)) {

@@ -12,14 +12,15 @@ import java.util.TreeMap;
  * Finds contradictions between rules. Findings of one type and subject are one alert with one meaning and one runbook, so all
  * rules that conclude a type stand in one file.
  */
-final class ConflictCheck {
+public final class ConflictCheck {
     private final Map<String, RuleRef> alertTypes = new TreeMap<>();
     private final Map<String, String> runbooks = new HashMap<>();
     private final Map<String, RuleOutline> leftSides = new HashMap<>();
     private final List<RuleProblem> problems = new ArrayList<>();
     private final List<RuleProblem> twoMeanings = new ArrayList<>();
 
-    ConflictCheck(List<RuleOutline> rules, List<LimitTable> tables) {
+    /** Compares all rules and limit tables of a folder with each other. */
+    public ConflictCheck(List<RuleOutline> rules, List<LimitTable> tables) {
         for (LimitTable table : tables) {
             table.alertTypes().forEach(alertTypes::putIfAbsent);
             tables.stream().filter(other -> other != table).forEach(other -> problems.addAll(table.repeatedIn(other)));
@@ -37,12 +38,12 @@ final class ConflictCheck {
     }
 
     /** All conflicts. */
-    List<RuleProblem> problems() {
+    public List<RuleProblem> problems() {
         return problems;
     }
 
     /** The conflicts by which one alert would have two meanings; these also keep rules from running. */
-    List<RuleProblem> twoMeanings() {
+    public List<RuleProblem> twoMeanings() {
         return twoMeanings;
     }
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * The syntax tree of one constraint, with the places of its operands in the file. An operand is not divided further, so
  * {@code value * 2} and {@code label(this, "env")} are one each.
  */
-sealed interface ConstraintTree {
+public sealed interface ConstraintTree {
     /** Parts that must all hold. A constraint that only binds a variable has none. */
     record All(List<ConstraintTree> parts) implements ConstraintTree {}
 
@@ -24,7 +24,8 @@ sealed interface ConstraintTree {
      * @param nested whether it stands in brackets, or borrows its left side as the second one of {@code value > 1 && < 5} does
      */
     record Test(Section left, String operator, List<Section> right, boolean nested) implements ConstraintTree {
-        Stream<Section> operands() {
+        /** The left operand, followed by those on the right. */
+        public Stream<Section> operands() {
             return Stream.concat(Stream.of(left), right.stream());
         }
     }

@@ -165,14 +165,14 @@ public final class DrlText {
     }
 
     /** The first unclosed text or comment, or forbidden character, of a section; null if there is none. */
-    RuleProblem lexicalError(Section section) {
+    public RuleProblem lexicalError(Section section) {
         return problems.subMap(section.start(), Math.max(section.start(), section.end())).values().stream()
                 .findFirst()
                 .orElse(null);
     }
 
     /** The name of the file. */
-    String file() {
+    public String file() {
         return file;
     }
 
@@ -192,7 +192,7 @@ public final class DrlText {
     }
 
     /** A part on one line, without comments and with single spaces outside strings. */
-    String compact(Section part) {
+    public String compact(Section part) {
         StringBuilder line = new StringBuilder();
         boolean quoted = false;
         for (int i = skipSpaces(part.start(), part.end()); i < part.end(); i++) {
@@ -243,7 +243,7 @@ public final class DrlText {
     }
 
     /** The functions. One whose body is not closed ends where the next function or rule begins. */
-    List<Section> functions() {
+    public List<Section> functions() {
         List<Section> functions = new ArrayList<>();
         for (Section section : text.contains("function") ? sections : List.<Section>of()) {
             List<Integer> starts = FUNCTION.matcher(code)
@@ -275,7 +275,7 @@ public final class DrlText {
     }
 
     /** The text with some sections blank, and all annotations. */
-    String without(List<Section> sections) {
+    public String without(List<Section> sections) {
         StringBuilder rest = new StringBuilder(text);
         annotations.forEach(annotation -> mask(rest, annotation.start(), annotation.end()));
         sections.forEach(section -> mask(rest, section.start(), section.end()));
@@ -283,7 +283,7 @@ public final class DrlText {
     }
 
     /** Whether a line belongs to a section. */
-    boolean contains(Section section, int line) {
+    public boolean contains(Section section, int line) {
         return line >= line(section.start()) && line <= line(Math.max(section.start(), section.end() - 1));
     }
 
@@ -297,7 +297,7 @@ public final class DrlText {
     }
 
     /** The bracket that closes the one at an offset; {@code to} if it is not closed before. */
-    int closing(int open, int to) {
+    public int closing(int open, int to) {
         int depth = 0;
         for (int i = open; i < to; i++) {
             char c = code.charAt(i);
@@ -310,7 +310,7 @@ public final class DrlText {
     }
 
     /** The first character of the code from an offset on that is no space; {@code to} if there is none. */
-    int skipSpaces(int from, int to) {
+    public int skipSpaces(int from, int to) {
         int at = from;
         while (at < to && Character.isWhitespace(code.charAt(at))) {
             at++;
@@ -319,7 +319,7 @@ public final class DrlText {
     }
 
     /** The word or sign at an offset; empty at the end. */
-    String word(int offset) {
+    public String word(int offset) {
         Matcher word = WORD.matcher(text).region(offset, text.length());
         return word.lookingAt() ? word.group() : "";
     }

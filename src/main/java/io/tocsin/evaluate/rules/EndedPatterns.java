@@ -37,7 +37,7 @@ public final class EndedPatterns {
     }
 
     /** The constraints to add to the left side of a rule. */
-    static List<TextEdit> completions(RuleOutline rule) {
+    public static List<TextEdit> completions(RuleOutline rule) {
         List<TextEdit> edits = new ArrayList<>();
         // any fact of the rule may be passed to such a function
         if (rule.when() < 0

@@ -36,7 +36,7 @@ public final class ExceptionFiles {
      *
      * @param raised what the enabled rules and the rows of limit tables raise
      */
-    ExceptionFiles(Map<String, String> texts, List<RaisedAlert> raised) {
+    public ExceptionFiles(Map<String, String> texts, List<RaisedAlert> raised) {
         byType = raised.stream().collect(Collectors.groupingBy(RaisedAlert::alertType));
         new TreeMap<>(texts).forEach((file, text) -> read(file, RuleFolder.normal(text)));
         ExceptionCheck check = new ExceptionCheck(rows, byType);
@@ -130,12 +130,12 @@ public final class ExceptionFiles {
     }
 
     /** The errors and warnings. */
-    List<RuleProblem> problems() {
+    public List<RuleProblem> problems() {
         return problems;
     }
 
     /** The rows that can be read. */
-    ExceptionTable table() {
+    public ExceptionTable table() {
         return table;
     }
 }

@@ -14,11 +14,12 @@ import java.util.Map;
  * @param node the nodes; only {@code *} also fits an alert about no single node
  * @param labels matchers on the labels of the alert and its node
  */
-record ExceptionSelector(NodePattern alert, Severity severity, NodePattern node, LimitLabels labels)
+public record ExceptionSelector(NodePattern alert, Severity severity, NodePattern node, LimitLabels labels)
         implements ExceptionRow.Selector {
     static final NodePattern ANY = new NodePattern("*");
 
-    static ExceptionSelector of(ExceptionRow row) {
+    /** The selector of a row that was read from a table of exceptions. */
+    public static ExceptionSelector of(ExceptionRow row) {
         return (ExceptionSelector) row.selector();
     }
 
@@ -62,7 +63,7 @@ record ExceptionSelector(NodePattern alert, Severity severity, NodePattern node,
     }
 
     /** Whether it selects every alert that another one does; false also if that is not evident. */
-    boolean covers(ExceptionSelector other) {
+    public boolean covers(ExceptionSelector other) {
         return (severity == null || severity == other.severity)
                 && other.isWithin(node, labels)
                 && covers(alert, other.alert);

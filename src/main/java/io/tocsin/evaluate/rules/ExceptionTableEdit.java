@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Sets one column for some alerts in the text of a table of exceptions, whatever its separator and the order of its columns are. */
-final class ExceptionTableEdit {
+public final class ExceptionTableEdit {
     private static final String NEW_TABLE = "alert,severity,node,labels,limit,hold,becomes\n";
 
     private final String column;
@@ -25,7 +25,7 @@ final class ExceptionTableEdit {
     private final Map<Integer, List<Map<String, String>>> added = new HashMap<>();
 
     /** @param text a table without errors; null for a new one */
-    ExceptionTableEdit(String file, String text, String column) {
+    public ExceptionTableEdit(String file, String text, String column) {
         String present = text == null ? NEW_TABLE : text;
         this.column = column;
         this.lines =
@@ -40,7 +40,7 @@ final class ExceptionTableEdit {
      *
      * @param overridden the row that sets it for them so far; null if there is none, so that the new row goes last
      */
-    void add(ExceptionSelector selector, String value, ExceptionRow overridden) {
+    public void add(ExceptionSelector selector, String value, ExceptionRow overridden) {
         Map<String, String> cells = selector.cells();
         int index = overridden == null ? lines.size() - 1 : overridden.line() - 1;
         if (!done.add(List.of(Map.copyOf(cells), index))) {
@@ -62,7 +62,7 @@ final class ExceptionTableEdit {
     }
 
     /** The edited table. Columns that it lacked come first, as a comment at the end of a row may have several lines. */
-    String text() {
+    public String text() {
         List<String> missing = ExceptionFiles.COLUMNS.stream()
                 .filter(name -> !header.contains(name))
                 .filter(name ->

@@ -34,7 +34,7 @@ public final class ExpectedMetric {
     }
 
     /** The names under which a metric may arrive: a counter arrives as its rate, and a health check as its duration. */
-    static List<String> readingNames(String metric) {
+    public static List<String> readingNames(String metric) {
         if (metric.equals(Statistics.HEALTH_CHECK)) {
             return List.of("check_duration");
         }

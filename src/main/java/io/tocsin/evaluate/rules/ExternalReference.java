@@ -36,7 +36,7 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
     }
 
     /** The references of a rule, without actions that it tries only if they are configured. */
-    static List<ExternalReference> of(RuleOutline rule) {
+    public static List<ExternalReference> of(RuleOutline rule) {
         List<ExternalReference> references = new ArrayList<>();
         rule.right().conclusions().forEach(conclusion -> references.addAll(of(rule, conclusion)));
         rule.patterns().stream()
@@ -49,7 +49,8 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
         return references;
     }
 
-    static ExternalReference toMetric(LimitRow row) {
+    /** The reference of a row to the metric that it limits. */
+    public static ExternalReference toMetric(LimitRow row) {
         return new ExternalReference(
                 Kind.METRIC, row.metric(), row.rule().file(), row.rule().line(), 1);
     }

@@ -22,9 +22,9 @@ import org.drools.drl.ast.descr.PatternDescr;
  * @param at where the name of the type stands
  * @param constraints its constraints in the order written
  */
-record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Constraint> constraints) {
+public record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Constraint> constraints) {
     /** How a pattern takes part in a left side. */
-    enum Role {
+    public enum Role {
         /** Each fact that fits is a match of its own. */
         EACH,
         /** The pattern is inside {@code exists} or {@code forall}. */
@@ -51,26 +51,26 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
     }
 
     /** The name of the fact type as written. */
-    String name() {
+    public String name() {
         return tree.getObjectType();
     }
 
     /** The {@linkplain Constraint#comparisons plain comparisons} of a field in any constraint. */
-    Stream<Comparison> comparisons(String field) {
+    public Stream<Comparison> comparisons(String field) {
         return constraints.stream()
                 .flatMap(constraint -> constraint.comparisons().stream())
                 .filter(comparison -> comparison.field().equals(field));
     }
 
     /** The same with those that are not plain. */
-    Stream<Comparison> allComparisons(String field) {
+    public Stream<Comparison> allComparisons(String field) {
         return constraints.stream()
                 .flatMap(constraint -> constraint.allComparisons().stream())
                 .filter(comparison -> comparison.field().equals(field));
     }
 
     /** The metrics that it asks for by their exact names, each a text literal. */
-    Stream<RightSide.Argument> metrics(RuleOutline rule) {
+    public Stream<RightSide.Argument> metrics(RuleOutline rule) {
         DrlText text = rule.text();
         Set<String> fields = type == Metric.class ? Set.of("name", "metric") : Set.of("metric");
         return constraints.stream()
@@ -87,7 +87,7 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
      * A mistake with which a rule can still run. It is only a warning if the constraint at that place contains a comment, or follows
      * a commented-out copy of itself. Earlier releases did not check such a constraint, and the rules that they loaded must still load.
      */
-    RuleProblem tolerated(DrlText text, int place, RuleProblem mistake) {
+    public RuleProblem tolerated(DrlText text, int place, RuleProblem mistake) {
         boolean unchecked = constraints.stream()
                 .filter(one ->
                         one.at() <= place && place < one.at() + one.code().length())
@@ -99,7 +99,7 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
     }
 
     /** A part of a rule {@linkplain DrlText#compact on one line}, with the values of constants in place of their calls. */
-    static String resolved(DrlText text, RuleFunctions functions, Section part) {
+    public static String resolved(DrlText text, RuleFunctions functions, Section part) {
         String line = text.compact(part);
         return functions.called(text, part.start(), part.end()).isEmpty()
                 ? line
@@ -117,7 +117,7 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
      * @param tree its syntax tree
      * @param allComparisons the tests of the tree whose left side is a field
      */
-    record Constraint(
+    public record Constraint(
             String written,
             int at,
             String code,
@@ -144,17 +144,17 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
         }
 
         /** The plain comparisons, for which a rule can be refused. Rules with a mistake in another one load with a warning. */
-        List<Comparison> comparisons() {
+        public List<Comparison> comparisons() {
             return allComparisons.stream().filter(Comparison::plain).toList();
         }
 
         /** Exactly as it stands in its file. */
-        String withComments(DrlText text) {
+        public String withComments(DrlText text) {
             return text.text().substring(at, at + code.length());
         }
 
         /** Whether the fact need not fit each of its comparisons. */
-        boolean alternatives() {
+        public boolean alternatives() {
             return code.indexOf('|') >= 0;
         }
     }
@@ -171,7 +171,7 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
      * @param required whether every matching fact passes it
      * @param plain whether it is not {@linkplain Test#nested nested}
      */
-    record Comparison(
+    public record Comparison(
             String field,
             int at,
             String operator,
@@ -212,17 +212,17 @@ record FactPattern(PatternDescr tree, Role role, Class<?> type, int at, List<Con
         }
 
         /** The value, if it is one text literal, without its quotes; else null. */
-        String literal() {
+        public String literal() {
             return new RightSide.Argument(value, written, valueAt).literal();
         }
 
         /** Whether the value is a number. */
-        boolean numeric() {
+        public boolean numeric() {
             return NUMBER.matcher(value).matches();
         }
 
         /** The value as a number; only if it is one. */
-        double number() {
+        public double number() {
             return Double.parseDouble(value.replace("_", "").replaceAll("[dDfFlL]$", ""));
         }
     }

@@ -99,7 +99,7 @@ public final class FactTypes {
     }
 
     /** The type of a field of a fact type; null if there is no such field. */
-    static Class<?> fieldType(Class<?> fact, String field) {
+    public static Class<?> fieldType(Class<?> fact, String field) {
         try {
             Class<?> type = fact.getMethod(field).getReturnType();
             return type == void.class ? null : type;
@@ -109,12 +109,12 @@ public final class FactTypes {
     }
 
     /** A class of {@code io.tocsin.model} by its simple name; null if there is none. */
-    static Class<?> modelClass(String name) {
+    public static Class<?> modelClass(String name) {
         return load("io.tocsin.model." + name);
     }
 
     /** A class by its full name; null if there is none. */
-    static Class<?> load(String name) {
+    public static Class<?> load(String name) {
         try {
             return Class.forName(name, false, FactTypes.class.getClassLoader());
         } catch (ClassNotFoundException | LinkageError none) {
@@ -123,7 +123,7 @@ public final class FactTypes {
     }
 
     /** The names of the constants of an enum. */
-    static TreeSet<String> constants(Class<?> type) {
+    public static TreeSet<String> constants(Class<?> type) {
         return Arrays.stream(type.getEnumConstants())
                 .map(constant -> ((Enum<?>) constant).name())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -138,7 +138,7 @@ public final class FactTypes {
     }
 
     /** The known word that was probably meant: at most a third of its letters differ, or two. */
-    static Optional<String> nearest(String found, Collection<String> known) {
+    public static Optional<String> nearest(String found, Collection<String> known) {
         return Text.nearest(found, known, Math.max(2, found.length() / 3));
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Finds code that rules may not contain: loops, changes of facts, input and output, clocks. This prevents accidents; it is no
  * sandbox against an author with bad intent.
  */
-final class ForbiddenCode {
+public final class ForbiddenCode {
     private static final List<Ban> IN_RIGHT_SIDES = List.of(
             new Ban(
                     "\\b(for|while|do)\\s*[({]",
@@ -80,7 +80,7 @@ final class ForbiddenCode {
     private final String rule;
 
     /** For a rule or function that messages call {@code rule "name"} or {@code function "name"}. */
-    ForbiddenCode(DrlText text, String rule) {
+    public ForbiddenCode(DrlText text, String rule) {
         this.text = text;
         this.rule = rule;
     }
@@ -96,7 +96,7 @@ final class ForbiddenCode {
     }
 
     /** The first forbidden code in a function; null if there is none. */
-    RuleProblem inFunction(int from, int to) {
+    public RuleProblem inFunction(int from, int to) {
         return first(Stream.concat(IN_RIGHT_SIDES.stream(), ANYWHERE.stream()), from, to, rule);
     }
 
@@ -111,7 +111,7 @@ final class ForbiddenCode {
     }
 
     /** The first type of a right side that is unknown to rules; null if there is none. */
-    RuleProblem unknownType(int from, int to) {
+    public RuleProblem unknownType(int from, int to) {
         return matcher(TYPE, from, to)
                 .results()
                 .filter(type -> !TYPES.contains(type.group(1)) && FactTypes.type(type.group(1)) == null)

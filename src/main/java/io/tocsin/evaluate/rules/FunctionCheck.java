@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks that a function is pure and ends: it returns one expression, changes nothing, and does not call itself. */
-final class FunctionCheck {
+public final class FunctionCheck {
     private static final String FORM = "a function is: function double name(double x) { return …; }";
     private static final String ONE_EXPRESSION =
             "a function is one return …; choose with a ? b : c, and put further steps into functions of their own";
@@ -50,12 +50,12 @@ final class FunctionCheck {
     }
 
     /** Whether a name has a meaning already, so that no function may have it. */
-    static boolean isReserved(String name) {
+    public static boolean isReserved(String name) {
         return RESERVED.contains(name) || RuleSymbols.helpers().contains(name) && !REPLACEABLE.contains(name);
     }
 
     /** The first error of a function; null if there is none. */
-    static RuleProblem problem(RuleFunction function, RuleFunctions functions) {
+    public static RuleProblem problem(RuleFunction function, RuleFunctions functions) {
         FunctionCheck check = new FunctionCheck(function, functions);
         return Stream.<Supplier<RuleProblem>>of(
                         () -> function.text().lexicalError(function.section()),

@@ -11,14 +11,15 @@ import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.QueryDescr;
 
 /** Checks what a rule file holds beside its rules: imports of allowed classes, and no declarations. */
-final class HeaderCheck {
+public final class HeaderCheck {
     private static final String ALLOWED =
             "rules may import io.tocsin.model, java.util and java.time, and static io.tocsin.model.Rules";
     private static final Pattern TYPES =
             Pattern.compile("(io\\.tocsin\\.model|java\\.util|java\\.time)\\.([A-Z]\\w*|\\*)");
     private static final Pattern HELPERS = Pattern.compile("io\\.tocsin\\.model\\.Rules\\.\\S+");
 
-    static final String ALL_HELPERS = "io.tocsin.model.Rules.*";
+    /** The static import that gives a file all helpers. */
+    public static final String ALL_HELPERS = "io.tocsin.model.Rules.*";
 
     private final DrlText text;
     private final PackageDescr tree;
@@ -29,7 +30,8 @@ final class HeaderCheck {
         this.tree = file.tree();
     }
 
-    static List<RuleProblem> problems(RuleFile file) {
+    /** What is wrong with the imports and declarations of a file; empty if nothing is. */
+    public static List<RuleProblem> problems(RuleFile file) {
         HeaderCheck check = new HeaderCheck(file);
         check.tree.getImports().forEach(check::checkImport);
         check.tree.getFunctionImports().forEach(check::checkStaticImport);
@@ -38,7 +40,7 @@ final class HeaderCheck {
     }
 
     /** Whether rules may import a type, and it exists. */
-    static boolean isAllowed(String type) {
+    public static boolean isAllowed(String type) {
         return TYPES.matcher(type).matches() && (type.endsWith("*") || FactTypes.load(type) != null);
     }
 

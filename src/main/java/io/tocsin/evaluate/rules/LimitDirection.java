@@ -4,7 +4,7 @@ import io.tocsin.model.LimitType;
 import io.tocsin.model.Wire;
 
 /** Which values a row of a limit table takes for bad. */
-enum LimitDirection implements Wire {
+public enum LimitDirection implements Wire {
     /** Those above its limit. */
     MAX(">", "high", LimitType.MAX),
     /** Those below its limit. */

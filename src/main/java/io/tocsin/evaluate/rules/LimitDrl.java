@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class LimitDrl {
     /** The name under which {@link #rules} are compiled; no file of a folder can have it. */
-    static final String FILE = "(table)";
+    public static final String FILE = "(table)";
 
     /** The rule that raises alerts, and the one that keeps them open until the reading is clear. */
     private static final List<String> OF_READINGS =
@@ -108,7 +108,7 @@ public final class LimitDrl {
     private LimitDrl() {}
 
     /** The rules that evaluate the rows of all tables. */
-    static String rules(List<LimitGroup> groups) {
+    public static String rules(List<LimitGroup> groups) {
         String readings = "Reading(metric != null, " + EndedPatterns.NOT_ENDED + ", ";
         // a pattern of the type Window would match only those without a where
         return HEADER
@@ -135,7 +135,7 @@ public final class LimitDrl {
     }
 
     /** The names of the metrics that have a fact type of their own, such as {@code memory_usage}. */
-    static TreeSet<String> typedMetrics() {
+    public static TreeSet<String> typedMetrics() {
         return new TreeSet<>(TYPED.keySet());
     }
 

@@ -154,7 +154,8 @@ public final class LimitGroup {
         return row != null && !row.node().fits(other);
     }
 
-    List<LimitRow> rows() {
+    /** All rows of this group, whichever nodes they apply to. */
+    public List<LimitRow> rows() {
         return rows.all();
     }
 
@@ -164,7 +165,7 @@ public final class LimitGroup {
     }
 
     /** The DRL that each row stands for, by the name of the row. */
-    Map<String, String> drl() {
+    public Map<String, String> drl() {
         Map<String, String> drl = new HashMap<>();
         rows.all().forEach(row -> drl.put(row.rule().name(), drl(row, false)));
         return drl;

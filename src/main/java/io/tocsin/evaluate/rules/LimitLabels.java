@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
  * @param matchers read from the text
  * @param fit whether labels satisfy all of them
  */
-record LimitLabels(String text, List<LabelMatcher> matchers, Predicate<UnaryOperator<String>> fit) {
+public record LimitLabels(String text, List<LabelMatcher> matchers, Predicate<UnaryOperator<String>> fit) {
     static final LimitLabels ANY = new LimitLabels("", List.of(), labels -> true);
 
     /**

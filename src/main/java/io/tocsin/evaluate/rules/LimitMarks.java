@@ -36,7 +36,8 @@ public final class LimitMarks {
         }
     }
 
-    LimitMarks(RuleFile file, RuleFunctions functions) {
+    /** Finds the calls of {@code limit(…)} in the rules of a file. */
+    public LimitMarks(RuleFile file, RuleFunctions functions) {
         if (functions.marksLimits(file.name())) {
             // the mark of a disabled rule counts only if there is no other
             file.rules().stream()
@@ -165,12 +166,12 @@ public final class LimitMarks {
     }
 
     /** The errors. */
-    List<RuleProblem> problems() {
+    public List<RuleProblem> problems() {
         return problems;
     }
 
     /** The limit that a rule marks or refers to; null if it has none. */
-    Double limitOf(RuleOutline rule) {
+    public Double limitOf(RuleOutline rule) {
         Use use = useOf(rule);
         return use == null ? null : value(numbers.get(use.level()));
     }
@@ -180,7 +181,7 @@ public final class LimitMarks {
     }
 
     /** Adds the edits that compile the limits of a rule without errors. They replace the edits inside their brackets. */
-    void compile(RuleOutline rule, List<TextEdit> edits) {
+    public void compile(RuleOutline rule, List<TextEdit> edits) {
         Use use = useOf(rule);
         if (use == null) {
             return;

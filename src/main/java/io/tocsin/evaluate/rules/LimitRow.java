@@ -33,7 +33,7 @@ import java.util.Set;
  * @param runbook the runbook of the alert; null where the table gives a reason for having none
  * @param text the line as written
  */
-record LimitRow(
+public record LimitRow(
         RuleRef rule,
         String alert,
         String metric,
@@ -64,7 +64,7 @@ record LimitRow(
     }
 
     /** What it limits, in words: {@code queue_depth}, {@code mean of queue_depth} or {@code age of last_backup}. */
-    String figureName() {
+    public String figureName() {
         return (timestamp != null
                         ? timestamp.words + " "
                         : window != null ? window.figure().wire() + " of " : "")
@@ -126,7 +126,7 @@ record LimitRow(
     }
 
     /** The windows that the engine keeps for it; it must have a window. */
-    WindowNeeds needs() {
+    public WindowNeeds needs() {
         return new WindowNeeds(
                 new WindowSpec(false, metric, labels.text(), "", window.over()),
                 window.leastCoverage(direction),

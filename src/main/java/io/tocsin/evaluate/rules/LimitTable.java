@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** A limit table: a CSV file among the rules in which each row is a rule. Rows with an error are left out. */
-final class LimitTable {
+public final class LimitTable {
     @Limit("rows of a limit table")
     private static final int MOST_ROWS = 20_000;
 
@@ -53,7 +53,8 @@ final class LimitTable {
     private boolean header;
     private boolean ended;
 
-    LimitTable(String file, String text) {
+    /** Reads the text of a table. Its mistakes are collected as problems, and not thrown. */
+    public LimitTable(String file, String text) {
         this.file = file;
         this.family = RuleFile.family(file);
         Iterator<TableLine> lines = TableLine.of(file, text).iterator();
@@ -206,17 +207,17 @@ final class LimitTable {
     }
 
     /** The errors and warnings, row by row. */
-    List<RuleProblem> problems() {
+    public List<RuleProblem> problems() {
         return problems;
     }
 
     /** The rows as facts for the rules that evaluate them. */
-    List<LimitGroup> groups() {
+    public List<LimitGroup> groups() {
         return groups.values().stream().map(LimitGroup::new).toList();
     }
 
     /** The rows as rules; the text of each is its line. */
-    List<RuleInfo> rules() {
+    public List<RuleInfo> rules() {
         return rows.values().stream()
                 .map(row -> new RuleInfo(
                         row.rule(), family, comments.getOrDefault(row.rule().name(), ""), row.text()))
@@ -224,7 +225,7 @@ final class LimitTable {
     }
 
     /** The types of the alerts that the rows raise, each with the first row that raises it. */
-    Map<String, RuleRef> alertTypes() {
+    public Map<String, RuleRef> alertTypes() {
         Map<String, RuleRef> types = new LinkedHashMap<>();
         rows.values().forEach(row -> types.putIfAbsent(row.alertType(), row.rule()));
         return types;
@@ -234,7 +235,7 @@ final class LimitTable {
      * Warns of rows whose nodes all have a row of another table too, one for each metric, direction and severity: an exception
      * applies only within its table.
      */
-    List<RuleProblem> repeatedIn(LimitTable other) {
+    public List<RuleProblem> repeatedIn(LimitTable other) {
         List<RuleProblem> repeated = new ArrayList<>();
         groups.forEach((limit, group) -> group.all().stream()
                 .filter(row -> other.covering(limit, row) != null)
@@ -257,7 +258,7 @@ final class LimitTable {
     }
 
     /** The runbooks of the rows. */
-    List<ExternalReference> references() {
+    public List<ExternalReference> references() {
         return references;
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param kind what the numbers measure
  * @param factor the bytes or seconds that the number 1 stands for
  */
-record LimitUnit(Kind kind, double factor) {
+public record LimitUnit(Kind kind, double factor) {
     static final LimitUnit NONE = new LimitUnit(Kind.NUMBER, 1);
     static final LimitUnit SECONDS = new LimitUnit(Kind.DURATION, 1);
 
@@ -169,7 +169,7 @@ record LimitUnit(Kind kind, double factor) {
     }
 
     /** A number in this unit as people say it. */
-    String text(double number) {
+    public String text(double number) {
         double scaled = number * factor;
         return switch (kind) {
             case NUMBER -> Rules.fig(scaled);

@@ -6,7 +6,7 @@ package io.tocsin.evaluate.rules;
  * @param figure what is compared with the limit
  * @param over the period, in its shortest spelling
  */
-record LimitWindow(WindowFigure figure, String over) {
+public record LimitWindow(WindowFigure figure, String over) {
     /** A window never quite covers its period while its next reading is due. */
     private static final double COVERED = 0.9;
 

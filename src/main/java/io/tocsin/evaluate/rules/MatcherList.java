@@ -32,7 +32,7 @@ public final class MatcherList {
      *
      * @throws IllegalArgumentException if an expression is invalid
      */
-    static Predicate<UnaryOperator<String>> compile(List<LabelMatcher> matchers) {
+    public static Predicate<UnaryOperator<String>> compile(List<LabelMatcher> matchers) {
         Predicate<UnaryOperator<String>> all = labels -> true;
         for (LabelMatcher matcher : matchers) {
             Predicate<String> value =
@@ -43,7 +43,7 @@ public final class MatcherList {
     }
 
     /** Reads them as {@link #parse(String)} does, and shows each matcher to a reviewer, with whether its value is in quotes. */
-    static List<LabelMatcher> parse(String text, BiConsumer<LabelMatcher, Boolean> review) {
+    public static List<LabelMatcher> parse(String text, BiConsumer<LabelMatcher, Boolean> review) {
         if (text.replaceAll("\"(?:[^\"\\\\]|\\\\.)*+\"", "\"\"").matches(".*[=~]\\s*['‘’“”„].*")) {
             throw new IllegalArgumentException("a value is in single or typographic quotes; write \" or no quotes");
         }

@@ -7,7 +7,7 @@ package io.tocsin.evaluate.rules;
  */
 public record NodePattern(String text) {
     /** Whether it is the name of a single node. */
-    boolean exact() {
+    public boolean exact() {
         return text.indexOf('*') < 0 && text.indexOf('?') < 0;
     }
 
@@ -21,7 +21,7 @@ public record NodePattern(String text) {
     }
 
     /** Whether some node may fit both patterns; false only if that is certain. */
-    boolean overlaps(NodePattern other) {
+    public boolean overlaps(NodePattern other) {
         if (exact() || other.exact()) {
             return exact() ? other.fits(text) : fits(other.text);
         }

@@ -22,7 +22,7 @@ import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.drl.ast.descr.WindowReferenceDescr;
 
 /** Checks the patterns of a left side, each by itself. */
-final class PatternCheck {
+public final class PatternCheck {
     private static final Pattern FREE_FORM = Pattern.compile("\\b(details|results|context)\\s*(\\[|\\.\\s*get\\s*\\()");
 
     private final RuleOutline rule;
@@ -47,7 +47,7 @@ final class PatternCheck {
     }
 
     /** The mistakes in comparisons that are not {@linkplain FactPattern.Comparison#plain plain}. */
-    static List<RuleProblem> warnings(RuleOutline rule) {
+    public static List<RuleProblem> warnings(RuleOutline rule) {
         return rule.patterns().stream()
                 .filter(pattern -> pattern.type() != null)
                 .flatMap(pattern -> pattern.constraints().stream()

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * {@code $bad / $all > 0.05} nobody means a whole number. In {@code $up < $n / 2 + 1} the author counts on it, and the argument
  * of a call may have to be one.
  */
-final class Quotients {
+public final class Quotients {
     private static final Pattern DECIMAL = Pattern.compile("(?<![\\w$])\\d*\\.\\d");
     private static final Pattern OPERAND = Pattern.compile("[\\s-]*[\\w$.]*");
     private static final Pattern CALL = Pattern.compile("(?s).*[\\w$\\]](?<!Math\\.abs|Math\\.min|Math\\.max)\\s*");
@@ -97,7 +97,7 @@ final class Quotients {
     }
 
     /** Warns of a variable that is bound to the share of two counts. Drools gives it the type of the counts, so it stays rounded. */
-    static List<RuleProblem> warnings(DrlText text, Section left) {
+    public static List<RuleProblem> warnings(DrlText text, Section left) {
         List<RuleProblem> warnings = new ArrayList<>();
         for (PatternText pattern :
                 text.code(left).contains("/") ? PatternText.in(text, left) : List.<PatternText>of()) {

@@ -18,7 +18,7 @@ import java.util.List;
  * @param hold its hold; null if it computes that
  * @param keepsOpen whether it may keep an alert open within its limit
  */
-record RaisedAlert(
+public record RaisedAlert(
         RuleRef rule,
         ExceptionSelector selector,
         Double limit,
@@ -28,7 +28,7 @@ record RaisedAlert(
         boolean keepsOpen) {
 
     /** One for each finding of a rule whose type is written as text. */
-    static List<RaisedAlert> of(RuleOutline rule, LimitMarks marks) {
+    public static List<RaisedAlert> of(RuleOutline rule, LimitMarks marks) {
         return rule.right().findings().stream()
                 .flatMap(finding -> finding.alertTypes().stream()
                         .map(type -> new RaisedAlert(
@@ -46,7 +46,8 @@ record RaisedAlert(
                 .toList();
     }
 
-    static RaisedAlert of(LimitRow row) {
+    /** The alert that a row of a limit table raises. */
+    public static RaisedAlert of(LimitRow row) {
         LimitType side = row.direction().shown;
         return new RaisedAlert(
                 row.rule(),
@@ -60,19 +61,23 @@ record RaisedAlert(
                 row.clear() != row.limit());
     }
 
-    String alertType() {
+    /** The type of the alert, such as {@code disk_full}. */
+    public String alertType() {
         return selector.alert().text();
     }
 
-    Severity severity() {
+    /** The severity of the alert; null if the rule computes it. */
+    public Severity severity() {
         return selector.severity();
     }
 
-    NodePattern node() {
+    /** The nodes for which the alert can be raised. */
+    public NodePattern node() {
         return selector.node();
     }
 
-    LimitLabels labels() {
+    /** The labels to which the alert is restricted. */
+    public LimitLabels labels() {
         return selector.labels();
     }
 
@@ -87,7 +92,7 @@ record RaisedAlert(
     }
 
     /** The severity of a finding; null if it is computed. */
-    static Severity severity(RightSide finding) {
+    public static Severity severity(RightSide finding) {
         RightSide.Call call = finding.first(".info", ".warning", ".critical", ".severity");
         return call == null
                 ? Severity.WARNING

@@ -42,7 +42,7 @@ public final class RightSide {
     }
 
     /** The calls of each {@code insertLogical} by themselves. */
-    List<RightSide> conclusions() {
+    public List<RightSide> conclusions() {
         List<RightSide> conclusions = new ArrayList<>();
         int start = 0;
         for (int i = 1; i <= calls.size(); i++) {
@@ -55,7 +55,7 @@ public final class RightSide {
     }
 
     /** Those of the conclusions that are findings. */
-    List<RightSide> findings() {
+    public List<RightSide> findings() {
         return conclusions().stream().filter(one -> one.finding() != null).toList();
     }
 
@@ -70,9 +70,9 @@ public final class RightSide {
      * @param name {@code minutes}, {@code Finding.of}, {@code new Route}, or {@code .holdFor} for a call on what another returned
      * @param at where the name begins
      */
-    record Call(String name, int at, List<Argument> arguments) {
+    public record Call(String name, int at, List<Argument> arguments) {
         /** The argument at an index, from 0; an empty one if there are fewer. */
-        Argument argument(int index) {
+        public Argument argument(int index) {
             return index < arguments.size() ? arguments.get(index) : new Argument("", "", at);
         }
     }
@@ -84,11 +84,11 @@ public final class RightSide {
      * @param written as written, without comments
      * @param at where it begins
      */
-    record Argument(String code, String written, int at) {
+    public record Argument(String code, String written, int at) {
         private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"");
 
         /** The text between the quotes; null if this is no text literal. */
-        String literal() {
+        public String literal() {
             Matcher literal = LITERAL.matcher(code);
             return literal.matches() ? literal.group(1) : null;
         }
@@ -114,25 +114,25 @@ public final class RightSide {
     }
 
     /** The calls with one of these names. */
-    List<Call> calls(String... names) {
+    public List<Call> calls(String... names) {
         return calls.stream()
                 .filter(call -> List.of(names).contains(call.name()))
                 .toList();
     }
 
     /** The first call with one of these names; null if there is none. */
-    Call first(String... names) {
+    public Call first(String... names) {
         List<Call> found = calls(names);
         return found.isEmpty() ? null : found.get(0);
     }
 
     /** Every call. */
-    List<Call> calls() {
+    public List<Call> calls() {
         return calls;
     }
 
     /** The call that makes the finding of one {@linkplain #conclusions conclusion}; null if it is something else. */
-    Call finding() {
+    public Call finding() {
         return first("Finding.of", "Finding.ofCluster");
     }
 
@@ -156,7 +156,7 @@ public final class RightSide {
     }
 
     /** Whether its recovery actions are tried only if they are configured. */
-    boolean recoversIfConfigured() {
+    public boolean recoversIfConfigured() {
         return first(".ifConfigured") != null;
     }
 

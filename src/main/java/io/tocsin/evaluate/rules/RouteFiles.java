@@ -263,7 +263,7 @@ public final class RouteFiles {
     }
 
     /** The names that the rows route and escalate to. */
-    List<ExternalReference> references() {
+    public List<ExternalReference> references() {
         return references;
     }
 }

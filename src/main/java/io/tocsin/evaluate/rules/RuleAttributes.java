@@ -52,11 +52,12 @@ public final class RuleAttributes {
     }
 
     /** Whether an attribute changes nothing. */
-    static boolean isDefault(AttributeDescr attribute) {
+    public static boolean isDefault(AttributeDescr attribute) {
         return attribute.getName().equals("dialect") && "java".equals(attribute.getValue());
     }
 
-    static List<RuleProblem> problems(RuleOutline rule) {
+    /** What is wrong with the attributes and annotations of a rule; empty if nothing is. */
+    public static List<RuleProblem> problems(RuleOutline rule) {
         List<String> words = new ArrayList<>();
         rule.tree().getAttributes().forEach((name, attribute) -> {
             boolean constant = name.equals("enabled") && attribute.getValue().matches("true|false");

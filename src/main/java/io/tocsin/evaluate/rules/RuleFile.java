@@ -24,7 +24,7 @@ import org.kie.internal.builder.conf.LanguageLevelOption;
  * @param rules the rules without a syntax error
  * @param problems the syntax errors, at most one for each section
  */
-record RuleFile(
+public record RuleFile(
         String name,
         DrlText text,
         PackageDescr tree,
@@ -32,12 +32,13 @@ record RuleFile(
         List<RuleOutline> rules,
         List<RuleProblem> problems) {
 
-    static RuleFile parse(DrlText written, RuleFunctions functions) {
+    /** Parses a file section by section, with the functions that its rules may call. */
+    public static RuleFile parse(DrlText written, RuleFunctions functions) {
         return new SectionParser(written, functions).file();
     }
 
     /** The family of the rules in a file: the folder it lies in. */
-    static String family(String file) {
+    public static String family(String file) {
         int slash = file.indexOf('/');
         return slash < 0 ? "" : file.substring(0, slash);
     }

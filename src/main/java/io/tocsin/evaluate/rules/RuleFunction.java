@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param type the type that it returns; empty if none is written
  * @param parameters where the bracket before its parameters stands; -1 if the signature cannot be read
  */
-record RuleFunction(DrlText text, DrlText.Section section, String name, String type, int parameters) {
+public record RuleFunction(DrlText text, DrlText.Section section, String name, String type, int parameters) {
     private static final Pattern SIGNATURE = Pattern.compile("function\\s++([^(){};]*?)([\\w$]++)\\s*+\\(");
     private static final Pattern LITERAL = Pattern.compile(
             "\\(\\s*+\\)\\s*+\\{\\s*+return\\s*+(\"(?:[^\"\\\\]|\\\\.)*+\"|-?[\\w.+-]++)\\s*+;\\s*+};?");
@@ -30,12 +30,12 @@ record RuleFunction(DrlText text, DrlText.Section section, String name, String t
     }
 
     /** As written. */
-    String written() {
+    public String written() {
         return text.text().substring(section.start(), section.end());
     }
 
     /** As written, with the type arguments of the type that it returns blank. */
-    String withRawType() {
+    public String withRawType() {
         String written = written();
         String code = text.code().subSequence(section.start(), parameters).toString();
         int open = code.indexOf('<');
@@ -47,18 +47,19 @@ record RuleFunction(DrlText text, DrlText.Section section, String name, String t
                         + written.substring(close);
     }
 
-    RuleRef ref() {
+    /** The name, file and line of this function. */
+    public RuleRef ref() {
         return new RuleRef(name, text.file(), text.line(section.start()));
     }
 
     /** The function in the form of a rule, indented as in its file. */
-    RuleInfo info() {
+    public RuleInfo info() {
         int indent = section.start() - text.offset(ref().line(), 1);
         return new RuleInfo(ref(), RuleFile.family(text.file()), "", " ".repeat(indent) + written());
     }
 
     /** {@code function "memoryLimit"}. */
-    String title() {
+    public String title() {
         return "function \"" + name + "\"";
     }
 

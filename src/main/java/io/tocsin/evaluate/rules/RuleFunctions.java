@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * The functions of all rule files, which share one name space. A <em>constant</em> is a function without parameters that
  * returns a literal. Checks and left sides take its value for its call, so that it behaves like the number or text itself.
  */
-final class RuleFunctions {
+public final class RuleFunctions {
     private static final Pattern CALL = Pattern.compile("(?<![\\w$])([a-z][\\w$]*+)\\s*+\\((\\s*+\\))?");
 
     private final List<RuleFunction> all = new ArrayList<>();
@@ -31,7 +31,8 @@ final class RuleFunctions {
 
     private final Set<String> filesWithMarks = new HashSet<>();
 
-    RuleFunctions(Collection<DrlText> files) {
+    /** Collects the functions of these files. One with a reserved name cannot be called. */
+    public RuleFunctions(Collection<DrlText> files) {
         files.forEach(file -> file.functions().forEach(section -> all.add(RuleFunction.of(file, section))));
         all.stream()
                 .filter(one -> !one.name().isEmpty() && !FunctionCheck.isReserved(one.name()))
@@ -49,29 +50,29 @@ final class RuleFunctions {
     }
 
     /** Every function as written, also those with errors. */
-    List<RuleFunction> all() {
+    public List<RuleFunction> all() {
         return all;
     }
 
     /** The function of a name; null if there is none. */
-    RuleFunction get(String name) {
+    public RuleFunction get(String name) {
         return byName.get(name);
     }
 
     /** The names of the functions and of the helpers. */
-    TreeSet<String> withHelpers() {
+    public TreeSet<String> withHelpers() {
         TreeSet<String> names = new TreeSet<>(RuleSymbols.helpers());
         names.addAll(byName.keySet());
         return names;
     }
 
     /** The functions that a function calls itself. */
-    Set<String> callees(String name) {
+    public Set<String> callees(String name) {
         return callees.getOrDefault(name, Set.of());
     }
 
     /** The functions that some code calls, and those that these call in turn, nearest first. */
-    List<RuleFunction> usedBy(DrlText text, int from, int to) {
+    public List<RuleFunction> usedBy(DrlText text, int from, int to) {
         Set<String> used = called(text, from, to);
         Deque<String> open = new ArrayDeque<>(used);
         while (!open.isEmpty()) {
@@ -81,7 +82,7 @@ final class RuleFunctions {
     }
 
     /** The names of the functions that some code calls itself. */
-    Set<String> called(DrlText text, int from, int to) {
+    public Set<String> called(DrlText text, int from, int to) {
         Set<String> names = new LinkedHashSet<>();
         calls(text, from, to).forEach(call -> names.add(call.group(1)));
         return names;
@@ -115,7 +116,7 @@ final class RuleFunctions {
     }
 
     /** The edits that put the values of constants in place of their calls. The lines stay the same. */
-    List<TextEdit> inlining(DrlText text, int from, int to) {
+    public List<TextEdit> inlining(DrlText text, int from, int to) {
         List<TextEdit> edits = new ArrayList<>();
         for (MatchResult call : calls(text, from, to)) {
             String value = constants.get(call.group(1));
@@ -135,7 +136,7 @@ final class RuleFunctions {
     }
 
     /** A part of a text with the values of constants in place of their calls. */
-    String inlined(DrlText text, int from, int to) {
+    public String inlined(DrlText text, int from, int to) {
         return TextEdit.apply(text.text(), from, to, inlining(text, from, to));
     }
 }

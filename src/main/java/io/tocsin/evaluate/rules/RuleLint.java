@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Finds the errors of one rule that the compiler reports without a line, or not at all. */
-final class RuleLint {
+public final class RuleLint {
     private final RuleOutline rule;
     private final List<RuleProblem> problems = new ArrayList<>();
 
@@ -14,7 +14,8 @@ final class RuleLint {
         this.rule = rule;
     }
 
-    static List<RuleProblem> problems(RuleOutline rule) {
+    /** The errors and warnings of one rule; empty if it has none. */
+    public static List<RuleProblem> problems(RuleOutline rule) {
         RuleLint lint = new RuleLint(rule);
         lint.problems.addAll(RuleAttributes.problems(rule));
         int start = rule.section().start();

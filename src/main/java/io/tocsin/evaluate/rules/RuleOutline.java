@@ -33,7 +33,7 @@ import org.drools.drl.ast.descr.RuleDescr;
  * @param right the right side
  * @param functions those of all files
  */
-record RuleOutline(
+public record RuleOutline(
         RuleInfo info,
         DrlText text,
         DrlText.Section section,
@@ -89,12 +89,12 @@ record RuleOutline(
     }
 
     /** {@code rule "memory is above 85 percent"}. */
-    String name() {
+    public String name() {
         return "rule \"" + info.ref().name() + "\"";
     }
 
     /** The functions that it calls, directly or through others. */
-    List<RuleFunction> usedFunctions() {
+    public List<RuleFunction> usedFunctions() {
         return functions.usedBy(text, section.start(), section.end());
     }
 
@@ -104,7 +104,7 @@ record RuleOutline(
     }
 
     /** The types of the variables that are bound to a field; without those bound to fields of different types. */
-    Map<String, Class<?>> variableTypes() {
+    public Map<String, Class<?>> variableTypes() {
         Map<String, Class<?>> types = new HashMap<>();
         for (FactPattern pattern : patterns) {
             for (FactPattern.Constraint constraint : pattern.constraints()) {
@@ -122,7 +122,7 @@ record RuleOutline(
     }
 
     /** A problem at an offset of the file. */
-    RuleProblem problem(int at, String what, String hint) {
+    public RuleProblem problem(int at, String what, String hint) {
         return text.problem(at, what, hint);
     }
 }

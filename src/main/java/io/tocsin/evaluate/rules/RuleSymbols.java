@@ -91,7 +91,7 @@ public final class RuleSymbols {
     }
 
     /** The first variable of the right side that the left side does not bind; null if there is none. */
-    static RuleProblem unboundVariable(RuleOutline rule) {
+    public static RuleProblem unboundVariable(RuleOutline rule) {
         Matcher name = NAME.matcher(rule.text().code())
                 .region(rule.then(), rule.section().end());
         while (name.find()) {
@@ -108,7 +108,7 @@ public final class RuleSymbols {
     }
 
     /** A warning if a constraint binds a variable that a later field of its fact hides; else null. */
-    static RuleProblem hiddenVariable(RuleOutline rule, Class<?> type, FactPattern.Constraint constraint) {
+    public static RuleProblem hiddenVariable(RuleOutline rule, Class<?> type, FactPattern.Constraint constraint) {
         String[] binding = constraint.written().split(" ?: ?", 2);
         String name = binding[0];
         if (binding.length < 2
@@ -126,7 +126,7 @@ public final class RuleSymbols {
     }
 
     /** The first unknown name of a constraint on a fact type; null if there is none. */
-    static RuleProblem unknownName(RuleOutline rule, Class<?> type, FactPattern.Constraint constraint) {
+    public static RuleProblem unknownName(RuleOutline rule, Class<?> type, FactPattern.Constraint constraint) {
         RuleSymbols symbols = new RuleSymbols(rule, type, constraint);
         Matcher name = NAME.matcher(constraint.code());
         while (name.find()) {

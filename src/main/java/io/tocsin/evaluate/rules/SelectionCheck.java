@@ -18,7 +18,7 @@ import org.drools.drl.ast.descr.NotDescr;
 import org.drools.drl.ast.descr.OrDescr;
 
 /** Warns of habits from PromQL with which a rule loads, but selects no series or fires for ever. */
-final class SelectionCheck {
+public final class SelectionCheck {
     private static final Pattern SELECTOR =
             Pattern.compile("([\\w:.]++)\\s*+(?=[{\\[])(?:\\{(.*)})?(?:\\[(\\d++[smhd])])?");
 
@@ -32,7 +32,8 @@ final class SelectionCheck {
         this.rule = rule;
     }
 
-    static List<RuleProblem> warnings(RuleOutline rule) {
+    /** The warnings about what the patterns of a rule select; empty if there are none. */
+    public static List<RuleProblem> warnings(RuleOutline rule) {
         SelectionCheck check = new SelectionCheck(rule);
         check.checkAbsence();
         for (FactPattern pattern : rule.patterns()) {

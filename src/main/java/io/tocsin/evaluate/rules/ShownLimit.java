@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  * @param shown the limit as written in the finding
  * @param compared the comparison of the same field in the condition
  */
-record ShownLimit(RuleOutline rule, RightSide.Argument shown, Comparison compared) {
+public record ShownLimit(RuleOutline rule, RightSide.Argument shown, Comparison compared) {
     private static final Pattern NUMBER =
             Pattern.compile("(?<![\\w.$])\\d[\\d_]*(?:\\.\\d+)?(?:[eE][+-]?\\d+)?[dDfFlL]?(?![\\w.])");
     private static final Pattern FIELD = Pattern.compile("(\\$\\w+)\\.(\\w+)\\(\\)");
 
     /** The limits that the findings of a rule show wrongly. */
-    static List<ShownLimit> of(RuleOutline rule) {
+    public static List<ShownLimit> of(RuleOutline rule) {
         return rule.right().findings().stream()
                 .flatMap(finding -> of(rule, finding).stream())
                 .toList();
@@ -62,7 +62,7 @@ record ShownLimit(RuleOutline rule, RightSide.Argument shown, Comparison compare
     }
 
     /** Such a rule compares with the value at which the alert ends, and shows the limit at which it fired. */
-    static boolean keepsAnAlertOpen(RuleOutline rule) {
+    public static boolean keepsAnAlertOpen(RuleOutline rule) {
         return rule.patterns().stream()
                 .anyMatch(pattern -> "Alert".equals(pattern.tree().getObjectType()));
     }
@@ -76,11 +76,12 @@ record ShownLimit(RuleOutline rule, RightSide.Argument shown, Comparison compare
     }
 
     /** Puts the limit of the condition into the finding. */
-    TextEdit correction() {
+    public TextEdit correction() {
         return new TextEdit(shown.at(), shown.at() + shown.written().length(), compared.value());
     }
 
-    RuleProblem problem() {
+    /** Tells the user that the finding shows another limit than the condition has. */
+    public RuleProblem problem() {
         return rule.problem(
                         shown.at(),
                         "the finding says limit " + shown.written() + ", but the condition is " + compared.field() + " "

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * Warns of code that runs, but not as its author means it, once a label is missing or a divisor is zero. Code that tests for
  * that case anywhere in the same rule or function gets no warning.
  */
-final class SurpriseCheck {
+public final class SurpriseCheck {
     /** {@code labels["env"]} or {@code $m.labels().get("env")}: the owner, and the name in either form. */
     private static final Pattern LABEL =
             Pattern.compile("(?<![\\w$.])(?:([\\w$]++)\\s*+\\.\\s*+)?labels(?:\\(\\))?\\s*+"
@@ -42,7 +42,8 @@ final class SurpriseCheck {
         this.end = end;
     }
 
-    static List<RuleProblem> warnings(RuleOutline rule) {
+    /** The warnings about a rule; empty if there are none. */
+    public static List<RuleProblem> warnings(RuleOutline rule) {
         SurpriseCheck check = new SurpriseCheck(
                 rule.text(), rule.functions(), rule.when(), rule.section().end());
         check.checkLabels();
@@ -57,7 +58,8 @@ final class SurpriseCheck {
         return check.warnings;
     }
 
-    static List<RuleProblem> warnings(RuleFunction function, RuleFunctions functions) {
+    /** The warnings about a function; empty if there are none. */
+    public static List<RuleProblem> warnings(RuleFunction function, RuleFunctions functions) {
         SurpriseCheck check = new SurpriseCheck(
                 function.text(),
                 functions,

@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Replaces the characters of a text from one offset up to the one before {@code to}. */
-record TextEdit(int from, int to, String replacement) {
+public record TextEdit(int from, int to, String replacement) {
     /** A part of a text with edits that lie within it and do not overlap; all offsets refer to the text as it is given. */
-    static String apply(CharSequence text, int from, int to, List<TextEdit> edits) {
+    public static String apply(CharSequence text, int from, int to, List<TextEdit> edits) {
         StringBuilder edited = new StringBuilder();
         int at = from;
         for (TextEdit edit :

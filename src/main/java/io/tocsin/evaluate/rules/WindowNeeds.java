@@ -36,7 +36,7 @@ public record WindowNeeds(WindowSpec spec, double coverage, Set<String> fields, 
     }
 
     /** The names under which its readings may arrive, beginning with the one that the rule writes. */
-    List<String> readingNames() {
+    public List<String> readingNames() {
         return namesCounter() ? List.of(spec.metric(), CounterRate.nameOf(spec.metric())) : List.of(spec.metric());
     }
 }

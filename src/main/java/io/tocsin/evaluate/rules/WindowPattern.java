@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Reads which windows or totals a pattern names. The engine has to know that before any fact exists, so {@code metric},
  * {@code where}, {@code by} and {@code over} may only be compared with one text each.
  */
-final class WindowPattern {
+public final class WindowPattern {
     private static final Pattern NAMING =
             Pattern.compile("(?<![\\w$.])(?:this\\s*\\.\\s*)?(metric|where|by|over)(?![\\w$])");
     private static final Pattern FIELD = Pattern.compile("(?<![\\w$.])(?:(\\$?\\w+)\\s*\\.\\s*)?([a-z]\\w*)");
@@ -35,7 +35,7 @@ final class WindowPattern {
     private final WindowSpec spec;
 
     /** Reads a pattern for which {@link #is} holds. */
-    WindowPattern(FactPattern pattern, DrlText text) {
+    public WindowPattern(FactPattern pattern, DrlText text) {
         this.pattern = pattern;
         this.text = text;
         pattern.constraints().forEach(this::read);
@@ -47,7 +47,7 @@ final class WindowPattern {
     }
 
     /** Whether a pattern is one of a window or total. */
-    static boolean is(FactPattern pattern) {
+    public static boolean is(FactPattern pattern) {
         return pattern.type() == Window.class || pattern.type() == Total.class;
     }
 
@@ -138,17 +138,18 @@ final class WindowPattern {
         }
     }
 
-    List<RuleProblem> problems() {
+    /** What is wrong with this pattern; empty if nothing is. */
+    public List<RuleProblem> problems() {
         return problems;
     }
 
     /** What it names; valid only if there are no {@link #problems}. */
-    WindowSpec spec() {
+    public WindowSpec spec() {
         return spec;
     }
 
     /** @param all the patterns of its rule, which may use its fields through its variable */
-    WindowNeeds needs(List<FactPattern> all) {
+    public WindowNeeds needs(List<FactPattern> all) {
         double coverage = pattern.comparisons("coverage")
                 .filter(one -> one.numeric() && List.of(">", ">=", "==").contains(one.operator()))
                 .mapToDouble(one -> one.operator().equals(">") ? Math.nextUp(one.number()) : one.number())

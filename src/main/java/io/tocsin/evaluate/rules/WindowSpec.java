@@ -62,7 +62,7 @@ public record WindowSpec(boolean total, String metric, String where, String by, 
      *
      * @throws IllegalArgumentException if one cannot be read
      */
-    List<LabelMatcher> matchers() {
+    public List<LabelMatcher> matchers() {
         return MatcherList.parse(where);
     }
 

@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each file has one error, which is reported with its line, its column and what is allowed. */
 @Order(5)
-class BrokenRulesTest {
+public class BrokenRulesTest {
     private static final Path FILES = Path.of("src/test/resources/broken-rules");
 
     /** The problems of texts that do not compile. */
-    static List<String> problems(Map<String, String> texts) {
+    public static List<String> problems(Map<String, String> texts) {
         RuleProblems found =
                 catchThrowableOfType(RuleProblems.class, () -> RuleSet.of(texts).close());
         assertThat(found).as("no problem found").isNotNull();
