@@ -42,6 +42,8 @@ import io.tocsin.monitor.health.MemberStatusVerticle;
 import io.tocsin.monitor.part.MonitorPart;
 import io.tocsin.monitor.part.SeriesCapacity;
 import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.monitor.replay.LocalRecording;
+import io.tocsin.monitor.replay.ReplayVerticle;
 import io.tocsin.monitor.replay.Replays;
 import io.tocsin.notify.NotifyCalls;
 import io.tocsin.notify.NotifyPorts;
@@ -369,8 +371,24 @@ public final class Appliance implements AutoCloseable {
         people.readTimesIn(this::timeZone);
         people.load();
         start(monitor, PartSettings::monitor);
-        deploy(monitor.replays(ports.replays()));
+        deploy(replays());
         start(people, PartSettings::onCall);
+    }
+
+    /** The verticle that answers from the recording, which the monitor must have started. */
+    private ReplayVerticle replays() {
+        var member = new ReplayVerticle.Member(
+                store,
+                members.ownership(),
+                ports.monitor(),
+                monitor::rules,
+                receiver -> onCall.get().isPersonal(receiver)
+                        || removedReceivers.outputs().incidentReceivers().contains(receiver),
+                this::timeZone,
+                problem -> problems.report("recording", problem),
+                clock);
+        var recording = new LocalRecording(settings.telemetry().record(), monitor.recorder());
+        return new ReplayVerticle(recording, member, ports.replays(), registry);
     }
 
     /** The key {@code time_zone} at present. */

@@ -33,6 +33,15 @@ import java.util.stream.Stream;
 
 /** Wording that all receivers share. The texts are not yet escaped for any medium. */
 public final class NotificationText {
+    /** The id of the alert in a test message begins with this; no such alert is stored. */
+    public static final String TEST_ID = "test-";
+
+    /** The type of the alert that carries a notice to a person, such as that of a shift. */
+    public static final String NOTICE_TYPE = "notice";
+
+    /** The type of the alert that carries the weekly report. */
+    public static final String REPORT_TYPE = "weekly_report";
+
     /** Of what an alert says, so that the facts and links below it stay on the first screen of a phone. */
     @Limit("characters of what an alert says in a message")
     private static final int MESSAGE = 600;
@@ -147,14 +156,14 @@ public final class NotificationText {
 
     private static String plainTitle(Alert alert) {
         return switch (alert.alertType()) {
-            case TestMessageVerticle.NOTICE -> "Notice from Tocsin";
-            case TestMessageVerticle.REPORT -> "Weekly report from Tocsin";
+            case NOTICE_TYPE -> "Notice from Tocsin";
+            case REPORT_TYPE -> "Weekly report from Tocsin";
             default -> TEST;
         };
     }
 
     private static boolean isTest(Alert alert) {
-        return alert.id().startsWith(TestMessageVerticle.ID);
+        return alert.id().startsWith(TEST_ID);
     }
 
     /** {@code " after 1 min 24 s"}, or {@code " during maintenance backup"} if the alert began and ended within it. */
@@ -343,7 +352,7 @@ public final class NotificationText {
             return Optional.empty();
         }
         String page = base.replaceAll("(?<!/)/+$", "") + "/";
-        return AlertLinks.web(alert.id().startsWith(TestMessageVerticle.ID) ? page : page + "#/alerts/" + alert.id());
+        return AlertLinks.web(alert.id().startsWith(TEST_ID) ? page : page + "#/alerts/" + alert.id());
     }
 
     /** The title and the text with times in UTC: the preview of a receiver that has no layout to show. */

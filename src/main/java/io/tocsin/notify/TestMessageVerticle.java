@@ -42,15 +42,6 @@ import java.util.function.Supplier;
  * through the outbox, so every member can test each receiver, also one that fails.
  */
 public final class TestMessageVerticle extends VerticleBase implements TestMessages {
-    /** The id of the alert in a test message begins with this; no such alert is stored. */
-    public static final String ID = "test-";
-
-    /** The type of the alert that carries a notice to a person, such as that of a shift. */
-    public static final String NOTICE = "notice";
-
-    /** The type of the alert that carries the weekly report. */
-    public static final String REPORT = "weekly_report";
-
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
     private volatile Map<String, ReceiverSettings> receivers;
@@ -246,8 +237,8 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
         boolean notice = report || plain.purpose() == Purpose.NOTICE;
         Symptom symptom = new Symptom(Severity.INFO, text, null, null, null, Map.of(), Duration.ZERO, null, List.of());
         Alert alert = new Alert(
-                ID + at.toEpochMilli(),
-                new AlertKey(Head.DEFAULT_CLUSTER, report ? REPORT : notice ? NOTICE : "test_message", settings.name()),
+                NotificationText.TEST_ID + at.toEpochMilli(),
+                new AlertKey(Head.DEFAULT_CLUSTER, report ? NotificationText.REPORT_TYPE : notice ? NotificationText.NOTICE_TYPE : "test_message", settings.name()),
                 null,
                 Map.of(),
                 symptom,

@@ -22,18 +22,6 @@ public final class FunctionCheck {
     private static final Pattern CONCLUSION = Pattern.compile("(?<![\\w$.])(?:Finding|Route|Escalation|Recovery"
             + "|Consequence|FlapDetection|new\\s+ClusterHealth|(?:Rules\\s*\\.\\s*)?clusterHealth|insertLogical|drools"
             + "|kcontext)\\b");
-    /** Words of DRL that a bracket may follow, and methods of the classes that the compiler generates. */
-    private static final Set<String> RESERVED =
-            Set.of(("accumulate acc groupby collect eval exists forall not and or in"
-                            + " notin from over if do new return this contains excludes matches memberOf soundslike str when"
-                            + " then end rule init action reverse result insert insertLogical modify update delete retract"
-                            + " sum count min max average variance standardDeviation collectList collectSet"
-                            + " test apply execute equals hashCode toString getName getRules getQueries getGlobals")
-                    .split(" "));
-
-    /** Helpers whose names were free in an earlier release. A function of such a name takes the helper's place, so its folder still loads. */
-    private static final Set<String> REPLACEABLE =
-            Set.of("asSize", "asDecimalSize", "asDuration", "asPercent", "sameTarget");
 
     private final RuleFunction function;
     private final RuleFunctions functions;
@@ -47,11 +35,6 @@ public final class FunctionCheck {
         this.text = function.text();
         this.start = function.section().start();
         this.end = function.section().end();
-    }
-
-    /** Whether a name has a meaning already, so that no function may have it. */
-    public static boolean isReserved(String name) {
-        return RESERVED.contains(name) || RuleSymbols.helpers().contains(name) && !REPLACEABLE.contains(name);
     }
 
     /** The first error of a function; null if there is none. */
@@ -102,8 +85,8 @@ public final class FunctionCheck {
             return text.problem(
                     at, "the name of " + function.title() + " begins like no function", "begin with a small letter");
         }
-        if (isReserved(name)) {
-            String kind = RESERVED.contains(name) ? "a word of DRL" : "a helper";
+        if (RuleSymbols.isReserved(name)) {
+            String kind = RuleSymbols.isWordOfDrl(name) ? "a word of DRL" : "a helper";
             return text.problem(at, "\"" + name + "\" is " + kind + " already", "give the function another name");
         }
         RuleFunction first = functions.get(name);

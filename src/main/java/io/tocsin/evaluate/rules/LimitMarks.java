@@ -78,14 +78,14 @@ public final class LimitMarks {
         }
         RightSide finding =
                 rule.right().findings().size() == 1 ? rule.right().findings().get(0) : null;
-        if (finding == null || finding.alertTypes().isEmpty() || RaisedAlert.severity(finding) == null) {
+        if (finding == null || finding.alertTypes().isEmpty() || finding.severity() == null) {
             problems.add(rule.problem(
                     calls.get(0).at(),
                     "it is not clear which alert this limit belongs to",
                     "conclude one Finding, with its type in quotes and with .info, .warning or .critical"));
             return;
         }
-        Use use = new Use(rule, finding, finding.alertTypes().iterator().next(), RaisedAlert.severity(finding), calls);
+        Use use = new Use(rule, finding, finding.alertTypes().iterator().next(), finding.severity(), calls);
         uses.add(use);
         calls.stream().filter(LimitMarks::hasNumber).forEach(call -> mark(use, call));
     }

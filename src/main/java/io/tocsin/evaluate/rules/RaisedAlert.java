@@ -35,7 +35,7 @@ public record RaisedAlert(
                                 rule.info().ref(),
                                 new ExceptionSelector(
                                         new NodePattern(type),
-                                        severity(finding),
+                                        finding.severity(),
                                         ExceptionSelector.ANY,
                                         LimitLabels.ANY),
                                 marks.limitOf(rule),
@@ -89,14 +89,6 @@ public record RaisedAlert(
         } catch (IllegalArgumentException reportedByRuleLint) {
             return null;
         }
-    }
-
-    /** The severity of a finding; null if it is computed. */
-    public static Severity severity(RightSide finding) {
-        RightSide.Call call = finding.first(".info", ".warning", ".critical", ".severity");
-        return call == null
-                ? Severity.WARNING
-                : Severity.ofWord(call.name().substring(1)).orElse(null);
     }
 
     private static LimitType side(RightSide finding) {

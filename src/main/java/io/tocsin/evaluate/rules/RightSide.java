@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.model.Severity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,6 +58,14 @@ public final class RightSide {
     /** Those of the conclusions that are findings. */
     public List<RightSide> findings() {
         return conclusions().stream().filter(one -> one.finding() != null).toList();
+    }
+
+    /** The severity of a finding; null if it is computed. */
+    public Severity severity() {
+        Call call = first(".info", ".warning", ".critical", ".severity");
+        return call == null
+                ? Severity.WARNING
+                : Severity.ofWord(call.name().substring(1)).orElse(null);
     }
 
     /** Whether there are findings, and each is about a whole cluster. */

@@ -35,7 +35,7 @@ public final class RuleFunctions {
     public RuleFunctions(Collection<DrlText> files) {
         files.forEach(file -> file.functions().forEach(section -> all.add(RuleFunction.of(file, section))));
         all.stream()
-                .filter(one -> !one.name().isEmpty() && !FunctionCheck.isReserved(one.name()))
+                .filter(one -> !one.name().isEmpty() && !RuleSymbols.isReserved(one.name()))
                 .forEach(one -> byName.putIfAbsent(one.name(), one));
         byName.forEach((name, one) -> {
             constants.put(name, one.constant());

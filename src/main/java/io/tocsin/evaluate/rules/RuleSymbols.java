@@ -15,6 +15,19 @@ import java.util.stream.Collectors;
 
 /** Finds names in a rule that are no variable, no field of the fact type, no helper of {@link Rules} and no constant. */
 public final class RuleSymbols {
+    /** Words of DRL that a bracket may follow, and methods of the classes that the compiler generates. */
+    private static final Set<String> RESERVED =
+            Set.of(("accumulate acc groupby collect eval exists forall not and or in"
+                            + " notin from over if do new return this contains excludes matches memberOf soundslike str when"
+                            + " then end rule init action reverse result insert insertLogical modify update delete retract"
+                            + " sum count min max average variance standardDeviation collectList collectSet"
+                            + " test apply execute equals hashCode toString getName getRules getQueries getGlobals")
+                    .split(" "));
+
+    /** Helpers whose names were free in an earlier release. A function of such a name takes the helper's place, so its folder still loads. */
+    private static final Set<String> REPLACEABLE =
+            Set.of("asSize", "asDecimalSize", "asDuration", "asPercent", "sameTarget");
+
     private static final Pattern NAME = Pattern.compile("(?<![\\w$.#])[A-Za-z_$][\\w$]*");
     private static final Pattern CONSTANT = Pattern.compile("\\s*\\.\\s*([A-Z][A-Z0-9_]*)\\b(?!\\s*\\()");
     private static final Set<String> KEYWORDS = Set.of(
@@ -231,5 +244,15 @@ public final class RuleSymbols {
                 || KEYWORDS.contains(name)
                 || Character.isUpperCase(name.charAt(0))
                 || name.matches("[eE]\\d*|[lLdDfF]");
+    }
+
+    /** Whether a name has a meaning already, so that no function may have it. */
+    public static boolean isReserved(String name) {
+        return RESERVED.contains(name) || helpers().contains(name) && !REPLACEABLE.contains(name);
+    }
+
+    /** Whether DRL or the compiler uses a name, as opposed to a helper. */
+    public static boolean isWordOfDrl(String name) {
+        return RESERVED.contains(name);
     }
 }

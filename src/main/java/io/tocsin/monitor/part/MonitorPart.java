@@ -21,13 +21,9 @@ import io.tocsin.monitor.owner.SilenceVerticle;
 import io.tocsin.monitor.port.MonitorPorts;
 import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.monitor.query.WatchedAlerts;
-import io.tocsin.monitor.replay.LocalRecording;
-import io.tocsin.monitor.replay.ReplayVerticle;
-import io.tocsin.monitor.replay.Replays;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.platform.call.AppliancePart;
 import io.tocsin.platform.call.Deployments;
-import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StartFailure;
 import io.tocsin.record.Recorder;
 import io.tocsin.silence.Silences;
@@ -60,7 +56,6 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
     private ClusterDirectory directory;
     private Silences silences;
     private LaneSupervisor lanes;
-    private MonitoringSettings started;
     private volatile RuleSet rules;
 
     /**
@@ -101,7 +96,6 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
 
     @Override
     public void start(MonitoringSettings settings) throws StartFailure {
-        started = settings;
         rules = inputs.rules();
         LaneSettings shared = new LaneSettings(
                 inputs.rules(),
@@ -174,19 +168,14 @@ public final class MonitorPart implements AppliancePart<MonitoringSettings> {
         return directory.changeRules(next);
     }
 
-    /** The verticle that answers from the recording, to be deployed once this part has started. */
-    public ReplayVerticle replays(Port<Replays> port) {
-        var member = new ReplayVerticle.Member(
-                store,
-                members.ownership(),
-                ports,
-                () -> rules,
-                receiver -> inputs.onCall().get().isPersonal(receiver)
-                        || inputs.outputs().get().incidentReceivers().contains(receiver),
-                inputs.timeZone(),
-                problem -> problems.report("recording", problem),
-                clock);
-        return new ReplayVerticle(new LocalRecording(started.telemetry().record(), recorder), member, port, registry);
+    /** The rules in force, once this part has started. */
+    public RuleSet rules() {
+        return rules;
+    }
+
+    /** What writes the recording, once this part has started; null if nothing is recorded. */
+    public Recorder recorder() {
+        return recorder;
     }
 
     /** Tells lanes which receivers go with their rules during a reload. */
