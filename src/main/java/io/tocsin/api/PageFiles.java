@@ -5,12 +5,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +21,9 @@ import java.util.stream.Collectors;
  * The files of the page from the jar. Only what {@code index.html} names and its modules import is served. The URLs
  * contain a version that changes with any content, so that browsers may cache them forever, and are relative, so that a
  * proxy may serve the page below any path.
+ *
+ * <p>A URL leaves out the folder of a view: {@code nodes/node-view.js} is served as {@code node-view.js}, and imports are
+ * rewritten to match. A page that was opened before an upgrade therefore still finds a script that has changed its folder.
  */
 final class PageFiles {
     /** The WebJar paths of the libraries, by the names that the page uses. */
@@ -35,7 +40,7 @@ final class PageFiles {
     private static final Pattern ASSET = Pattern.compile("\"assets/\\{version}/([A-Za-z0-9./-]+)");
 
     /** The import of a module; with a bracket, it is loaded on demand. */
-    private static final Pattern MODULE = Pattern.compile("(?:from |import |import(\\())'\\./([^']+)'");
+    private static final Pattern MODULE = Pattern.compile("(from |import |import\\()'(\\.\\.?/[^']+)'");
 
     /** The line of the index that is replaced by links, so that a browser asks for all modules at once. */
     private static final String PRELOADS = "<!-- the modules that app.js imports -->\n";
@@ -89,21 +94,31 @@ final class PageFiles {
         return new PageFiles(files, PageFile.of("index.html", page.getBytes(StandardCharsets.UTF_8)), version);
     }
 
-    /** Adds a file and the modules that it needs at once; notes those that it loads on demand. */
-    private static void add(String name, Map<String, byte[]> contents, Queue<String> onDemand) {
-        if (LIBRARIES.containsKey(name)) {
-            contents.computeIfAbsent(name, any -> resource(path(name)));
-        } else if (!contents.containsKey(name)) {
-            String text = source(name);
-            contents.put(name, text.getBytes(StandardCharsets.UTF_8));
+    /** Adds a file, given by its path below {@code page/}, and the modules that it needs at once; notes those that it loads on demand. */
+    private static void add(String file, Map<String, byte[]> contents, Queue<String> onDemand) {
+        if (LIBRARIES.containsKey(file)) {
+            contents.computeIfAbsent(file, any -> resource(path(file)));
+        } else if (!contents.containsKey(servedName(file))) {
+            String text = source(file);
+            String served = MODULE.matcher(text).replaceAll(module -> "$1'./" + servedName(imported(file, module)) + "'");
+            contents.put(servedName(file), served.getBytes(StandardCharsets.UTF_8));
             for (Matcher module = MODULE.matcher(text); module.find(); ) {
-                if (module.group(1) == null) {
-                    add(module.group(2), contents, onDemand);
+                if (module.group(1).endsWith("(")) {
+                    onDemand.add(imported(file, module));
                 } else {
-                    onDemand.add(module.group(2));
+                    add(imported(file, module), contents, onDemand);
                 }
             }
         }
+    }
+
+    /** The path below {@code page/} of a module that a file imports. */
+    private static String imported(String file, MatchResult module) {
+        return URI.create(file).resolve(module.group(2)).getPath();
+    }
+
+    private static String servedName(String file) {
+        return LIBRARIES.containsKey(file) ? file : file.substring(file.lastIndexOf('/') + 1);
     }
 
     /** The page itself, served at {@code /}. */

@@ -26,8 +26,8 @@ class PageSourcesTest {
     private static final Pattern INLINE = Pattern.compile("\\sstyle=|<style|\\son[a-z]+\\s*=\\s*[\"'$]");
 
     static Stream<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
-            return files.toList().stream();
+        try (Stream<Path> files = Files.walk(FOLDER)) {
+            return files.filter(Files::isRegularFile).toList().stream();
         }
     }
 
@@ -55,6 +55,11 @@ class PageSourcesTest {
                 .filter(name -> !name.equals("index.html") && !imports.contains('"' + name + '"'))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(named.stream().filter(name -> !name.startsWith("lib/"))).containsExactlyInAnyOrderElementsOf(there);
+    }
+
+    @Test
+    void namesAreUniqueAsUrlsLeaveOutTheFolder() throws IOException {
+        assertThat(files().map(Path::getFileName)).doesNotHaveDuplicates();
     }
 
     @Test

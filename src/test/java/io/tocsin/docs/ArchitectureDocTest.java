@@ -122,10 +122,12 @@ class ArchitectureDocTest {
     }
 
     @Test
-    void everyFaultTestExists() {
-        assertThat(named(TEST, CodeBlocks.read(PAGES.resolve("tests.md"))))
-                .isNotEmpty()
-                .allSatisfy(test -> assertThat(Path.of("src/test/java/io/tocsin/it", test + ".java"))
-                        .exists());
+    void everyFaultTestExists() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java/io/tocsin/it"))) {
+            assertThat(named(TEST, CodeBlocks.read(PAGES.resolve("tests.md"))))
+                    .isNotEmpty()
+                    .map(test -> test + ".java")
+                    .isSubsetOf(files.map(file -> file.getFileName().toString()).toList());
+        }
     }
 }
