@@ -2,7 +2,7 @@
 # hashes.sh COMMIT: adds the default files of a release to those that "tocsin rules update" knows. Add releases in their order.
 set -euo pipefail
 cd "$(git rev-parse --show-toplevel)"
-list=src/main/resources/io/tocsin/cli/update/released-files.txt
+list=src/main/resources/io/tocsin/platform/settings/released-files.txt
 git ls-tree -r --name-only "$1" -- rules config/exporters docs/runbooks | while read -r file; do
   version="$(git show "$1:$file" | sha256sum | cut -c1-16) $file"
   grep -qF " $version" "$list" || echo "$1 $version" >>"$list"

@@ -262,9 +262,9 @@ class ArchitectureTest {
             notify | monitor.plan |                                      | it plans no notification
             api    | store | History Diagnostics AlertStatistics StoreException AuditLog Note NoteStore RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
             api    | silence | MatcherSet                                   | it filters alerts as silences do
-            cli.backup | store | StoreFiles StoreSettings StoreException | it moves the files of a database and never reads them
+            cli.admin.backup | store | StoreFiles StoreSettings StoreException | it moves the files of a database and never reads them
             monitor.scenario | store | Transaction ClusterSnapshot       | a scenario keeps nothing on disk
-            cli.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk
+            cli.rules.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk
             monitor.replay | monitor.lane |                              | a replay cannot touch what is evaluated
             monitor.simulate | store | Transaction ClusterSnapshot DeliveryPlan DeliveryQueue DeliveryTraits OutageMessage Outcome | a simulated cluster keeps nothing on disk
             cli    | api   | AccountChanges AccountsSettings HttpSettings Runbooks | user, token and check read and change the files of accounts, and check finds the sections of runbooks as the server does
@@ -364,7 +364,7 @@ class ArchitectureTest {
                 "notify",
                 "api",
                 "config",
-                "cli.backup"
+                "cli.admin.backup"
             })
     void takesTimeAsAnArgument(String area) {
         holds(noClasses()

@@ -2,9 +2,9 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.bus.ProductVersion;
-import io.tocsin.cli.backup.BackupException;
-import io.tocsin.cli.backup.BackupWriter;
-import io.tocsin.cli.backup.DumpCommand;
+import io.tocsin.cli.admin.backup.BackupException;
+import io.tocsin.cli.admin.backup.BackupWriter;
+import io.tocsin.cli.admin.backup.DumpCommand;
 import io.tocsin.config.LoadedConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.tocsin.cli;
 
-import io.tocsin.cli.backup.FileLocations;
+import io.tocsin.cli.admin.backup.FileLocations;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.LoadedConfig;
 import java.nio.file.Path;

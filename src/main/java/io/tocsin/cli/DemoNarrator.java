@@ -1,8 +1,8 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tocsin.cli.demo.DemoScene;
-import io.tocsin.cli.demo.DemoStory;
+import io.tocsin.cli.run.demo.DemoScene;
+import io.tocsin.cli.run.demo.DemoStory;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tocsin.cli.rules.NewRule;
-import io.tocsin.cli.rules.RuleKind;
+import io.tocsin.cli.rules.template.NewRule;
+import io.tocsin.cli.rules.template.RuleKind;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;

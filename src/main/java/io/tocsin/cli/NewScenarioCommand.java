@@ -2,10 +2,10 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tocsin.cli.tune.CannotReplay;
-import io.tocsin.cli.tune.GuardCutter;
-import io.tocsin.cli.tune.MarkedAlert;
-import io.tocsin.cli.tune.RecordedAlerts;
+import io.tocsin.cli.rules.tune.CannotReplay;
+import io.tocsin.cli.rules.tune.GuardCutter;
+import io.tocsin.cli.rules.tune.MarkedAlert;
+import io.tocsin.cli.rules.tune.RecordedAlerts;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Text;
 import io.tocsin.platform.files.FileErrors;

@@ -2,10 +2,10 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tocsin.cli.backup.BackupException;
-import io.tocsin.cli.backup.BackupFile;
-import io.tocsin.cli.backup.FileLocations;
-import io.tocsin.cli.backup.Restore;
+import io.tocsin.cli.admin.backup.BackupException;
+import io.tocsin.cli.admin.backup.BackupFile;
+import io.tocsin.cli.admin.backup.FileLocations;
+import io.tocsin.cli.admin.backup.Restore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.tocsin.cli;
 
-import io.tocsin.cli.update.DefaultFiles;
-import io.tocsin.cli.update.Installation;
-import io.tocsin.cli.update.UpdatePlan;
-import io.tocsin.cli.update.UpdateTrial;
-import io.tocsin.cli.update.UpdateWriter;
+import io.tocsin.cli.rules.update.DefaultFiles;
+import io.tocsin.cli.rules.update.Installation;
+import io.tocsin.cli.rules.update.UpdatePlan;
+import io.tocsin.cli.rules.update.UpdateTrial;
+import io.tocsin.cli.rules.update.UpdateWriter;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Settings;
 import io.tocsin.config.share.RuleTree;

@@ -2,10 +2,10 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tocsin.cli.tune.CannotReplay;
-import io.tocsin.cli.tune.RecordedAlerts;
-import io.tocsin.cli.tune.RuleFileDiff;
-import io.tocsin.cli.tune.Tuner;
+import io.tocsin.cli.rules.tune.CannotReplay;
+import io.tocsin.cli.rules.tune.RecordedAlerts;
+import io.tocsin.cli.rules.tune.RuleFileDiff;
+import io.tocsin.cli.rules.tune.Tuner;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Text;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.tocsin.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tocsin.cli.update.Installation;
-import io.tocsin.cli.update.UpdatePlan;
-import io.tocsin.cli.update.UpdatePlan.Entry;
-import io.tocsin.cli.update.UpdatePlan.Outcome;
+import io.tocsin.cli.rules.update.Installation;
+import io.tocsin.cli.rules.update.UpdatePlan;
+import io.tocsin.cli.rules.update.UpdatePlan.Entry;
+import io.tocsin.cli.rules.update.UpdatePlan.Outcome;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.Text;
 import java.nio.file.Path;

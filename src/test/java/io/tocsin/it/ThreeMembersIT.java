@@ -3,7 +3,7 @@ package io.tocsin.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.cli.rules.RuleKind;
+import io.tocsin.cli.rules.template.RuleKind;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.store.PostgresServer;
 import io.vertx.core.json.JsonArray;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.test.TestRun;
+import io.tocsin.cli.rules.test.TestRun;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Transcript.Message;

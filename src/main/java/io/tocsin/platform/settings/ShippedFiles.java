@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** The files that come with Tocsin and are meant to be edited: rules with their scenarios, runbooks, configuration. */
 public final class ShippedFiles {
     private static final String ROOT = "/io/tocsin/shipped";
-    private static final String RELEASED = "/io/tocsin/cli/update/released-files.txt";
+    private static final String RELEASED = "/io/tocsin/platform/settings/released-files.txt";
 
     private ShippedFiles() {}
 

@@ -2,7 +2,7 @@ package io.tocsin.monitor.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.cli.demo.DemoStory;
+import io.tocsin.cli.run.demo.DemoStory;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;

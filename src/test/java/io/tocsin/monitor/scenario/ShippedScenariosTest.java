@@ -2,7 +2,7 @@ package io.tocsin.monitor.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.cli.test.ScenarioResults;
+import io.tocsin.cli.rules.test.ScenarioResults;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.RuleInfo;
 import java.io.IOException;

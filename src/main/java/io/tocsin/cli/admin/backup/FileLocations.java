@@ -1,0 +1,191 @@
+package io.tocsin.cli.admin.backup;
+
+import io.tocsin.collect.metrics.ExportersReader;
+import io.tocsin.config.LoadedConfig;
+import io.tocsin.evaluate.rules.RuleFolderListing;
+import io.tocsin.store.StoreFiles;
+import io.tocsin.store.StoreSettings;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where the files of a member are, by their names in a backup: {@code tocsin.db}, {@code session.key}, {@code tocsin.yaml},
+ * {@code rules/…}, {@code exporters/…}, and {@code files/KEY} for the file that a key of the configuration names, such as
+ * {@code files/accounts.users_file}.
+ */
+public final class FileLocations {
+    static final String DATABASE = "tocsin.db";
+    static final String CONFIG = "tocsin.yaml";
+    static final String RULES = "rules/";
+
+    static final String EXPORTERS = "exporters/";
+    private static final String SESSION_KEY = "session.key";
+    private static final String NAMED = "files/";
+    private static final String FILE_KEY = "_file";
+    private static final String SQLITE = "sqlite:";
+    private static final String ACCOUNTS = "accounts.";
+    private static final Set<String> CERTIFICATES =
+            Set.of("accounts.oidc.ca", "http.tls.cert", "http.tls.key", "store.tls_root_cert");
+    private static final Pattern CLIENT_CERTIFICATES =
+            Pattern.compile("collect\\.(probes|queries|scrape)\\..+\\.tls\\.(ca|cert|key)");
+
+    private final Map<String, LoadedConfig.Value> values;
+    private final Path data;
+    private final Path config;
+
+    /**
+     * The locations that a configuration names.
+     *
+     * @param values the values in force
+     * @param data the data folder
+     * @param config the configuration file; may be missing
+     */
+    public FileLocations(List<LoadedConfig.Value> values, Path data, Path config) {
+        this.values = values.stream().collect(Collectors.toMap(LoadedConfig.Value::key, Function.identity()));
+        this.data = data;
+        this.config = config;
+    }
+
+    /** Whether the database is on a PostgreSQL server, not in a file. */
+    public boolean onServer() {
+        return !value("store.url").startsWith(SQLITE);
+    }
+
+    StoreSettings store() {
+        return new StoreSettings(onServer() ? null : value("store.url"), data);
+    }
+
+    Path rules() {
+        return Path.of(value("rules.path"));
+    }
+
+    /**
+     * Where mappings of exporters' metrics are restored: beside the configuration file, where they apply alone. In another
+     * folder those of this machine would apply too.
+     */
+    Path exporters() {
+        return config.resolveSibling("exporters");
+    }
+
+    private String value(String key) {
+        LoadedConfig.Value value = values.get(key);
+        return value == null ? "" : value.shown();
+    }
+
+    /** The place of a file; empty if the configuration names none. */
+    Optional<Path> of(String name) {
+        if (name.startsWith(RULES)) {
+            return Optional.of(rules().resolve(name.substring(RULES.length())));
+        }
+        if (name.startsWith(EXPORTERS)) {
+            return Optional.of(exporters().resolve(Path.of(name).getFileName()));
+        }
+        return switch (name) {
+            case DATABASE -> onServer() ? Optional.empty() : Optional.of(StoreFiles.database(store()));
+            case SESSION_KEY -> Optional.of(data.resolve(SESSION_KEY));
+            case CONFIG -> Optional.of(config);
+            default ->
+                Optional.of(value(key(name))).filter(path -> !path.isEmpty()).map(Path::of);
+        };
+    }
+
+    /** The key that names a file; empty for a file that has a fixed place. */
+    static String key(String name) {
+        return name.startsWith(RULES)
+                ? "rules.path"
+                : name.equals(DATABASE) ? "store.url" : name.startsWith(NAMED) ? name.substring(NAMED.length()) : "";
+    }
+
+    /** The option value that puts a file where it is. */
+    String setting(String name) {
+        Path place = name.startsWith(RULES) ? rules() : of(name).orElseThrow();
+        return key(name) + "=" + (name.equals(DATABASE) ? SQLITE : "") + place;
+    }
+
+    /** A folder with its number of files, for people. */
+    static String counted(Path folder, int files) {
+        return folder + " (" + files + (files == 1 ? " file)" : " files)");
+    }
+
+    /**
+     * Whether a file would leave the working folder, the data folder and that of the configuration because the given
+     * configuration file says so, not an option or a variable.
+     */
+    boolean leaves(String name, Path saved) {
+        LoadedConfig.Value value = values.get(key(name));
+        return value != null
+                && value.from().startsWith(saved + ":")
+                && of(name).filter(this::isOutside).isPresent();
+    }
+
+    private boolean isOutside(Path path) {
+        Path full = path.toAbsolutePath().normalize();
+        return Stream.of(Path.of(""), data, config.toAbsolutePath().getParent())
+                .map(folder -> folder.toAbsolutePath().normalize())
+                .noneMatch(folder -> folder.getNameCount() > 0 && full.startsWith(folder));
+    }
+
+    /** The existing files to save, without the database. */
+    SortedMap<String, Path> files() {
+        SortedMap<String, Path> files = new TreeMap<>();
+        rules(rules()).forEach((name, path) -> files.put(RULES + name, path));
+        mappings(ExportersReader.folder(config)).forEach(path -> files.put(EXPORTERS + path.getFileName(), path));
+        Stream.concat(
+                        Stream.of(SESSION_KEY, CONFIG),
+                        named().filter(key -> !isForeign(key)).map(key -> NAMED + key))
+                .forEach(name -> of(name).filter(Files::exists).ifPresent(path -> files.put(name, path)));
+        return files;
+    }
+
+    /** The files that other programs manage: certificates and secrets outside of Tocsin's folders. */
+    List<Path> foreign() {
+        return named().filter(this::isForeign)
+                .map(key -> Path.of(value(key)))
+                .distinct()
+                .toList();
+    }
+
+    private Stream<String> named() {
+        return values.keySet().stream()
+                .filter(key -> key.endsWith(FILE_KEY)
+                        || CERTIFICATES.contains(key)
+                        || CLIENT_CERTIFICATES.matcher(key).matches())
+                .filter(key -> !value(key).isEmpty())
+                .sorted();
+    }
+
+    private boolean isForeign(String key) {
+        return !key.startsWith(ACCOUNTS) && isOutside(Path.of(value(key)));
+    }
+
+    /** The mappings of exporters' metrics in a folder; none if there is no such folder. */
+    static List<Path> mappings(Path folder) {
+        File[] mappings = folder.toFile().listFiles((any, name) -> name.endsWith(".yaml"));
+        return mappings == null
+                ? List.of()
+                : Stream.of(mappings).map(File::toPath).sorted().toList();
+    }
+
+    /** The rules, limit tables and scenarios of a folder, by their names in it. */
+    static SortedMap<String, Path> rules(Path folder) {
+        if (!Files.exists(folder)) {
+            return new TreeMap<>();
+        }
+        RuleFolderListing listing = RuleFolderListing.of(folder, ".drl", ".csv", ".scenario.yaml");
+        if (!listing.problems().isEmpty()) {
+            throw new BackupException(folder + "/" + listing.problems().get(0), null);
+        }
+        return listing.files();
+    }
+}

@@ -1,0 +1,166 @@
+package io.tocsin.cli.rules.update;
+
+import io.tocsin.config.ConfigLoader;
+import io.tocsin.config.ConfigProblems;
+import io.tocsin.config.Overrides;
+import io.tocsin.config.share.RuleTree;
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.monitor.scenario.CaseThreads;
+import io.tocsin.monitor.scenario.GuardCheck;
+import io.tocsin.monitor.scenario.Scenario;
+import io.tocsin.monitor.scenario.ScenarioFault;
+import io.tocsin.monitor.scenario.ScenarioReader;
+import io.tocsin.monitor.scenario.ScenarioRunner;
+import io.tocsin.platform.files.TemporaryFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The rules and mappings of an installation as an update would leave them, in a temporary folder. Methods block. */
+public final class UpdateTrial implements AutoCloseable {
+    private static final Duration MAX_ACTION_TIME = Duration.ofSeconds(10);
+
+    private final Path folder;
+    private boolean kept;
+
+    private UpdateTrial(Path folder) {
+        this.folder = folder;
+    }
+
+    /**
+     * Writes the result of a plan.
+     *
+     * @throws IOException if a file cannot be read, or the temporary folder cannot be written
+     */
+    public static UpdateTrial of(Installation site, UpdatePlan plan) throws IOException {
+        UpdateTrial trial = new UpdateTrial(Files.createTempDirectory("tocsin-update-"));
+        try {
+            site.copyTo(trial.folder, List.of());
+            for (UpdatePlan.Entry one : plan.changes()) {
+                Path file = trial.folder.resolve(one.name());
+                Files.deleteIfExists(file);
+                if (one.shipped() != null) {
+                    Files.createDirectories(file.getParent());
+                    Files.writeString(file, one.shipped());
+                }
+            }
+            return trial;
+        } catch (IOException fault) {
+            trial.close();
+            throw fault;
+        }
+    }
+
+    /** The folder of the updated rules. */
+    public Path rules() {
+        return folder.resolve(Area.RULES.prefix);
+    }
+
+    /** Returns {@link #rules}, and leaves the folder for the user to look at. */
+    public Path keep() {
+        kept = true;
+        return rules();
+    }
+
+    /** The errors of the updated mappings, each in a line. */
+    public List<String> mappingErrors() throws IOException {
+        Path mappings = folder.resolve(Area.MAPPINGS.prefix);
+        try {
+            if (Files.isDirectory(mappings)) {
+                Path config = Files.writeString(mappings.resolveSibling("tocsin.yaml"), "");
+                ConfigLoader.load(config, Map.of(), Map.of(), new Overrides(rules(), folder.resolve("data")));
+            }
+            return List.of();
+        } catch (ConfigProblems invalid) {
+            return invalid.problems().stream().map(Object::toString).toList();
+        }
+    }
+
+    /**
+     * What the scenarios say of the updated rules.
+     *
+     * @param brokenGuards the guards that the former rules pass and the updated ones fail
+     * @param failedCases the cases of other scenarios that fail
+     */
+    public record Scenarios(List<RuleProblem> brokenGuards, List<RuleProblem> failedCases) {}
+
+    /**
+     * Runs the guards and the other scenarios, unless the result is just what this build ships.
+     *
+     * @param former the folder of the rules before the update
+     * @throws RuleProblems if the updated rules do not load
+     */
+    public Scenarios runScenarios(Path former, DefaultFiles defaults) throws RuleProblems {
+        RuleTree files = RuleTree.read(rules());
+        if (isAsShipped(files, defaults)) {
+            return new Scenarios(List.of(), List.of());
+        }
+        try (RuleSet updated = RuleSet.loadWithoutDrafts(rules())) {
+            List<RuleProblem> broken = brokenGuards(former, updated, GuardCheck.guardsAmong(files.texts(), Map.of()));
+            return new Scenarios(broken, broken.isEmpty() ? failedCases(files, updated) : List.of());
+        }
+    }
+
+    private static boolean isAsShipped(RuleTree files, DefaultFiles defaults) {
+        String prefix = Area.RULES.prefix;
+        return files.texts().entrySet().stream()
+                        .allMatch(file -> file.getValue().equals(defaults.text(prefix + file.getKey())))
+                && defaults.names().stream()
+                        .filter(name -> RuleTree.isScenario(name) && defaults.text(name) != null)
+                        .allMatch(name -> files.texts().containsKey(name.substring(prefix.length())));
+    }
+
+    private static List<RuleProblem> brokenGuards(Path former, RuleSet updated, Map<String, String> guards) {
+        if (guards.isEmpty()) {
+            return List.of();
+        }
+        GuardCheck check = new GuardCheck(new CaseThreads(MAX_ACTION_TIME));
+        GuardCheck.Version after = new GuardCheck.Version(updated, guards);
+        try (RuleSet before = RuleSet.loadWithoutDrafts(former)) {
+            return check.judge(new GuardCheck.Version(before, guards), after).stream()
+                    .filter(one -> !one.warning())
+                    .toList();
+        } catch (RuleProblems formerRulesDoNotLoad) {
+            // nothing shows that a guard has failed before, so each failure counts
+            return check.judge(after, after).stream()
+                    .map(one ->
+                            RuleProblem.error(one.file(), one.line(), 1, "this guard fails under the new rules", ""))
+                    .toList();
+        }
+    }
+
+    private List<RuleProblem> failedCases(RuleTree files, RuleSet updated) {
+        ScenarioRunner runner = new ScenarioRunner(updated);
+        List<RuleProblem> failed = new ArrayList<>();
+        for (String name :
+                files.texts().keySet().stream().filter(RuleTree::isScenario).toList()) {
+            try {
+                Scenario scenario = ScenarioReader.read(rules().resolve(name));
+                if (!scenario.guard()) {
+                    scenario.cases().stream()
+                            .map(one -> runner.run(scenario.file(), one))
+                            .filter(result -> !result.passed())
+                            .forEach(
+                                    result -> failed.add(RuleProblem.error(name, result.line(), 1, result.name(), "")));
+                }
+            } catch (ScenarioFault invalid) {
+                RuleProblem first = invalid.problems().get(0);
+                failed.add(RuleProblem.error(name, first.line(), first.column(), first.what(), first.hint()));
+            }
+        }
+        return failed;
+    }
+
+    @Override
+    public void close() {
+        if (!kept) {
+            TemporaryFolders.delete(folder);
+        }
+    }
+}
