@@ -1,7 +1,7 @@
 package io.tocsin;
 
 import io.tocsin.bus.LogFamily;
-import io.tocsin.cli.ProductServices;
+import io.tocsin.cli.command.ProductServices;
 import io.tocsin.config.Settings;
 import io.tocsin.platform.files.TemporaryFolders;
 import io.tocsin.platform.log.ColourMode;

@@ -1,7 +1,7 @@
 package io.tocsin;
 
 import io.tocsin.cli.Cli;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.output.Terminal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

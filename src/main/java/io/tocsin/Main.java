@@ -1,12 +1,12 @@
 package io.tocsin;
 
 import io.tocsin.cli.Cli;
-import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.RotaComparison;
-import io.tocsin.cli.RuleCheck;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.Terminal;
 import io.tocsin.cli.rules.replay.Replay;
 import io.tocsin.cli.rules.test.TestRun;
+import io.tocsin.cli.run.check.RotaComparison;
+import io.tocsin.cli.run.check.RuleCheck;
 import io.tocsin.config.Kinds;
 import io.tocsin.notify.part.MessagePreview;
 import io.tocsin.platform.log.LogOutput;

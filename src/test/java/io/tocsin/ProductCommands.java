@@ -1,7 +1,7 @@
 package io.tocsin;
 
 import io.tocsin.cli.Cli;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.output.Terminal;
 
 /** Runs commands with the services of the product, as {@link Main} does, without ending the process. */
 public final class ProductCommands {

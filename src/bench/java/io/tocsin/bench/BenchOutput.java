@@ -1,6 +1,6 @@
 package io.tocsin.bench;
 
-import io.tocsin.cli.AnsiStyle;
+import io.tocsin.cli.output.AnsiStyle;
 
 /** The result of a bench, as JSON and as text. */
 public interface BenchOutput {

@@ -1,7 +1,7 @@
 package io.tocsin.bench;
 
-import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.Terminal;
 import io.tocsin.config.Settings;
 import java.nio.file.Path;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.tocsin.bench;
 
-import io.tocsin.cli.AnsiStyle;
+import io.tocsin.cli.output.AnsiStyle;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tocsin.bench;
 
-import io.tocsin.cli.AnsiStyle;
-import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.AnsiStyle;
+import io.tocsin.cli.output.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.tocsin.bench;
 
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.output.Terminal;
 
 /** Shows the current step in one line of stderr; prints nothing if that is no terminal. */
 public final class Progress {

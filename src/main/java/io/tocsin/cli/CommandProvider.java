@@ -1,5 +1,6 @@
 package io.tocsin.cli;
 
+import io.tocsin.cli.output.Terminal;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 

@@ -2,7 +2,7 @@ package io.tocsin.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.cli.AnsiStyle;
+import io.tocsin.cli.output.AnsiStyle;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;

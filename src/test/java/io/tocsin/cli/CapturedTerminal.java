@@ -1,5 +1,6 @@
 package io.tocsin.cli;
 
+import io.tocsin.cli.output.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

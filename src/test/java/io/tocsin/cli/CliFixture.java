@@ -1,5 +1,7 @@
 package io.tocsin.cli;
 
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.Terminal;
 import java.io.InputStream;
 import java.time.Clock;
 import java.time.Instant;

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.FreePorts;
 import io.tocsin.cli.CliFixture.Result;
+import io.tocsin.cli.output.Columns;
+import io.tocsin.cli.output.Json;
 import io.tocsin.cli.run.demo.DemoStory;
 import java.nio.file.Files;
 import java.nio.file.Path;

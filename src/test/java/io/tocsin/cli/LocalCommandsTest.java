@@ -3,6 +3,8 @@ package io.tocsin.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.CliFixture.Result;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.Json;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.rules.ExternalReference;
 import io.tocsin.evaluate.rules.RuleProblem;

@@ -3,7 +3,7 @@ package io.tocsin.night;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.CapturedTerminal;
-import io.tocsin.cli.ProductServices;
+import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.rules.test.TestRun;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.ChangeKind;

@@ -1,9 +1,9 @@
 package io.tocsin.bench.command;
 
 import io.tocsin.bench.Benches;
-import io.tocsin.cli.Exit;
-import io.tocsin.cli.Output;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.Output;
+import io.tocsin.cli.output.Exit;
+import io.tocsin.cli.output.Terminal;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;

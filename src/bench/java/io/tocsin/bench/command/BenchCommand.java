@@ -1,6 +1,6 @@
 package io.tocsin.bench.command;
 
-import io.tocsin.cli.CommandGroup;
+import io.tocsin.cli.command.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code tocsin bench}. */

@@ -9,7 +9,7 @@ import io.tocsin.bench.load.LatencyBench;
 import io.tocsin.bench.load.StormBench;
 import io.tocsin.bench.members.MembersBench;
 import io.tocsin.cli.CommandProvider;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.output.Terminal;
 import picocli.CommandLine;
 
 /** Adds {@code tocsin bench}, with one subcommand for each bench, to the command line. */

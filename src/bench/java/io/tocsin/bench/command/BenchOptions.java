@@ -1,6 +1,6 @@
 package io.tocsin.bench.command;
 
-import io.tocsin.cli.Exit;
+import io.tocsin.cli.output.Exit;
 import io.tocsin.model.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.tocsin.bench.command;
 
 import io.tocsin.bench.Benches;
-import io.tocsin.cli.Output;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.Output;
+import io.tocsin.cli.output.Terminal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

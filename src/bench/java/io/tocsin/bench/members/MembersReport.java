@@ -4,7 +4,7 @@ import io.tocsin.bench.BenchOutput;
 import io.tocsin.bench.Machine;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.cli.AnsiStyle;
+import io.tocsin.cli.output.AnsiStyle;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

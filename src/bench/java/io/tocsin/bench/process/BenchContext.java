@@ -2,9 +2,9 @@ package io.tocsin.bench.process;
 
 import io.tocsin.bench.BenchOutput;
 import io.tocsin.bench.Progress;
-import io.tocsin.cli.AnsiStyle;
-import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.AnsiStyle;
+import io.tocsin.cli.output.Terminal;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.File;

@@ -1,6 +1,6 @@
 package io.tocsin.bench.process;
 
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.output.Terminal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.bench.Benches;
 import io.tocsin.bench.Benches.StormPart;
 import io.tocsin.cli.Cli;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.output.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.bench.Machine;
 import io.tocsin.bench.Measurement;
 import io.tocsin.bench.Quantiles;
-import io.tocsin.cli.AnsiStyle;
+import io.tocsin.cli.output.AnsiStyle;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.cli.CapturedTerminal;
-import io.tocsin.cli.ProductServices;
+import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.rules.replay.Replay;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;

@@ -1,6 +1,6 @@
 package io.tocsin.cli.rules.replay;
 
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.output.Terminal;
 import java.util.Locale;
 
 /** Shows the progress of a replay in the last line of a terminal; prints nothing elsewhere. */

@@ -1,8 +1,8 @@
 package io.tocsin.cli.rules.replay;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.Terminal;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.ChangeKind;

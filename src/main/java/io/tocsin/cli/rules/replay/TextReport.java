@@ -1,7 +1,7 @@
 package io.tocsin.cli.rules.replay;
 
-import io.tocsin.cli.AnsiStyle;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.output.AnsiStyle;
+import io.tocsin.cli.output.Terminal;
 import io.tocsin.model.Head;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;

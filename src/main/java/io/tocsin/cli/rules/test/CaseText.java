@@ -1,6 +1,6 @@
 package io.tocsin.cli.rules.test;
 
-import io.tocsin.cli.AnsiStyle;
+import io.tocsin.cli.output.AnsiStyle;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.scenario.CaseResult;
 import io.tocsin.monitor.scenario.ExpectationMismatch;

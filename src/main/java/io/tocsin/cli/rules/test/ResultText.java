@@ -1,8 +1,8 @@
 package io.tocsin.cli.rules.test;
 
-import io.tocsin.cli.AnsiStyle;
-import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.AnsiStyle;
+import io.tocsin.cli.output.Terminal;
 import io.tocsin.evaluate.rules.RuleProblem;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.scenario.CaseResult;

@@ -2,10 +2,10 @@ package io.tocsin.cli.rules.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.RuleCheck;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.Terminal;
 import io.tocsin.cli.rules.test.TestRun;
+import io.tocsin.cli.run.check.RuleCheck;
 import io.tocsin.evaluate.RuleSet;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -3,7 +3,7 @@ package io.tocsin.cli.rules.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tocsin.cli.ProductServices;
+import io.tocsin.cli.command.ProductServices;
 import io.tocsin.monitor.scenario.TwoRuleFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;

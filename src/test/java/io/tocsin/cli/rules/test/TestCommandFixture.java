@@ -1,8 +1,8 @@
 package io.tocsin.cli.rules.test;
 
 import io.tocsin.cli.CapturedTerminal;
-import io.tocsin.cli.ProductServices;
-import io.tocsin.cli.Terminal;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.output.Terminal;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,0 +1,89 @@
+package io.tocsin.cli.admin;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.bus.ProductVersion;
+import io.tocsin.cli.admin.backup.BackupException;
+import io.tocsin.cli.admin.backup.BackupWriter;
+import io.tocsin.cli.admin.backup.DumpCommand;
+import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.output.Exit;
+import io.tocsin.cli.output.Json;
+import io.tocsin.config.LoadedConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code backup}. */
+@Command(
+        name = "backup",
+        description = {
+            "Save database, accounts, rules and configuration in one file.",
+            "Tocsin may keep running. Use the same options and environment variables as for run. The file contains secrets; only"
+                    + " its owner can read it."
+        },
+        footer = {"", "Example:", "  ./tocsin backup tocsin-backup.zip"})
+public final class BackupCommand extends Subcommand {
+    private static final DateTimeFormatter NAME =
+            DateTimeFormatter.ofPattern("'tocsin-'yyyyMMdd-HHmmss'.zip'").withZone(ZoneOffset.UTC);
+
+    @Parameters(
+            paramLabel = "FILE",
+            description = "Backup file, such as tocsin.zip, or a folder for a file named after the time. Existing files"
+                    + " are not overwritten.")
+    private String file;
+
+    @Mixin
+    private BackupOptions options;
+
+    @Override
+    protected int run() {
+        Instant now = terminal.clock().instant();
+        Path named = Path.of(file);
+        boolean folder = Files.isDirectory(named);
+        Path backup = folder ? named.resolve(NAME.format(now)) : named;
+        if (!folder && file.endsWith("/")) {
+            throw Exit.failure("no backup: there is no folder " + file + "; create it first");
+        }
+        LoadedConfig config = options.present(terminal);
+        try {
+            String version = ProductVersion.running().text();
+            BackupWriter.Written written = BackupWriter.write(backup, options.locations(config.values()), version, now);
+            String dump = DumpCommand.of(config, backup).orElse(null);
+            reply.print(
+                    () -> document(backup, written, dump),
+                    List.of(backup.toString()),
+                    () -> print(backup, written, dump));
+            return 0;
+        } catch (BackupException fault) {
+            throw Exit.failure("no backup: " + fault.getMessage());
+        }
+    }
+
+    /** @param dump the command for a database on a server; null for a file */
+    private static ObjectNode document(Path backup, BackupWriter.Written written, String dump) {
+        ObjectNode document = Json.object().put("file", backup.toString()).put("bytes", written.bytes());
+        written.saved().forEach(document.putArray("saved")::add);
+        written.foreign().stream().map(Path::toString).forEach(document.putArray("not_saved")::add);
+        return document.put("database_command", dump);
+    }
+
+    private void print(Path backup, BackupWriter.Written written, String dump) {
+        reply.line(backup.toString());
+        reply.note("saved " + String.join(", ", written.saved()));
+        if (!written.foreign().isEmpty()) {
+            reply.note("not saved, outside of Tocsin's folders: "
+                    + written.foreign().stream().map(Path::toString).collect(Collectors.joining(", ")));
+        }
+        if (dump != null) {
+            reply.note("not saved: the database, which is on a server; save it with");
+            reply.note("  " + dump);
+        }
+    }
+}

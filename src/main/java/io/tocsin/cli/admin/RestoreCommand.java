@@ -1,0 +1,96 @@
+package io.tocsin.cli.admin;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.cli.admin.backup.BackupException;
+import io.tocsin.cli.admin.backup.BackupFile;
+import io.tocsin.cli.admin.backup.FileLocations;
+import io.tocsin.cli.admin.backup.Restore;
+import io.tocsin.cli.command.Subcommand;
+import io.tocsin.cli.output.Exit;
+import io.tocsin.cli.output.Json;
+import io.tocsin.cli.output.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code restore}. */
+@Command(
+        name = "restore",
+        description = {
+            "Restore a backup. Stop Tocsin first.",
+            "Use the same options and environment variables as for run. Existing files that differ are renamed."
+        },
+        footer = {"", "Example:", "  ./tocsin restore tocsin-backup.zip"})
+public final class RestoreCommand extends Subcommand {
+    @Parameters(paramLabel = "FILE", description = "The backup.")
+    private Path file;
+
+    @Option(
+            names = "--database-only",
+            description = "Leave accounts, rules, configuration and other files as they are.")
+    private boolean databaseOnly;
+
+    @Mixin
+    private BackupOptions options;
+
+    @Override
+    protected int run() throws IOException {
+        try (BackupFile backup = BackupFile.open(file)) {
+            FileLocations locations = locations(backup);
+            List<Restore.Restored> files = Restore.run(
+                    backup, locations, databaseOnly, terminal.clock().instant());
+            reply.print(() -> document(backup, files), List.of(), () -> print(backup, files, locations));
+            return 0;
+        } catch (BackupException fault) {
+            throw Exit.failure(fault.getMessage());
+        }
+    }
+
+    /** Where the files belong: the configuration that is in force afterwards says so. */
+    private FileLocations locations(BackupFile backup) throws IOException {
+        Path config = databaseOnly ? null : backup.config().orElse(null);
+        if (config == null) {
+            return options.named(terminal, null);
+        }
+        try {
+            FileLocations locations = options.named(terminal, config);
+            Restore.refuseOutside(backup, locations, config);
+            return locations;
+        } finally {
+            Files.delete(config);
+        }
+    }
+
+    private static ObjectNode document(BackupFile backup, List<Restore.Restored> files) {
+        ObjectNode document = Json.object().put("created", backup.created()).put("version", backup.version());
+        ArrayNode restored = document.putArray("restored");
+        for (Restore.Restored each : files) {
+            restored.addObject()
+                    .put("file", each.what())
+                    .put("changed", each.changed())
+                    .put("former", Objects.toString(each.former(), null));
+        }
+        return document;
+    }
+
+    private void print(BackupFile backup, List<Restore.Restored> files, FileLocations locations) {
+        Table table = new Table("RESTORED", "FORMER FILE");
+        for (Restore.Restored each : files) {
+            String former = each.former() != null ? each.former().toString() : each.changed() ? "none" : "equal";
+            table.row(each.what(), former);
+        }
+        table.lines(0, reply.ansi(), (column, cell) -> cell).forEach(reply::styled);
+        reply.note("this is the state of " + backup.created() + ", saved by Tocsin " + backup.version());
+        if (locations.onServer()) {
+            reply.note(
+                    "the database is on a server: restore it with pg_restore, see docs/operations/backup.md#restore-postgresql");
+        }
+    }
+}

@@ -1,0 +1,295 @@
+package io.tocsin.cli.alerts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.cli.command.ActorOption;
+import io.tocsin.cli.command.AlertIds;
+import io.tocsin.cli.command.ApiClient;
+import io.tocsin.cli.command.CommandGroup;
+import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.output.Exit;
+import io.tocsin.cli.output.Json;
+import io.tocsin.cli.output.ServerTimes;
+import io.tocsin.cli.output.Table;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code silence}. */
+@Command(
+        name = "silence",
+        description = {
+            "Silence alerts for a time: receivers are not notified of them.",
+            "When a silence ends, they are notified of the alerts that are still open."
+        },
+        subcommands = {SilenceCommand.Add.class, SilenceCommand.ListSilences.class, SilenceCommand.Expire.class},
+        footer = {"", "Examples:", "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"", "  ./tocsin silence list"
+        })
+public final class SilenceCommand extends CommandGroup {
+    private static final String PATH = "/api/v1/silences";
+    private static final String PREVIEW = "/api/v1/silence-preview";
+    private static final String NO_NODE =
+            "warning: it matches no known node; compare the name with Nodes in the web UI";
+    private static final Pattern SHORT_NODE = Pattern.compile("node=(\"?)([\\w-]+)\\1");
+
+    /** The command {@code silence add}. */
+    @Command(
+            name = "add",
+            description = {
+                "Silence the alerts that match all MATCHERs, also those that open later.",
+                "With alert ids or a filter such as --node instead, silence only these open alerts."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin silence add node=n3 --for 2h -m \"new disks\"",
+                "  ./tocsin silence add team=db --from 22:00 --for 1h -m \"new kernel\"",
+                "  ./tocsin silence add 3f2a --for 1d -m \"fix is on its way\""
+            })
+    static final class Add extends RemoteCommand {
+        @Parameters(
+                paramLabel = "MATCHER|ID",
+                arity = "0..*",
+                description = {
+                    "Condition on a label: name=value, name!=value, name=~expression or name!~expression.",
+                    "Besides the labels of the alert there are alertname, cluster, node, subject and severity."
+                })
+        private List<String> matchers = List.of();
+
+        @Option(names = "--for", paramLabel = "DURATION", description = "Duration of the silence, such as 2h.")
+        private String duration;
+
+        @Option(
+                names = "--until",
+                paramLabel = "TIME",
+                description = "End of the silence instead, such as 23:00 or \"2026-12-28 09:00\".")
+        private String until;
+
+        @Option(
+                names = "--from",
+                paramLabel = "TIME",
+                description =
+                        "Beginning of the silence, such as 22:00, \"sat 22:00\" or \"2026-12-28 09:00\", in the server's time_zone. Default: now.")
+        private String from;
+
+        @Option(
+                names = {"-m", "--message"},
+                paramLabel = "TEXT",
+                defaultValue = "",
+                description = "Reason, such as \"new disks\".")
+        private String comment;
+
+        @Option(names = "--all", description = "Confirm a silence that matches every alert, or all that lack a label.")
+        private boolean all;
+
+        @Mixin
+        private AlertSelection selection;
+
+        @Mixin
+        private ActorOption actor;
+
+        @Override
+        protected int run() {
+            ObjectNode body = Json.object();
+            boolean byMatchers = !matchers.stream().allMatch(AlertIds::isId);
+            if (byMatchers && selection.hasFilter() || matchers.isEmpty() && !selection.hasFilter()) {
+                throw Exit.failure(
+                        "name either matchers such as node=web-1, which silence later alerts too, or the open"
+                                + " alerts by id or by a filter such as --node web-1");
+            }
+            if (byMatchers) {
+                matchers.stream().map(this::withFullNodeName).forEach(body.putArray("matchers")::add);
+            }
+            if (byMatchers && selection.dryRun()) {
+                JsonNode found = api().post(PREVIEW, body);
+                String counts = Json.text(found, "alerts") + " of " + Json.text(found, "open");
+                reply.print(() -> found, () -> {
+                    reply.line("matches " + counts + " open alerts; nothing is silenced");
+                    printNodes(found);
+                });
+                return 0;
+            }
+            if ((duration == null) == (until == null) && !selection.dryRun()) {
+                throw Exit.failure("set either --for or --until, such as --for 2h");
+            }
+            body.put("created_by", actor.name(terminal)).put("comment", comment);
+            Json.putIfSet(body, "for", duration);
+            Json.putIfSet(body, "ends_at", until);
+            Json.putIfSet(body, "starts_at", from);
+            if (!byMatchers) {
+                return selection.apply(AlertSelection.Action.SILENCE, matchers, body, api(), reply);
+            }
+            if (all) {
+                body.put("all", true);
+            }
+            JsonNode silence = api().post(PATH, body);
+            ServerTimes times = api().times();
+            String start = Json.text(silence, "state").equals("pending")
+                    ? "from " + times.minute(Json.text(silence, "starts_at")) + " "
+                    : "";
+            String end = start + "until " + times.minute(Json.text(silence, "ends_at"));
+            reply.changed(silence, "silenced", end + "  " + alerts(silence) + Json.text(silence, "id"));
+            if (silence.path("alerts").asInt(-1) == 0 && namesNodes()) {
+                warnOfUnknownNodes(body);
+            }
+            return 0;
+        }
+
+        /** Completes {@code node=db-2} to {@code node=db-2.example.org}, unless a node has the short name itself. */
+        private String withFullNodeName(String matcher) {
+            Matcher written = SHORT_NODE.matcher(matcher);
+            if (!written.matches()) {
+                return matcher;
+            }
+            String name = written.group(2);
+            List<String> meant = Json.texts(preview("node=~" + name + "[.].+").path("node_list"), "node").stream()
+                    .distinct()
+                    .toList();
+            if (meant.isEmpty()) {
+                return matcher;
+            }
+            JsonNode exact = preview(matcher);
+            if (exact.path("nodes").asInt(-1) != 0 || exact.path("alerts").asInt() > 0) {
+                return matcher;
+            }
+            if (meant.size() > 1) {
+                throw Exit.failure(matcher + ": may mean " + String.join(" or ", meant) + "; write the full name");
+            }
+            reply.note(name + " is " + meant.get(0));
+            return "node=" + meant.get(0);
+        }
+
+        /** What a matcher matches. It is empty if the member cannot tell, which must not prevent a silence. */
+        private JsonNode preview(String matcher) {
+            ObjectNode body = Json.object();
+            body.putArray("matchers").add(matcher);
+            try {
+                return api().post(PREVIEW, body);
+            } catch (Exit unknown) {
+                return Json.object();
+            }
+        }
+
+        private boolean namesNodes() {
+            return matchers.stream().anyMatch(matcher -> matcher.startsWith("node="));
+        }
+
+        private void printNodes(JsonNode preview) {
+            int count = preview.path("nodes").asInt(-1);
+            if (count == 0 && namesNodes()) {
+                reply.warn(NO_NODE);
+            } else if (count > 0) {
+                reply.line("covers " + Text.counted(count, "node") + ":");
+                for (JsonNode node : preview.path("node_list")) {
+                    reply.line("  " + Json.text(node, "node")
+                            + (node.path("all_alerts").asBoolean() ? "" : " (some of its alerts)"));
+                }
+                if (count > preview.path("node_list").size()) {
+                    reply.line("  and " + (count - preview.path("node_list").size()) + " more");
+                }
+            }
+        }
+
+        /** The silence is in force, so it is no failure if this cannot be told. */
+        private void warnOfUnknownNodes(JsonNode body) {
+            try {
+                if (api().post(PREVIEW, body).path("nodes").asInt(-1) == 0) {
+                    reply.warn(NO_NODE);
+                }
+            } catch (Exit unknown) {
+                reply.note("could not check whether it matches a node: " + unknown.getMessage());
+            }
+        }
+    }
+
+    /** The command {@code silence list}. */
+    @Command(
+            name = "list",
+            description = {
+                "List silences and maintenance windows, with the number of alerts that each suppresses.",
+                "Exits with 1 if there are none."
+            },
+            footer = {"", "Examples:", "  ./tocsin silence list", "  ./tocsin silence list --expired"})
+    static final class ListSilences extends RemoteCommand {
+        @Option(names = "--expired", description = "Include those that ended in the last 30 days.")
+        private boolean expired;
+
+        @Override
+        protected int run() {
+            List<JsonNode> silences = new ArrayList<>();
+            api().get(PATH).path("silences").forEach(one -> {
+                if (expired || !Json.text(one, "state").equals("expired")) {
+                    silences.add(one);
+                }
+            });
+            ObjectNode document = Json.object().set("silences", Json.array(silences));
+            return reply.list(document, Json.texts(silences, "id"), "no silences", () -> table(silences));
+        }
+
+        private Table table(List<JsonNode> silences) {
+            Table table = new Table("ID", "STATE", "ALERTS", "FROM", "UNTIL", "BY", "MATCHERS", "COMMENT");
+            for (JsonNode one : silences) {
+                boolean recurs = Json.text(one, "kind").equals("maintenance");
+                table.row(
+                        recurs ? Json.text(one, "id") : Json.text(one, "id").replaceAll("-.*", ""),
+                        Json.text(one, "state"),
+                        Json.text(one, "alerts"),
+                        api().times().minute(Json.text(one, "starts_at")),
+                        api().times().minute(Json.text(one, "ends_at")),
+                        recurs ? "(configuration)" : Json.text(one, "created_by"),
+                        matchers(one),
+                        Json.text(one, "comment"));
+            }
+            return table;
+        }
+
+        /** A list of up to 1,000 alert ids is shown as their number. */
+        private static String matchers(JsonNode silence) {
+            return Json.texts(silence.path("matchers")).stream()
+                    .map(matcher -> matcher.startsWith(LabelMatcher.ALERT_ID + "=")
+                            ? Text.counted(matcher.split("\\|").length, "selected alert")
+                            : matcher)
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    /** The command {@code silence expire}. */
+    @Command(
+            name = "expire",
+            description = {
+                "Expire silences now. Receivers are notified of their alerts that are still open.",
+                "Exits with 1 if there is no such silence."
+            },
+            footer = {"", "Example:", "  ./tocsin silence expire 9b4d"})
+    static final class Expire extends RemoteCommand {
+        @Parameters(paramLabel = "ID", arity = "1..*", description = "Id of a silence, or its unique beginning.")
+        private List<String> ids;
+
+        @Mixin
+        private ActorOption actor;
+
+        @Override
+        protected int run() {
+            String by = ApiClient.encode(actor.name(terminal));
+            for (String id : ids) {
+                JsonNode silence = api().delete(PATH + "/" + ApiClient.encode(id) + "?expired_by=" + by);
+                reply.changed(silence, "expired", Json.text(silence, "id"));
+            }
+            return 0;
+        }
+    }
+
+    /** {@code "2 open alerts  "}; empty if the number is unknown. */
+    private static String alerts(JsonNode silence) {
+        String alerts = Json.text(silence, "alerts");
+        return alerts.isEmpty() ? "" : alerts + (alerts.equals("1") ? " open alert  " : " open alerts  ");
+    }
+}

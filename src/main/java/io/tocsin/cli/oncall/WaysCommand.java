@@ -1,0 +1,243 @@
+package io.tocsin.cli.oncall;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.cli.command.ApiClient;
+import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.output.Exit;
+import io.tocsin.cli.output.Json;
+import io.tocsin.cli.output.Table;
+import io.tocsin.model.Text;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code oncall ways}. */
+@Command(
+        name = "ways",
+        description = {"Show or change how a person is reached.", "Exits with 1 if no way of the person works."},
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin oncall ways ann",
+            "  ./tocsin oncall ways ann push, call after 5m every 10m if critical"
+        })
+public final class WaysCommand extends RemoteCommand {
+    private static final Duration POLL = Duration.ofMillis(500);
+    private static final String ANY = "info";
+
+    @Parameters(index = "0", paramLabel = "PERSON", description = "A name under oncall.people.")
+    private String person;
+
+    @Parameters(index = "1..*", paramLabel = "WAYS", description = "The ways from now on, separated by commas.")
+    private List<String> words = List.of();
+
+    @Option(names = "--quiet-hours", paramLabel = "HOURS", description = "Such as 22:00-07:00, or none.")
+    private String quietHours;
+
+    @Option(names = "--time-zone", paramLabel = "ZONE", description = "Time zone of the quiet hours.")
+    private String zone;
+
+    @Option(names = "--reset", description = "Use the ways and quiet hours of the configuration again.")
+    private boolean reset;
+
+    /** The path of a person in the HTTP API. */
+    public static String path(String person) {
+        return "/api/v1/oncall/people/" + ApiClient.encode(person);
+    }
+
+    @Override
+    protected int run() {
+        boolean changes = !words.isEmpty() || quietHours != null || zone != null;
+        if (reset && changes) {
+            throw Exit.failure("--reset: cannot be combined with ways, --quiet-hours or --time-zone");
+        }
+        JsonNode shown = reset ? api().delete(path(person) + "/ways") : api().get(path(person));
+        JsonNode result = changes ? api().post(path(person) + "/ways", choice(shown)) : shown;
+        reply.print(() -> result, () -> print(result));
+        return result.path("reachable").asBoolean() ? 0 : Exit.NEGATIVE;
+    }
+
+    /** What is not given stays as it is. */
+    private ObjectNode choice(JsonNode before) {
+        List<String> ways = new ArrayList<>();
+        if (words.isEmpty()) {
+            before.path("ways").forEach(way -> ways.add(Json.text(way, "receiver") + " " + when(way, before)));
+        } else {
+            ways.addAll(List.of(String.join(" ", words).split(",")));
+        }
+        ObjectNode body = Json.object();
+        ways.stream().map(String::strip).forEach(body.putArray("ways")::add);
+        String quiet = quietHours == null ? before.path("quiet_hours").textValue() : quietHours;
+        // without the key, the quiet hours for all would apply; a server without any may not know the word
+        String none = before.path("default_quiet_hours").isTextual() ? "none" : null;
+        Json.putIfSet(body, "quiet_hours", quiet == null || quiet.equals("none") ? none : quiet);
+        Json.putIfSet(body, "time_zone", zone);
+        return body;
+    }
+
+    private void print(JsonNode shown) {
+        Table table = new Table("WAY", "WHEN", "PROBLEM");
+        for (JsonNode way : shown.path("ways")) {
+            table.row(name(way), when(way, shown), way.path("problem").isTextual() ? Json.text(way, "problem") : "-");
+        }
+        reply.table(table);
+        reply.line("");
+        reply.line("quiet hours: "
+                + (shown.path("quiet_hours").isTextual()
+                        ? Json.text(shown, "quiet_hours") + " (" + Json.text(shown, "time_zone") + ")"
+                        : "none"));
+        if (shown.has("phone")) {
+            reply.line("phone: " + (shown.path("phone").isTextual() ? Json.text(shown, "phone") : "none"));
+        }
+        reply.note(
+                shown.path("chosen").asBoolean()
+                        ? "chosen here or on the page; --reset returns to the configuration"
+                        : "as in the configuration");
+        if (!shown.path("reachable").asBoolean()) {
+            reply.warn("no way works, so " + person + " is passed over");
+        }
+    }
+
+    private static String name(JsonNode way) {
+        return Json.text(way, way.path("way").isTextual() ? "way" : "receiver");
+    }
+
+    /** As the configuration has it: {@code after 5m every 10m if critical}. */
+    private static String when(JsonNode way, JsonNode person) {
+        Duration after = Duration.ofMillis(way.path("after_ms").asLong());
+        JsonNode every = way.path("every_ms");
+        return (after.isZero() ? "now" : "after " + Text.duration(after))
+                + (every.isNumber() ? " every " + Text.duration(Duration.ofMillis(every.asLong())) : "")
+                + condition(way, person);
+    }
+
+    /** The severity of a way; nothing if it takes any alert, as it does by default. */
+    private static String condition(JsonNode way, JsonNode person) {
+        String least = way.path("min_severity").asText(ANY);
+        boolean limited = !least.equals(ANY);
+        for (JsonNode offer : person.path("offered")) {
+            limited |= offer.path("receiver").equals(way.path("receiver"))
+                    && !offer.path("min_severity").asText(ANY).equals(ANY);
+        }
+        return limited ? " if " + least : "";
+    }
+
+    /** The command {@code oncall phone}. */
+    @Command(
+            name = "phone",
+            description = {
+                "Give a person another phone number.",
+                "A code is sent to NUMBER, which counts once --code has confirmed it."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ./tocsin oncall phone ann \"+43 660 1234567\"",
+                "  ./tocsin oncall phone ann --code 123456"
+            })
+    static final class Phone extends RemoteCommand {
+        @Parameters(index = "0", paramLabel = "PERSON", description = "A name under oncall.people.")
+        private String person;
+
+        @Parameters(index = "1..*", paramLabel = "NUMBER", description = "With its country code: +43 660 1234567.")
+        private List<String> number = List.of();
+
+        @Option(names = "--call", description = "Say the code in a call instead of an SMS.")
+        private boolean call;
+
+        @Option(names = "--code", paramLabel = "CODE", description = "Confirm the number with the code that it got.")
+        private String code;
+
+        @Option(names = "--remove", description = "Remove the number; that of the configuration applies again.")
+        private boolean remove;
+
+        @Override
+        protected int run() {
+            if ((number.isEmpty() ? 0 : 1) + (code == null ? 0 : 1) + (remove ? 1 : 0) != 1) {
+                throw Exit.failure("expected one of NUMBER, --code and --remove");
+            }
+            String path = path(person) + "/phone";
+            if (number.isEmpty()) {
+                JsonNode shown = remove
+                        ? api().delete(path)
+                        : api().post(path + "/confirm", Json.object().put("code", code), "code");
+                String phone =
+                        shown.path("phone").isTextual() ? "the number " + Json.text(shown, "phone") : "no number";
+                reply.print(() -> shown, () -> reply.done(person, "has " + phone));
+                return 0;
+            }
+            ObjectNode body = Json.object().put("phone", String.join(" ", number));
+            Json.putIfSet(body, "way", call ? "call" : null);
+            JsonNode begun = api().post(path, body);
+            JsonNode shown = settled(
+                    this,
+                    person,
+                    begun,
+                    one -> List.of(one.path("pending_phone").path("result")));
+            JsonNode result = shown.path("pending_phone").path("result");
+            if (isIn(result, "failed")) {
+                throw Exit.failure("the code was not delivered: " + Json.text(result, "answer"));
+            }
+            reply.print(
+                    () -> shown,
+                    () -> reply.done("sent", "a code; confirm with ./tocsin oncall phone " + person + " --code CODE"));
+            return 0;
+        }
+    }
+
+    /** The command {@code oncall ring}. */
+    @Command(
+            name = "ring",
+            description = {
+                "Test all ways of a person now, and show what became of each.",
+                "Exits with 1 if one of them does not reach the person."
+            },
+            footer = {"", "Example:", "  ./tocsin oncall ring ann"})
+    static final class Ring extends RemoteCommand {
+        @Parameters(paramLabel = "PERSON", description = "A name under oncall.people.")
+        private String person;
+
+        @Override
+        protected int run() {
+            JsonNode begun = api().post(path(person) + "/test", Json.object());
+            JsonNode shown = settled(this, person, begun, Ring::results);
+            Table table = new Table("WAY", "RESULT", "ANSWER");
+            results(shown).forEach(one -> table.row(name(one), Json.text(one, "state"), Json.text(one, "answer")));
+            reply.print(() -> shown.path("test"), () -> reply.table(table));
+            boolean reached =
+                    !results(shown).isEmpty() && results(shown).stream().allMatch(one -> isIn(one, "delivered"));
+            return reached ? 0 : Exit.NEGATIVE;
+        }
+
+        private static List<JsonNode> results(JsonNode shown) {
+            List<JsonNode> results = new ArrayList<>();
+            shown.path("test").path("results").forEach(results::add);
+            return results;
+        }
+    }
+
+    private static boolean isIn(JsonNode result, String state) {
+        return result.path("state").asText().equals(state);
+    }
+
+    /** The person once no message is being sent any more; the server ends that state in time. */
+    private static JsonNode settled(
+            RemoteCommand command, String person, JsonNode begun, Function<JsonNode, List<JsonNode>> results) {
+        JsonNode shown = begun;
+        while (results.apply(shown).stream().anyMatch(one -> isIn(one, "sending"))) {
+            try {
+                Thread.sleep(POLL.toMillis());
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw Exit.failure("interrupted before all results were known");
+            }
+            shown = command.api().get(path(person));
+        }
+        return shown;
+    }
+}

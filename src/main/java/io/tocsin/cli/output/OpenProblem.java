@@ -1,0 +1,105 @@
+package io.tocsin.cli.output;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
+import io.tocsin.model.Text;
+import io.tocsin.store.AlertSummary;
+import io.tocsin.store.ProblemFolding;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An alert of the API with those that {@link ProblemFolding} counts to it, for {@code alerts}, {@code status} and {@code watch}. A
+ * pending alert stands alone.
+ */
+public record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
+    /** The most open alerts that a command fetches unasked in order to fold them. */
+    public static final int MOST_FOLDED = 5000;
+
+    /** Alerts that need somebody come first and pending ones last, each by severity. */
+    public static final Comparator<JsonNode> URGENT_FIRST = Comparator.comparing(OpenProblem::isPending)
+            .thenComparing(one ->
+                    AlertTable.isSuppressed(one) || !Json.text(one, "state").equals("firing"))
+            .thenComparing(OpenProblem::severity, Comparator.reverseOrder());
+
+    /** An alert that is listed by itself. */
+    public static OpenProblem alone(JsonNode alert) {
+        return new OpenProblem(alert, List.of());
+    }
+
+    /** The problems of open alerts, in the order of the alerts that stand for them. */
+    public static List<OpenProblem> fold(List<JsonNode> alerts) {
+        ProblemFolding folding = new ProblemFolding(alerts.stream()
+                .filter(one -> one.hasNonNull("fired_at"))
+                .map(OpenProblem::summary)
+                .toList());
+        Map<String, List<JsonNode>> consequences = new HashMap<>();
+        List<OpenProblem> problems = new ArrayList<>();
+        for (JsonNode alert : alerts) {
+            String id = Json.text(alert, "id");
+            AlertSummary leader = folding.leader(id);
+            if (leader == null || leader.id().equals(id)) {
+                problems.add(new OpenProblem(alert, consequences.computeIfAbsent(id, any -> new ArrayList<>())));
+            } else {
+                consequences
+                        .computeIfAbsent(leader.id(), any -> new ArrayList<>())
+                        .add(alert);
+            }
+        }
+        return problems;
+    }
+
+    private static AlertSummary summary(JsonNode alert) {
+        JsonNode suppression = alert.path("suppression");
+        Suppression.Kind kind = Stream.of(Suppression.Kind.values())
+                .filter(one -> one.wire().equals(Json.text(suppression, "kind")))
+                .findFirst()
+                .orElse(null);
+        return new AlertSummary(
+                Json.text(alert, "id"),
+                new AlertKey(Json.text(alert, "cluster"), Json.text(alert, "alert_type"), Json.text(alert, "subject")),
+                alert.path("node").textValue(),
+                severity(alert),
+                Instant.parse(Json.text(alert, "fired_at")),
+                null,
+                new AlertSummary.Handling(null, kind, Json.text(suppression, "id"), null),
+                null);
+    }
+
+    private static Severity severity(JsonNode alert) {
+        return Severity.ofWord(Json.text(alert, "severity")).orElse(Severity.INFO);
+    }
+
+    /** Whether an alert, as the API returns it, has not fired yet. */
+    public static boolean isPending(JsonNode alert) {
+        return Json.text(alert, "state").equals("pending");
+    }
+
+    /** The line below the alert, {@code └ 3 consequences: disk_usage, 2 node_silent}; none if it has no consequences. */
+    List<String> foldedLine() {
+        boolean silenced =
+                consequences.stream().allMatch(one -> AlertTable.suppressed(one).equals("silenced"));
+        return consequences.isEmpty() ? List.of() : List.of(foldedLine(consequences, consequences.size(), silenced));
+    }
+
+    /** @param count how many there are, of which only some may be listed */
+    public static String foldedLine(Collection<JsonNode> listed, int count, boolean silenced) {
+        Map<String, Integer> types = new TreeMap<>();
+        listed.forEach(one -> types.merge(Json.text(one, "alert_type"), 1, Integer::sum));
+        return "└ " + Text.counted(count, silenced ? "more silenced alert" : "consequence") + ": "
+                + types.entrySet().stream()
+                        .map(type -> type.getValue() == 1 ? type.getKey() : type.getValue() + " " + type.getKey())
+                        .collect(Collectors.joining(", "))
+                + (count > listed.size() ? ", …" : "");
+    }
+}

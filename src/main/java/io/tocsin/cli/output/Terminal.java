@@ -1,0 +1,94 @@
+package io.tocsin.cli.output;
+
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Map;
+
+/**
+ * The streams and environment of a command.
+ *
+ * @param out for results
+ * @param err for everything else
+ * @param env the environment variables
+ * @param outIsTerminal whether {@code out} is a terminal
+ * @param errIsTerminal whether {@code err} is a terminal
+ * @param width the terminal's width in columns
+ * @param clock the clock
+ * @param keyboard what the user types; null unless the input is a terminal
+ */
+public record Terminal(
+        PrintStream out,
+        PrintStream err,
+        Map<String, String> env,
+        boolean outIsTerminal,
+        boolean errIsTerminal,
+        int width,
+        Clock clock,
+        InputStream keyboard) {
+
+    /** A terminal that cannot ask. */
+    public Terminal(
+            PrintStream out,
+            PrintStream err,
+            Map<String, String> env,
+            boolean outIsTerminal,
+            boolean errIsTerminal,
+            int width,
+            Clock clock) {
+        this(out, err, env, outIsTerminal, errIsTerminal, width, clock, null);
+    }
+
+    /** The terminal of this process; output is always UTF-8. */
+    public static Terminal system() {
+        return new Terminal(
+                new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8),
+                new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
+                System.getenv(),
+                isTerminal("tocsin.out.terminal"),
+                isTerminal("tocsin.err.terminal"),
+                Math.max(40, Integer.getInteger("tocsin.columns", 120)),
+                Clock.systemUTC(),
+                isTerminal("tocsin.in.terminal") ? System.in : null);
+    }
+
+    /**
+     * The launcher checks each stream. Java only knows whether all are terminals, and from version 22 on not even that.
+     */
+    private static boolean isTerminal(String property) {
+        String value = System.getProperty(property);
+        if (value != null) {
+            return Boolean.parseBoolean(value);
+        }
+        return System.console() != null && Runtime.version().feature() < 22;
+    }
+
+    /** Whether a person sees a question and can answer it. */
+    public boolean canAsk() {
+        return keyboard != null && errIsTerminal;
+    }
+
+    /** Asks a question; only {@code y} and {@code yes} confirm. Requires {@link #canAsk}. */
+    public boolean confirms(String question) {
+        err.print(question + " [y/N] ");
+        err.flush();
+        try {
+            String answer = new BufferedReader(new InputStreamReader(keyboard, StandardCharsets.UTF_8)).readLine();
+            return answer != null && answer.strip().matches("(?i)y|yes");
+        } catch (IOException e) {
+            throw Exit.failure("the answer cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** An environment variable; the default if it is unset or blank. */
+    public String env(String name, String otherwise) {
+        String value = env.get(name);
+        return value == null || value.isBlank() ? otherwise : value;
+    }
+}

@@ -1,0 +1,219 @@
+package io.tocsin.cli.rules;
+
+import io.tocsin.cli.command.ConfigOptions;
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.output.Exit;
+import io.tocsin.cli.rules.update.DefaultFiles;
+import io.tocsin.cli.rules.update.Installation;
+import io.tocsin.cli.rules.update.UpdatePlan;
+import io.tocsin.cli.rules.update.UpdateTrial;
+import io.tocsin.cli.rules.update.UpdateWriter;
+import io.tocsin.cli.run.check.ReferenceCheck;
+import io.tocsin.config.LoadedConfig;
+import io.tocsin.config.Settings;
+import io.tocsin.config.share.RuleTree;
+import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.model.Text;
+import io.tocsin.monitor.scenario.ScenarioFile;
+import io.tocsin.platform.files.FileErrors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The command {@code rules update}. */
+@Command(
+        name = "update",
+        description = {
+            "Update the default rules, mappings and runbooks in your folders.",
+            "Files that you have edited or deleted stay as they are. Changes nothing and exits with 1 if the result would fail"
+                    + " check or a guard, or if the folder is behind the shared rules."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin rules update --dry-run",
+            "  ./tocsin rules update",
+            "  ./tocsin rules update --take rules/threshold/disk.drl"
+        })
+final class RulesUpdateCommand extends RemoteCommand {
+    @Option(names = "--dry-run", description = "Only show what would change.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--take",
+            paramLabel = "FILE",
+            description =
+                    "Take the default of this file and its scenario, although you have edited or deleted it; repeatable.")
+    private List<Path> take = new ArrayList<>();
+
+    @Option(
+            names = "--copies",
+            paramLabel = "DIR",
+            description = "Folder for copies of the former files. Default: before-update beside the rules folder.")
+    private Path copies;
+
+    @Option(names = "--offline", description = "Do not ask a member for the shared rules, as when all are stopped.")
+    private boolean offline;
+
+    @Mixin
+    private ConfigOptions config;
+
+    private LoadedConfig loaded;
+    private Installation site;
+    private DefaultFiles defaults;
+
+    @Override
+    protected int run() throws Exception {
+        loaded = config.valid(terminal, config.rules(), "correct them, and run the update again");
+        Path rules = loaded.settings().rules().path();
+        if (!Files.isDirectory(rules)) {
+            throw Exit.failure(rules
+                    + ": no such rules folder; set it with --rules. A Tocsin without one runs the newest defaults");
+        }
+        site = new Installation(rules, config.file(null));
+        if (copies != null && absolute(copies).startsWith(absolute(rules))) {
+            throw Exit.failure(
+                    "--copies " + copies + ": is in the rules folder, where the copies would be in force too");
+        }
+        try {
+            defaults = DefaultFiles.shipped();
+            return update();
+        } catch (IOException fault) {
+            throw Exit.failure("nothing was changed: " + FileErrors.text(fault));
+        } catch (RuleProblems invalid) {
+            throw Exit.negative(
+                    "nothing was changed: " + rules + "/" + invalid.problems().get(0));
+        }
+    }
+
+    private int update() throws Exception {
+        UpdatePlan plan = UpdatePlan.of(site, defaults, taken());
+        Optional<Path> interrupted = UpdateWriter.interrupted(site);
+        UpdateReport report = new UpdateReport(
+                reply, site, plan, loaded.settings().telemetry().record().folder());
+        if (plan.changes().isEmpty() && interrupted.isEmpty()) {
+            return report.upToDate();
+        }
+        try (UpdateTrial trial = UpdateTrial.of(site, plan)) {
+            // a half-updated folder differs from the shared rules by itself, and was compared when its update began
+            List<String> behind = interrupted.isPresent() ? List.of() : behindSharedRules(trial);
+            if (!behind.isEmpty()) {
+                return report.behind(behind);
+            }
+            reply.note("checking the rules with " + Text.counted(plan.changes().size(), "updated file") + " ...");
+            List<String> errors = errors(trial);
+            if (!errors.isEmpty()) {
+                return report.failsCheck(errors, trial.keep());
+            }
+            Path former = interrupted.map(folder -> folder.resolve("rules")).orElse(site.rules());
+            UpdateTrial.Scenarios scenarios = trial.runScenarios(former, defaults);
+            if (!scenarios.brokenGuards().isEmpty()) {
+                return report.breaksGuards(scenarios.brokenGuards(), trial.keep());
+            }
+            if (dryRun) {
+                return report.dryRun(scenarios.failedCases(), trial.keep(), former);
+            }
+            Path copied = write(plan);
+            return report.updated(scenarios.failedCases(), interrupted.orElse(copied));
+        }
+    }
+
+    /** The names of the files of {@code --take}, and of the rules or scenarios that belong to them. */
+    private List<String> taken() {
+        List<String> names = site.names(defaults);
+        List<String> pairs = take.stream()
+                .map(file -> names.stream()
+                        .filter(name -> absolute(site.path(name)).equals(absolute(file)))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                Exit.failure("--take " + file + ": is not a default file; expected a path such as "
+                                        + site.path("rules/threshold/disk.drl"))))
+                .map(ScenarioFile::beside)
+                .toList();
+        return names.stream()
+                .filter(name -> pairs.contains(ScenarioFile.beside(name)))
+                .toList();
+    }
+
+    /** The files whose shared version the folder has neither now nor after the update. */
+    private List<String> behindSharedRules(UpdateTrial trial) throws RuleProblems {
+        Settings settings = loaded.settings();
+        boolean shares = settings.rules().share()
+                && settings.store().shared()
+                && settings.hazelcast().enabled();
+        if (offline || !shares && !namesMember()) {
+            return List.of();
+        }
+        RuleTree shared;
+        try {
+            shared = RulesFolderOption.sharedRules(api());
+        } catch (Exit unanswered) {
+            throw Exit.failure(Stream.concat(
+                            unanswered.getMessage().lines(),
+                            Stream.of(
+                                    "nothing was changed, as the folder may be behind the shared rules; name a running member"
+                                            + " with --url, or add --offline if none runs"))
+                    .toList());
+        }
+        return shared == null
+                ? List.of()
+                : shared.differences(RuleTree.read(site.rules())).stream()
+                        .filter(shared.differences(RuleTree.read(trial.rules()))::contains)
+                        .toList();
+    }
+
+    /** The errors that {@code check} would report after the update. */
+    private List<String> errors(UpdateTrial trial) throws Exception {
+        ProductServices.CheckResult checked = services.rules().check(trial.rules(), false);
+        List<RuleProblem> problems = new ArrayList<>(checked.problems());
+        problems.addAll(new ReferenceCheck(checked.references(), loaded, config.file(null)).found(trial.rules()));
+        return Stream.concat(
+                        problems.stream().filter(one -> !one.warning()).sorted().map(one -> site.rules() + "/" + one),
+                        trial.mappingErrors().stream())
+                .toList();
+    }
+
+    /** Returns the folder with the copies. */
+    private Path write(UpdatePlan plan) throws IOException {
+        if (!plan.equals(UpdatePlan.of(site, defaults, taken()))) {
+            throw Exit.negative(
+                    "nothing was changed, as a default file was saved during the check; run the update again");
+        }
+        Path parent = copies == null ? site.besideRules("before-update") : copies;
+        String time = terminal.clock()
+                .instant()
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString()
+                .replace(":", "");
+        Path folder = parent.resolve(time);
+        for (int number = 2; Files.exists(folder); number++) {
+            folder = parent.resolve(time + "-" + number);
+        }
+        try {
+            new UpdateWriter(site, plan, folder).write();
+            return folder;
+        } catch (IOException fault) {
+            String state = UpdateWriter.interrupted(site).isPresent()
+                    ? "the update is unfinished, and Tocsin keeps its former rules: "
+                    : "nothing was changed: ";
+            throw Exit.failure(
+                    List.of(
+                            state + FileErrors.text(fault),
+                            "run it again once you can write there; --copies DIR puts the copies of the former files elsewhere"));
+        }
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+}

@@ -1,0 +1,42 @@
+package io.tocsin.cli.run.check;
+
+import io.tocsin.cli.command.ProductServices;
+import io.tocsin.evaluate.RuleReview;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Checks the rules of a folder for the command line. */
+public final class RuleCheck {
+    private RuleCheck() {}
+
+    /**
+     * Checks rules and their scenarios.
+     *
+     * @param alone whether folders below the folder are left out
+     */
+    public static ProductServices.CheckResult check(Path folder, boolean alone) {
+        RuleReview review = RuleReview.of(folder, alone);
+        Map<String, ScenarioCheck> scenarios = new TreeMap<>();
+        review.problems().stream()
+                .filter(problem -> !problem.warning() && review.files().contains(problem.file()))
+                .filter(problem -> !review.functionFiles().contains(problem.file()))
+                .forEach(problem -> scenarios.put(problem.file(), new ScenarioCheck(folder, problem.file())));
+        review.rules().stream()
+                .filter(rule -> !review.routeTables().contains(rule.ref().file()))
+                .forEach(rule -> scenarios
+                        .computeIfAbsent(rule.ref().file(), file -> new ScenarioCheck(folder, file))
+                        .add(review.drl(rule)));
+        review.routeTables().forEach(file -> scenarios.put(file, ScenarioCheck.optional(folder, file)));
+        review.exceptionTables().forEach(file -> scenarios.put(file, ScenarioCheck.optional(folder, file)));
+        return new ProductServices.CheckResult(
+                Stream.concat(
+                                review.problems().stream(),
+                                scenarios.values().stream().flatMap(scenario -> scenario.problems().stream()))
+                        .toList(),
+                review.files().size(),
+                review.rules().size(),
+                review.references());
+    }
+}

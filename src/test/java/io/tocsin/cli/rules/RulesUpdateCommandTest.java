@@ -1,0 +1,155 @@
+package io.tocsin.cli.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.cli.CliFixture;
+import io.tocsin.cli.CliFixture.Result;
+import io.tocsin.cli.run.check.RuleCheck;
+import io.tocsin.config.share.RuleTree;
+import io.tocsin.platform.files.TemporaryFolders;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code rules update} on the files of real releases. Most cases keep only a few rules, which compile quickly. */
+class RulesUpdateCommandTest {
+    private static final Path RELEASES = Path.of("src/test/resources/upgrade");
+
+    private final CliFixture cli = new CliFixture();
+
+    @TempDir
+    Path project;
+
+    private Path rules;
+
+    @BeforeEach
+    void install() throws IOException {
+        cli.rules = RuleCheck::check;
+        rules = project.resolve("rules");
+        Files.createDirectories(project.resolve("config/exporters"));
+        Files.createDirectories(project.resolve("docs/runbooks"));
+        Files.writeString(project.resolve("config/tocsin.yaml"), "");
+    }
+
+    private void copy(Path from, String... stems) throws IOException {
+        for (String stem : stems) {
+            Files.createDirectories(rules.resolve(stem).getParent());
+            Files.copy(from.resolve(stem + ".drl"), rules.resolve(stem + ".drl"));
+            Files.copy(from.resolve(stem + ".scenario.yaml"), rules.resolve(stem + ".scenario.yaml"));
+        }
+    }
+
+    /** The present rule on disks proves this release, so that all that is missing counts as deleted. */
+    private void installOldCpuRule() throws IOException {
+        copy(Path.of("rules"), "threshold/disk", "routing/log");
+        copy(RELEASES.resolve("a869089e/rules"), "threshold/cpu");
+    }
+
+    private Result run(String... words) {
+        Stream<String> site = Stream.of("--rules", rules.toString(), "--config", project + "/config/tocsin.yaml");
+        return cli.run(Stream.concat(Stream.of(words), site).toArray(String[]::new));
+    }
+
+    private Result refused(int code, String... words) throws Exception {
+        RuleTree before = RuleTree.read(rules);
+        Result result = run(words);
+        assertThat(result.code()).as(result.err()).isEqualTo(code);
+        assertThat(RuleTree.read(rules)).isEqualTo(before);
+        assertThat(project.resolve("before-update")).doesNotExist();
+        return result;
+    }
+
+    @Test
+    void folderOfTheFirstReleaseBecomesThePresentOneAndItsFilesAreKept() throws Exception {
+        RuleTree former = RuleTree.read(RELEASES.resolve("0.1.0/rules"));
+        former.writeTo(rules);
+
+        Result result = run("rules", "update", "-o", "json");
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(RuleTree.read(rules).differences(RuleTree.read(Path.of("rules"))))
+                .isEmpty();
+        Path copies = Path.of(new JsonObject(result.out()).getString("copies"));
+        assertThat(copies).hasParent(project.resolve("before-update"));
+        assertThat(RuleTree.read(copies.resolve("rules"))).isEqualTo(former);
+        assertThat(run("rules", "update").out()).contains("up to date");
+    }
+
+    @Test
+    void checkPointsToTheDryRunWhichLeavesTheNewRulesForAReplay() throws Exception {
+        installOldCpuRule();
+        assertThat(run("check").err()).containsOnlyOnce("newer defaults are available for 2 files");
+
+        String out = refused(0, "rules", "update", "--dry-run").out();
+
+        assertThat(out).contains("replace    " + rules.resolve("threshold/cpu.drl"), "--against " + rules);
+        Path updated = Path.of(out.replaceFirst("(?s).*replay --rules (\\S+).*", "$1"));
+        assertThat(updated.resolve("threshold/cpu.drl")).hasSameTextualContentAs(Path.of("rules/threshold/cpu.drl"));
+        TemporaryFolders.delete(updated.getParent());
+    }
+
+    @Test
+    void editedRuleIsListedWithItsDifferenceUntilTheDefaultIsTaken() throws Exception {
+        installOldCpuRule();
+        Path cpu = rules.resolve("threshold/cpu.drl");
+        Files.writeString(cpu, Files.readString(cpu).replace("usagePercent > 90", "usagePercent > 91"));
+        assertThat(refused(0, "rules", "update").out())
+                .contains(cpu + ", which you have edited")
+                .containsPattern("\\+ .*usagePercent > 91");
+        assertThat(refused(2, "rules", "update", "--take", "cpu").err()).contains("is not a default file");
+
+        assertThat(run("rules", "update", "--take", cpu.toString()).out())
+                .contains("updated 2 files")
+                .as("the cases that expect the deleted route to Slack")
+                .contains("These cases fail", "cpu.scenario.yaml:");
+        assertThat(cpu).hasSameTextualContentAs(Path.of("rules/threshold/cpu.drl"));
+        assertThat(run("check").err()).doesNotContain("newer defaults");
+    }
+
+    @Test
+    void manyFailingCasesAreCounted() throws Exception {
+        installOldCpuRule();
+        StringBuilder cases = new StringBuilder("cases:\n");
+        for (int number = 1; number <= 20; number++) {
+            cases.append("- {name: case " + number + ", timeline: [{at: 1s, expect: {alerts: [{node: n1}]}}]}\n");
+        }
+        Files.writeString(rules.resolve("own.scenario.yaml"), cases);
+        assertThat(run("rules", "update").out())
+                .containsPattern("your files:\\R(  .*: case \\d\\R){5}  and \\d\\d more\\R");
+    }
+
+    @Test
+    void guardThatExpectsTheFormerPageStopsTheUpdate() throws Exception {
+        installOldCpuRule();
+        Files.writeString(rules.resolve("busy.scenario.yaml"), """
+                guard: true
+                cases:
+                - name: a busy CPU pages
+                  timeline:
+                  - at: 0s
+                    send: {type: resource_usage, node: n1, resource_type: cpu, usage_percent: 99, ttl: 2h}
+                  - at: 1h
+                    expect: {fires: [{alert_type: cpu_usage, severity: critical}]}
+                """);
+        assertThat(refused(1, "rules", "update").err()).contains("busy.scenario.yaml:3", "would lose a real page");
+    }
+
+    @Test
+    void resultThatFailsTheCheckIsNotWritten() throws Exception {
+        installOldCpuRule();
+        Files.copy(Path.of("rules/threshold/cpu.drl"), rules.resolve("own.drl"));
+        assertThat(refused(1, "rules", "update").err()).contains("would fail \"tocsin check\"", "own.drl");
+    }
+
+    @Test
+    void copiesCannotGoIntoTheRulesFolder() throws Exception {
+        installOldCpuRule();
+        assertThat(refused(2, "rules", "update", "--copies", rules + "/old").err())
+                .contains("is in the rules folder");
+    }
+}
