@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Looks for waiting notifications on behalf of all dispatchers that run {@linkplain DispatchVerticle#onDemand on demand}, by one
+ * Looks for waiting notifications on behalf of all dispatchers that run {@linkplain io.tocsin.notify.dispatch.DispatchVerticle#onDemand on demand}, by one
  * query. It finds those from before a start or a takeover, and those whose wake-up from another member got lost. After a
  * start or a takeover it also finds those that were refused, as only a dispatcher that is awake tries them again.
  */

@@ -23,19 +23,19 @@
  * <h2>Where things are</h2>
  *
  * <ul>
- *   <li>{@link Receiver} is what a kind of receiver implements, and {@link DispatchVerticle} sends what is due to one
+ *   <li>{@link Receiver} is what a kind of receiver implements, and {@link io.tocsin.notify.dispatch.DispatchVerticle} sends what is due to one
  *       receiver.
- *   <li>{@link DeliveryDecision} decides whether a failed delivery is repeated or given up, and {@link Backoff} how
+ *   <li>{@link io.tocsin.notify.dispatch.DeliveryDecision} decides whether a failed delivery is repeated or given up, and {@link io.tocsin.notify.dispatch.Backoff} how
  *       long the next attempt waits.
- *   <li>{@link DeliveryThrottle}, {@link CircuitBreaker} and {@link DailyQuota} limit the rate, the failures and the
+ *   <li>{@link io.tocsin.notify.dispatch.DeliveryThrottle}, {@link io.tocsin.notify.dispatch.CircuitBreaker} and {@link io.tocsin.notify.dispatch.DailyQuota} limit the rate, the failures and the
  *       daily number of a receiver.
- *   <li>{@link GroupDelivery} collects the alerts of a group for a webhook that gets them as from Alertmanager.
+ *   <li>{@link io.tocsin.notify.dispatch.GroupDelivery} collects the alerts of a group for a webhook that gets them as from Alertmanager.
  *   <li>{@link NotificationText} has the titles and lines that all receivers share, and the subject of a mail.
  *       {@link MessageLinks} has the links.
  *   <li>{@link Answer} lists the responses that people can give, with their captions.
  *   <li>{@link TargetsByLabel} puts a label into the target of a receiver.
  *   <li>{@link WebhookClient} has the time limits and statuses of all HTTP receivers.
- *   <li>{@link TestMessageVerticle} sends test messages, and {@link DispatchMeters} exports the metrics of deliveries.
+ *   <li>{@link io.tocsin.notify.dispatch.TestMessageVerticle} sends test messages, and {@link io.tocsin.notify.dispatch.DispatchMeters} exports the metrics of deliveries.
  * </ul>
  */
 package io.tocsin.notify;

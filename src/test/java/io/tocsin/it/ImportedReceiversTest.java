@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.fake.FakeOpsgenie;
-import io.tocsin.notify.AlertRefresher;
+import io.tocsin.notify.dispatch.AlertRefresher;
 import io.tocsin.platform.clock.RunningClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

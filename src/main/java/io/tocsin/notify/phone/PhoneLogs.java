@@ -4,7 +4,7 @@ import io.tocsin.bus.Address;
 import io.tocsin.model.Alert;
 import io.tocsin.model.WayKind;
 import io.tocsin.monitor.port.Queries;
-import io.tocsin.notify.AlertRefresher;
+import io.tocsin.notify.dispatch.AlertRefresher;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.store.PhoneStore;

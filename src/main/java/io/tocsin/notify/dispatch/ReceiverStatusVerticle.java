@@ -1,0 +1,166 @@
+package io.tocsin.notify.dispatch;
+
+import io.tocsin.bus.Address;
+import io.tocsin.model.WayKind;
+import io.tocsin.notify.ReceiverHealth;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.call.StatusReport;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Answers how deliveries to each receiver go. The member that delivers to a receiver knows what
+ * waits; the latest answer can be that of its predecessor. Members that do not answer in time are left out, and so are
+ * the ways of people that were not used and do not fail. A contact method that is marked as failing is shown so, whatever its last answer.
+ */
+public final class ReceiverStatusVerticle extends VerticleBase {
+    private static final DeliveryOptions TIMEOUT = new DeliveryOptions().setSendTimeout(2_000);
+
+    private volatile List<DispatchVerticle> dispatchers;
+    private final String name;
+    private final String self;
+    private final Supplier<List<String>> members;
+    private final Port<StatusReport> port;
+    private Function<String, Optional<ReceiverHealth>> contactHealth = receiver -> Optional.empty();
+
+    /**
+     * For one member.
+     *
+     * @param dispatchers one for each receiver
+     * @param name of this member, for people
+     * @param self {@code host:port} of this member; null if there are no others
+     * @param members the same of all members
+     */
+    public ReceiverStatusVerticle(
+            List<DispatchVerticle> dispatchers,
+            String name,
+            String self,
+            Supplier<List<String>> members,
+            Port<StatusReport> port) {
+        this.dispatchers = List.copyOf(dispatchers);
+        this.name = name;
+        this.self = self;
+        this.members = members;
+        this.port = port;
+    }
+
+    /**
+     * Sets what is known of contact methods beside their answers. Called before it is deployed.
+     *
+     * @param health by the name of a receiver, from its mark or a test; empty for one that is no contact method
+     */
+    public ReceiverStatusVerticle withContactHealth(Function<String, Optional<ReceiverHealth>> health) {
+        contactHealth = health;
+        return this;
+    }
+
+    /** Answers for other receivers from now on. Any thread. */
+    public void replace(List<DispatchVerticle> others) {
+        dispatchers = List.copyOf(others);
+    }
+
+    @Override
+    public Future<?> start() {
+        port.serve(context, this::all);
+        return self == null
+                ? Future.succeededFuture()
+                : vertx.eventBus()
+                        .consumer(Address.MEMBER_RECEIVER_STATUS + self, message -> message.reply(own()))
+                        .completion();
+    }
+
+    private JsonArray own() {
+        JsonArray own = new JsonArray();
+        dispatchers.forEach(one -> own.add(one.status().put("member", name)));
+        return own;
+    }
+
+    private Future<JsonObject> all() {
+        List<JsonArray> answers = new ArrayList<>(List.of(own()));
+        List<Future<?>> others = new ArrayList<>();
+        for (String member : self == null ? List.<String>of() : members.get()) {
+            if (!member.equals(self)) {
+                others.add(vertx.eventBus()
+                        .<JsonArray>request(Address.MEMBER_RECEIVER_STATUS + member, "", TIMEOUT)
+                        .onSuccess(reply -> answers.add(reply.body())));
+            }
+        }
+        return Future.join(others)
+                .transform(any ->
+                        Future.succeededFuture(new JsonObject().put("receivers", merged(answers, contactHealth))));
+    }
+
+    /** @param answers of this member first, whose configuration names the receivers */
+    static JsonArray merged(List<JsonArray> answers, Function<String, Optional<ReceiverHealth>> contactHealth) {
+        JsonArray merged = new JsonArray();
+        for (Object receiver : answers.get(0)) {
+            JsonObject own = (JsonObject) receiver;
+            List<JsonObject> all = answers.stream()
+                    .flatMap(JsonArray::stream)
+                    .map(JsonObject.class::cast)
+                    .filter(one -> own.getString("receiver").equals(one.getString("receiver")))
+                    .toList();
+            JsonObject delivering = all.stream()
+                    .filter(one -> one.getBoolean("delivers"))
+                    .findFirst()
+                    .orElse(null);
+            JsonObject shown = (delivering == null ? own.copy().putNull("member") : delivering.copy());
+            shown.remove("delivers");
+            JsonObject answer = latest(all, "last_answer");
+            answer = answer == null ? null : answer.copy();
+            // a call that nobody has taken says nothing for or against the contact method
+            boolean open = answer != null
+                    && answer.remove(DeliveryStatus.SERVICE_WORKS) != null
+                    && WayKind.of(own.getString("receiver")).orElse(null) == WayKind.CALL;
+            String problem = problem(
+                    open ? null : answer,
+                    contactHealth.apply(own.getString("receiver")).orElse(null));
+            if (WayKind.isWay(own.getString("receiver"))
+                    && answer == null
+                    && problem == null
+                    && shown.getLong("waiting") == 0) {
+                continue;
+            }
+            merged.add(shown.put("last_answer", answer)
+                    .put("state", problem != null ? "failing" : answer == null || open ? "unknown" : "ok")
+                    .put("problem", problem)
+                    .put(
+                            "given_up",
+                            all.stream()
+                                    .mapToInt(one -> one.getInteger("given_up"))
+                                    .sum())
+                    .put("last_given_up", latest(all, "last_given_up")));
+        }
+        return merged;
+    }
+
+    private static JsonObject latest(List<JsonObject> all, String what) {
+        return all.stream()
+                .map(one -> one.getJsonObject(what))
+                .filter(Objects::nonNull)
+                .max(Comparator.comparing(one -> Instant.parse(one.getString("at"))))
+                .orElse(null);
+    }
+
+    /** Why a receiver fails; null if nothing says that it does. Either argument may be null. */
+    private static String problem(JsonObject answer, ReceiverHealth health) {
+        if (health != null && !health.up()) {
+            return health.reason();
+        }
+        String outcome = answer == null ? "sent" : answer.getString("outcome");
+        // each refusal is reported, so a contact method that is up has passed a test since
+        boolean over = outcome.equals("sent") || outcome.equals("failed") && health != null;
+        return over ? null : answer.getString("text");
+    }
+}
