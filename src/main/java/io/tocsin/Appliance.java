@@ -29,7 +29,7 @@ import io.tocsin.connect.Connector;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.engine.CompiledRuleCache;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.membership.ApplianceClock;
 import io.tocsin.membership.HazelcastSettings;
 import io.tocsin.membership.LocalMember;

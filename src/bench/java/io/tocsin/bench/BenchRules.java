@@ -1,7 +1,7 @@
 package io.tocsin.bench;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tocsin.bench;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import java.lang.management.ManagementFactory;

@@ -3,7 +3,7 @@ package io.tocsin.bench;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Metric;

@@ -4,7 +4,7 @@ import io.tocsin.evaluate.exceptions.AppliedExceptions;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.exceptions.ExceptionTarget;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
-import io.tocsin.evaluate.rules.WindowSpec;
+import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;

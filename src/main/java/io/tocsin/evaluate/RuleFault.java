@@ -1,7 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.FailedRule;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 
 /**
  * A rule failed. If {@link RuleSession#fire} throws it, or if it is made of an exception that another method of the session

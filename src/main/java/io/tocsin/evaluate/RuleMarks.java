@@ -1,6 +1,6 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.evaluate.rules.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.model.RuleInfo;
 import java.util.HashMap;
 import java.util.Map;

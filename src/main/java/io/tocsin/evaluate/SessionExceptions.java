@@ -4,7 +4,7 @@ import io.tocsin.evaluate.engine.ReadingFact;
 import io.tocsin.evaluate.exceptions.AppliedExceptions;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
-import io.tocsin.evaluate.rules.RuleFolder;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.model.Finding;

@@ -1,8 +1,8 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.AlphaFilter;
-import io.tocsin.evaluate.rules.ExpectedMetric;
 import io.tocsin.evaluate.rules.ReadMetrics;
+import io.tocsin.evaluate.tables.ExpectedMetric;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.FailedNode;

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.evaluate.rules.WindowNeeds;
-import io.tocsin.evaluate.rules.WindowSpec;
+import io.tocsin.evaluate.parse.WindowNeeds;
+import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.Because;
 import io.tocsin.model.Statistics;
 import io.tocsin.model.Total;

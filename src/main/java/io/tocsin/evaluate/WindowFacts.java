@@ -2,8 +2,8 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.Contributors.Share;
 import io.tocsin.evaluate.Tally.About;
-import io.tocsin.evaluate.rules.WindowNeeds;
-import io.tocsin.evaluate.rules.WindowSpec;
+import io.tocsin.evaluate.parse.WindowNeeds;
+import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;

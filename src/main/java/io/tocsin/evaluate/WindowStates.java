@@ -3,7 +3,7 @@ package io.tocsin.evaluate;
 import io.tocsin.evaluate.Savable.Header;
 import io.tocsin.evaluate.Savable.Kind;
 import io.tocsin.evaluate.Tally.About;
-import io.tocsin.evaluate.rules.WindowSpec;
+import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.platform.binary.BinaryReader;
 import io.tocsin.platform.binary.BinaryWriter;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.tocsin.monitor;
 import io.tocsin.evaluate.CountedEvidence;
 import io.tocsin.evaluate.FactLookup;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.DrlText;
+import io.tocsin.evaluate.parse.DrlText;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.CountedSeries;

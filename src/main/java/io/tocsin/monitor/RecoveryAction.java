@@ -1,6 +1,6 @@
 package io.tocsin.monitor;
 
-import io.tocsin.evaluate.rules.NodePattern;
+import io.tocsin.evaluate.tables.NodePattern;
 import java.time.Duration;
 import java.util.List;
 

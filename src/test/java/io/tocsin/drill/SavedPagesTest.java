@@ -3,7 +3,7 @@ package io.tocsin.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleFolder;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.tocsin.evaluate;
 
-import io.tocsin.evaluate.rules.DrlText;
+import io.tocsin.evaluate.parse.DrlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

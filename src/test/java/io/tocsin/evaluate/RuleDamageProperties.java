@@ -2,10 +2,10 @@ package io.tocsin.evaluate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.evaluate.parse.RuleFolder;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.evaluate.rules.RuleFolder;
-import io.tocsin.evaluate.rules.RuleProblem;
-import io.tocsin.evaluate.rules.RuleProblems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.tocsin.evaluate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.evaluate.rules.FactTypes;
+import io.tocsin.evaluate.parse.FactTypes;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.Finding;

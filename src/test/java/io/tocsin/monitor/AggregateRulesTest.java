@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.tocsin.bus.AlertJson;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.evaluate.rules.RuleProblem;
-import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.evaluate.why.ConstraintCheck;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.WhyNot;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;

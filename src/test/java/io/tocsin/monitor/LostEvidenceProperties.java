@@ -64,7 +64,7 @@ class LostEvidenceProperties {
                     """.formatted(warning, critical);
             try {
                 return MonitorFixture.rules(text);
-            } catch (io.tocsin.evaluate.rules.RuleProblems wrong) {
+            } catch (io.tocsin.evaluate.parse.RuleProblems wrong) {
                 throw new IllegalStateException(wrong);
             }
         }

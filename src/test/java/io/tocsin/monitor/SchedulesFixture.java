@@ -1,7 +1,7 @@
 package io.tocsin.monitor;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import io.tocsin.model.NotificationState;

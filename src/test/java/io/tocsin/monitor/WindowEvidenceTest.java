@@ -6,7 +6,7 @@ import static io.tocsin.monitor.SampleTelemetry.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Telemetry;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.evaluate.why.WhyNot;
 import io.tocsin.model.CounterStep;

@@ -4,7 +4,7 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.bus.Limits;
 import io.tocsin.bus.TelemetryJson;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;

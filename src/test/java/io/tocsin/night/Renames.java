@@ -5,7 +5,7 @@ import io.tocsin.config.reload.ReloadDecision;
 import io.tocsin.config.reload.ReloadDecision.Routing;
 import io.tocsin.config.reload.ReloadSchedule;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.tocsin.rules;
 
 import io.tocsin.evaluate.engine.RuleBases;
 import io.tocsin.evaluate.engine.RuleCompiler;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.evaluate.rules.RuleFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.tocsin.cli.command;
 
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.config.Settings;
-import io.tocsin.evaluate.rules.ExternalReference;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.Recipients;
 import io.vertx.core.json.JsonObject;

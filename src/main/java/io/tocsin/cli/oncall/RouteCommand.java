@@ -16,7 +16,7 @@ import io.tocsin.config.ConfiguredNodes;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
 import io.tocsin.monitor.simulate.AssumedAlert;

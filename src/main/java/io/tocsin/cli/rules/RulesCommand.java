@@ -10,7 +10,7 @@ import io.tocsin.cli.output.Columns;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.evaluate.RuleReview;
-import io.tocsin.evaluate.rules.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Text;
 import java.nio.file.Files;

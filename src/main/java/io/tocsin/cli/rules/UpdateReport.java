@@ -9,7 +9,7 @@ import io.tocsin.cli.rules.update.Installation;
 import io.tocsin.cli.rules.update.UpdatePlan;
 import io.tocsin.cli.rules.update.UpdatePlan.Entry;
 import io.tocsin.cli.rules.update.UpdatePlan.Outcome;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tocsin.config.reload;
 
-import io.tocsin.evaluate.rules.RuleFolderListing;
+import io.tocsin.evaluate.parse.RuleFolderListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tocsin.config.reload;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import java.time.Duration;
 import java.util.List;
 

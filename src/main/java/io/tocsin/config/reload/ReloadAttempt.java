@@ -2,7 +2,7 @@ package io.tocsin.config.reload;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
 import io.tocsin.model.Wire;
 import io.tocsin.monitor.port.RuleChange;

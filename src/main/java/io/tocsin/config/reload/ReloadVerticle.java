@@ -7,7 +7,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.config.Settings;
 import io.tocsin.config.reload.ReloadAttempt.Trigger;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.membership.Ownership;
 import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.RuleChange;

@@ -7,7 +7,7 @@ import io.tocsin.config.reload.ReloadAttempt.Outcome;
 import io.tocsin.config.reload.ReloadAttempt.Trigger;
 import io.tocsin.config.share.RuleMerge.Mode;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.Commands;

@@ -1,7 +1,7 @@
 package io.tocsin.config.reload;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;

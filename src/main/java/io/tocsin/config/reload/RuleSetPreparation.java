@@ -2,8 +2,8 @@ package io.tocsin.config.reload;
 
 import io.tocsin.config.share.RuleTree;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.store.Store;
 import io.tocsin.store.StoreException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.tocsin.config.reload;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.exceptions.ExceptionRow;
-import io.tocsin.evaluate.rules.RuleAttributes;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.rules.RuleShape;
 import io.tocsin.model.RuleInfo;
 import java.util.List;

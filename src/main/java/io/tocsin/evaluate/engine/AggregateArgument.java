@@ -7,7 +7,7 @@ import org.drools.model.SingleConstraint;
 import org.drools.model.Variable;
 
 /**
- * The pattern to which {@link io.tocsin.evaluate.rules.DrlRewriter} moves a calculated argument of an aggregate function:
+ * The pattern to which {@link io.tocsin.evaluate.parse.DrlRewriter} moves a calculated argument of an aggregate function:
  * {@code AggregateArgument(take($v * 2), $x : asDouble)}. A constraint is the one place in which Drools compiles every
  * expression correctly. There is no such fact; {@link #value} runs the constraint and reads the variable.
  */

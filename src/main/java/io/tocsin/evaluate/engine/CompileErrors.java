@@ -1,12 +1,12 @@
 package io.tocsin.evaluate.engine;
 
-import io.tocsin.evaluate.rules.Alternatives;
-import io.tocsin.evaluate.rules.DrlText;
-import io.tocsin.evaluate.rules.FactTypes;
-import io.tocsin.evaluate.rules.LimitMarks;
+import io.tocsin.evaluate.parse.Alternatives;
+import io.tocsin.evaluate.parse.DrlText;
+import io.tocsin.evaluate.parse.FactTypes;
+import io.tocsin.evaluate.parse.LimitMarks;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleSymbols;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.evaluate.rules.RuleProblem;
-import io.tocsin.evaluate.rules.RuleSymbols;
 import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -108,7 +108,7 @@ public final class CompiledRuleCache {
     /** When one of the classes that rules use, or that compile them, was last compiled; for a build without a jar. */
     private static FileTime newest(Path classes) throws IOException {
         FileTime newest = FileTime.fromMillis(0);
-        for (String part : List.of("model", "evaluate/rules", "evaluate/engine")) {
+        for (String part : List.of("model", "evaluate/parse", "evaluate/tables", "evaluate/rules", "evaluate/engine")) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(classes.resolve("io/tocsin/" + part))) {
                 for (Path file : files) {
                     FileTime time = Files.getLastModifiedTime(file);

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.engine;
 
 import io.tocsin.evaluate.exceptions.MarkedLimits;
-import io.tocsin.evaluate.rules.DrlRewriter;
+import io.tocsin.evaluate.parse.DrlRewriter;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Sha256;
 import java.net.URL;

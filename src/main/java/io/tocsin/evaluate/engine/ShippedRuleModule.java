@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.evaluate.rules.RuleFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

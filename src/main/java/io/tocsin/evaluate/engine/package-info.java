@@ -10,7 +10,7 @@
  *   <li>{@link CompiledRules} keeps the result for as long as only tables change.
  *   <li>{@link NumberFunctions} says what the aggregate functions compute, and {@link Aggregator} computes it for the
  *       engine.
- *   <li>{@link AggregateModel} rewrites an aggregate after the compiler, as {@code evaluate/rules/DrlRewriter.java}
+ *   <li>{@link AggregateModel} rewrites an aggregate after the compiler, as {@code evaluate/parse/DrlRewriter.java}
  *       does before it.
  * </ul>
  */

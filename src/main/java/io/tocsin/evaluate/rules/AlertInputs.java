@@ -1,6 +1,8 @@
 package io.tocsin.evaluate.rules;
 
-import io.tocsin.evaluate.rules.FactPattern.Role;
+import io.tocsin.evaluate.parse.FactPattern;
+import io.tocsin.evaluate.parse.FactPattern.Role;
+import io.tocsin.evaluate.tables.RaisedAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;

@@ -1,5 +1,10 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.parse.FactPattern;
+import io.tocsin.evaluate.parse.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleFolder;
+import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.RuleRef;

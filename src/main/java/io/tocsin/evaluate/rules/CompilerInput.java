@@ -1,5 +1,17 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.checks.HeaderCheck;
+import io.tocsin.evaluate.parse.DrlText;
+import io.tocsin.evaluate.parse.EndedPatterns;
+import io.tocsin.evaluate.parse.LimitMarks;
+import io.tocsin.evaluate.parse.RuleFile;
+import io.tocsin.evaluate.parse.RuleFunction;
+import io.tocsin.evaluate.parse.RuleFunctions;
+import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleSymbols;
+import io.tocsin.evaluate.parse.ShownLimit;
+import io.tocsin.evaluate.parse.TextEdit;
 import io.tocsin.model.RuleRef;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,24 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.checks.AggregateCheck;
+import io.tocsin.evaluate.checks.CommentCheck;
+import io.tocsin.evaluate.checks.FunctionCheck;
+import io.tocsin.evaluate.checks.HeaderCheck;
+import io.tocsin.evaluate.checks.PatternCheck;
+import io.tocsin.evaluate.checks.RuleLint;
+import io.tocsin.evaluate.checks.SelectionCheck;
+import io.tocsin.evaluate.checks.SurpriseCheck;
+import io.tocsin.evaluate.parse.DrlText;
+import io.tocsin.evaluate.parse.LimitMarks;
+import io.tocsin.evaluate.parse.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleFile;
+import io.tocsin.evaluate.parse.RuleFolder;
+import io.tocsin.evaluate.parse.RuleFunction;
+import io.tocsin.evaluate.parse.RuleFunctions;
+import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.ShownLimit;
+import io.tocsin.evaluate.tables.RaisedAlert;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

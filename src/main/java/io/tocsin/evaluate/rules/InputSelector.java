@@ -1,5 +1,7 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.tables.LimitDrl;
+import io.tocsin.evaluate.tables.NodePattern;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.HealthCheck;

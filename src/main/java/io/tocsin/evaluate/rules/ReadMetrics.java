@@ -1,5 +1,9 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.parse.FactPattern;
+import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.tables.ExpectedMetric;
+import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
@@ -18,7 +22,7 @@ import org.drools.drl.ast.descr.PatternDescr;
  *
  * @param all whether every metric is read, whatever its name
  * @param names the names that are read, as readings have them: a counter by the name of its rate
- * @param ofTables those of the names whose newest readings the rules of {@link LimitDrl} judge
+ * @param ofTables those of the names whose newest readings the rules of {@link io.tocsin.evaluate.tables.LimitDrl} judge
  */
 public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables) {
     private static final Set<String> NAME_FIELDS = Set.of("name", "metric");

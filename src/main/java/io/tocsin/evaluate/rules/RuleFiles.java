@@ -1,8 +1,26 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.checks.ConflictCheck;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
+import io.tocsin.evaluate.parse.DrlText;
+import io.tocsin.evaluate.parse.FactPattern;
+import io.tocsin.evaluate.parse.FactPattern.Comparison;
+import io.tocsin.evaluate.parse.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleFolder;
+import io.tocsin.evaluate.parse.RuleFunction;
+import io.tocsin.evaluate.parse.RuleFunctions;
+import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.WindowNeeds;
+import io.tocsin.evaluate.parse.WindowPattern;
 import io.tocsin.evaluate.routes.RouteTable;
-import io.tocsin.evaluate.rules.FactPattern.Comparison;
+import io.tocsin.evaluate.tables.ExceptionFiles;
+import io.tocsin.evaluate.tables.ExternalReference;
+import io.tocsin.evaluate.tables.LimitDrl;
+import io.tocsin.evaluate.tables.LimitGroup;
+import io.tocsin.evaluate.tables.LimitTable;
+import io.tocsin.evaluate.tables.RaisedAlert;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.Trend;
 import java.util.ArrayList;

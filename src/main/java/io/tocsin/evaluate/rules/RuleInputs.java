@@ -1,7 +1,16 @@
 package io.tocsin.evaluate.rules;
 
-import io.tocsin.evaluate.rules.FactPattern.Role;
+import io.tocsin.evaluate.parse.ConstraintTree;
+import io.tocsin.evaluate.parse.FactPattern;
+import io.tocsin.evaluate.parse.FactPattern.Role;
+import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.parse.WindowNeeds;
+import io.tocsin.evaluate.parse.WindowPattern;
+import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.evaluate.rules.InputSelector.Operator;
+import io.tocsin.evaluate.tables.ExpectedMetric;
+import io.tocsin.evaluate.tables.LimitDirection;
+import io.tocsin.evaluate.tables.LimitRow;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LabelMatcher;

@@ -1,5 +1,7 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.parse.DrlText;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tocsin.evaluate.why;
 
-import io.tocsin.evaluate.rules.EndedPatterns;
+import io.tocsin.evaluate.parse.EndedPatterns;
 import io.tocsin.evaluate.why.RuleModel.Term;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Text;

@@ -1,9 +1,9 @@
 package io.tocsin.evaluate.why;
 
 import io.tocsin.evaluate.engine.AggregateModel;
-import io.tocsin.evaluate.rules.DrlRewriter;
-import io.tocsin.evaluate.rules.LimitMarks;
-import io.tocsin.evaluate.rules.RuleElement;
+import io.tocsin.evaluate.parse.DrlRewriter;
+import io.tocsin.evaluate.parse.LimitMarks;
+import io.tocsin.evaluate.parse.RuleElement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

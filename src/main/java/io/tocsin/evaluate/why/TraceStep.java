@@ -1,6 +1,6 @@
 package io.tocsin.evaluate.why;
 
-import io.tocsin.evaluate.rules.RuleElement;
+import io.tocsin.evaluate.parse.RuleElement;
 import io.tocsin.model.Wire;
 import java.util.List;
 import java.util.Map;

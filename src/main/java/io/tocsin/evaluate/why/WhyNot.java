@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.why;
 
 import io.tocsin.evaluate.engine.DryRunConclusion;
-import io.tocsin.evaluate.rules.RuleElement;
+import io.tocsin.evaluate.parse.RuleElement;
 import java.util.ArrayList;
 import java.util.List;
 import org.drools.model.Rule;

@@ -3,7 +3,7 @@ package io.tocsin.monitor.query;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryJson;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ClusterHealth;

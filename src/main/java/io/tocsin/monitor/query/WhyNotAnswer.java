@@ -3,7 +3,7 @@ package io.tocsin.monitor.query;
 import static io.tocsin.model.Rules.time;
 
 import io.tocsin.bus.AlertJson;
-import io.tocsin.evaluate.rules.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.why.ConstraintCheck;
 import io.tocsin.evaluate.why.ConstraintResult;
 import io.tocsin.evaluate.why.Explanation;

@@ -2,9 +2,9 @@ package io.tocsin.monitor.query;
 
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.WindowEvidence;
-import io.tocsin.evaluate.rules.WindowFigure;
-import io.tocsin.evaluate.rules.WindowNeeds;
-import io.tocsin.evaluate.rules.WindowSpec;
+import io.tocsin.evaluate.parse.WindowNeeds;
+import io.tocsin.evaluate.parse.WindowSpec;
+import io.tocsin.evaluate.tables.WindowFigure;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Finding;
 import io.tocsin.model.Limit;

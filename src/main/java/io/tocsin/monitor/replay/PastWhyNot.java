@@ -2,8 +2,8 @@ package io.tocsin.monitor.replay;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.rules.ReadMetrics;
-import io.tocsin.evaluate.rules.RuleProblems;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;

@@ -1,8 +1,8 @@
 package io.tocsin.monitor.scenario;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.platform.settings.ShippedFiles;

@@ -1,7 +1,7 @@
 package io.tocsin.monitor.scenario;
 
-import io.tocsin.evaluate.rules.RuleAttributes;
-import io.tocsin.evaluate.rules.WindowNeeds;
+import io.tocsin.evaluate.parse.RuleAttributes;
+import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;

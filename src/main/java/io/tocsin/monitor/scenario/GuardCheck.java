@@ -1,7 +1,7 @@
 package io.tocsin.monitor.scenario;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Text;
 import java.time.Duration;

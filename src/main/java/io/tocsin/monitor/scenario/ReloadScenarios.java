@@ -1,8 +1,8 @@
 package io.tocsin.monitor.scenario;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleFolderListing;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleFolderListing;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
 import java.nio.file.Path;
 import java.time.Duration;

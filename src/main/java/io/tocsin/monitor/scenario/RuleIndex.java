@@ -1,10 +1,10 @@
 package io.tocsin.monitor.scenario;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RightSide;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.routes.RowTarget;
-import io.tocsin.evaluate.rules.LimitGroup;
-import io.tocsin.evaluate.rules.RightSide;
-import io.tocsin.evaluate.rules.RuleFolder;
+import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.model.RuleInfo;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

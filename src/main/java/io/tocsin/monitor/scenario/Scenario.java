@@ -1,6 +1,6 @@
 package io.tocsin.monitor.scenario;
 
-import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Topology;
 import io.tocsin.monitor.port.Command;

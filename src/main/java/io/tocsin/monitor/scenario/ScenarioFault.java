@@ -1,6 +1,6 @@
 package io.tocsin.monitor.scenario;
 
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,6 @@
 package io.tocsin.monitor.scenario;
 
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.platform.settings.ShippedFiles;
 import java.io.IOException;
 import java.nio.file.Files;

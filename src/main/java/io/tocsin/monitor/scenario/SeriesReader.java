@@ -1,6 +1,6 @@
 package io.tocsin.monitor.scenario;
 
-import io.tocsin.evaluate.rules.MatcherList;
+import io.tocsin.evaluate.parse.MatcherList;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LabelMatcher;

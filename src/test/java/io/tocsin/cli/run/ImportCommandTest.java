@@ -9,7 +9,7 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;
 import io.tocsin.docs.CodeBlocks;
-import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.slack.SlackSettings;

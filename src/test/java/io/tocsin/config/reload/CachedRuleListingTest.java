@@ -2,7 +2,7 @@ package io.tocsin.config.reload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.evaluate.rules.RuleFolderListing;
+import io.tocsin.evaluate.parse.RuleFolderListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

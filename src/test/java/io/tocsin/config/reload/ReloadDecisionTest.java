@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.config.reload.ReloadDecision.Routing;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.monitor.simulate.CriticalRouting.Receivers;
 import io.tocsin.oncall.Recipients;

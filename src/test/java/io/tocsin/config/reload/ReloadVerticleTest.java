@@ -9,7 +9,7 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.monitor.port.RuleChange;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.notify.Eventually;

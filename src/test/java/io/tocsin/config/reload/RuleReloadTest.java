@@ -8,7 +8,7 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.store.SqlStore;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;

@@ -1,7 +1,7 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.evaluate.rules.RuleFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.tocsin.evaluate.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
-import io.tocsin.evaluate.rules.RuleFolder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

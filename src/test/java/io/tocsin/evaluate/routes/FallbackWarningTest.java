@@ -2,7 +2,7 @@ package io.tocsin.evaluate.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.Severity;
 import java.util.List;
 import java.util.Map;

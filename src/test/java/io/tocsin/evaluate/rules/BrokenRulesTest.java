@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tocsin.evaluate.DamagedRuleFile;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblems;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.evaluate.parse.RuleFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,10 @@
 package io.tocsin.evaluate.rules;
 
+import io.tocsin.evaluate.parse.FactPattern;
+import io.tocsin.evaluate.parse.RuleFile;
+import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.tables.LimitRow;
+import io.tocsin.evaluate.tables.RaisedAlert;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Text;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.tocsin.evaluate.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleReview;
+import io.tocsin.evaluate.parse.RuleProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

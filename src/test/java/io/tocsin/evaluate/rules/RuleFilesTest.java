@@ -2,6 +2,7 @@ package io.tocsin.evaluate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.evaluate.tables.ExternalReference;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

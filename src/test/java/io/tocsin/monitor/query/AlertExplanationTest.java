@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.RuleFinder;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthStatus;

@@ -8,7 +8,7 @@ import io.tocsin.evaluate.ExceptionLookup;
 import io.tocsin.evaluate.RandomFacts;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;

@@ -2,8 +2,8 @@ package io.tocsin.monitor.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tocsin.evaluate.rules.RuleFolderListing;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleFolderListing;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.LimitType;

@@ -2,7 +2,7 @@ package io.tocsin.cli.admin.backup;
 
 import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.config.LoadedConfig;
-import io.tocsin.evaluate.rules.RuleFolderListing;
+import io.tocsin.evaluate.parse.RuleFolderListing;
 import io.tocsin.store.StoreFiles;
 import io.tocsin.store.StoreSettings;
 import java.io.File;

@@ -4,7 +4,7 @@ import io.tocsin.bus.AlertJson;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;

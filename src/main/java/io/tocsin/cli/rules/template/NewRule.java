@@ -1,6 +1,6 @@
 package io.tocsin.cli.rules.template;
 
-import io.tocsin.evaluate.rules.RightSide;
+import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.model.FileText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ public record NewRule(RuleKind kind, String name, Path rule, Path scenario) {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(_[a-z0-9]+)*+");
     private static final int LONGEST = 40;
 
-    /** The first line of a new rule, see {@link io.tocsin.evaluate.rules.RuleFolder#isDraft}. */
+    /** The first line of a new rule, see {@link io.tocsin.evaluate.parse.RuleFolder#isDraft}. */
     static final String DRAFT = "// draft: set the numbers of the rule and its scenario, then delete this line\n";
 
     /** A rule in the family of its kind, below a folder of rules. */

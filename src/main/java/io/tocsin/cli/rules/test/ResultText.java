@@ -3,7 +3,7 @@ package io.tocsin.cli.rules.test;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.AnsiStyle;
 import io.tocsin.cli.output.Terminal;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.scenario.CaseResult;
 import java.util.List;

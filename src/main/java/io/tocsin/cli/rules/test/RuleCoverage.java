@@ -1,7 +1,7 @@
 package io.tocsin.cli.rules.test;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.monitor.scenario.CaseResult;
 import io.tocsin.monitor.scenario.ScenarioFile;

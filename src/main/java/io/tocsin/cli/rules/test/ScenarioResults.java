@@ -1,6 +1,6 @@
 package io.tocsin.cli.rules.test;
 
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.monitor.scenario.CaseResult;
 import java.time.Duration;
 import java.util.List;

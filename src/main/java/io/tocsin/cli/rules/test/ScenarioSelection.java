@@ -1,6 +1,6 @@
 package io.tocsin.cli.rules.test;
 
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.scenario.Scenario;

@@ -4,7 +4,7 @@ import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.scenario.ScenarioFile;
 import io.tocsin.monitor.scenario.ScenarioRunner;

@@ -1,7 +1,7 @@
 package io.tocsin.cli.rules.tune;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Severity;

@@ -1,11 +1,11 @@
 package io.tocsin.cli.rules.tune;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.rules.AlertTypeRules;
 import io.tocsin.evaluate.rules.ExceptionAdvice;
 import io.tocsin.evaluate.rules.ExceptionAdvice.Column;
-import io.tocsin.evaluate.rules.ExceptionFiles;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.tables.ExceptionFiles;
 import io.tocsin.model.Alert;
 import io.tocsin.model.DidYouMean;
 import io.tocsin.model.Limit;

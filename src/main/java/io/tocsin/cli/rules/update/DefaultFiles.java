@@ -1,6 +1,6 @@
 package io.tocsin.cli.rules.update;
 
-import io.tocsin.evaluate.rules.RuleFolder;
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.model.FileText;
 import io.tocsin.model.Sha256;
 import io.tocsin.platform.settings.ShippedFiles;

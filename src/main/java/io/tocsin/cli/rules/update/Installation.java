@@ -1,8 +1,8 @@
 package io.tocsin.cli.rules.update;
 
 import io.tocsin.collect.metrics.ExportersReader;
-import io.tocsin.evaluate.rules.RuleFolderListing;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleFolderListing;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.monitor.scenario.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.tocsin.cli.run.check;
 
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.evaluate.rules.RuleProblem;
-import io.tocsin.evaluate.rules.RuleProblems;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.monitor.simulate.CriticalRouting;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.log.LogSettings;

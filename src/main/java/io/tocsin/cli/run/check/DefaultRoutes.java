@@ -1,6 +1,6 @@
 package io.tocsin.cli.run.check;
 
-import io.tocsin.evaluate.rules.ExternalReference;
+import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.model.FileText;
 import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.platform.settings.ShippedFiles;

@@ -2,7 +2,7 @@ package io.tocsin.cli.run.check;
 
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.config.LoadedConfig;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Rota;

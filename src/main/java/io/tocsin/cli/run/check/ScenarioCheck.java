@@ -1,7 +1,7 @@
 package io.tocsin.cli.run.check;
 
-import io.tocsin.evaluate.rules.RightSide;
-import io.tocsin.evaluate.rules.RuleProblem;
+import io.tocsin.evaluate.parse.RightSide;
+import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.monitor.scenario.Scenario;
 import io.tocsin.monitor.scenario.ScenarioFault;
 import io.tocsin.monitor.scenario.ScenarioFile;

@@ -1,7 +1,7 @@
 package io.tocsin.cli.run.importer;
 
 import io.tocsin.config.Kinds;
-import io.tocsin.evaluate.rules.RouteFiles;
+import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.Text;
 import io.tocsin.platform.settings.ConfigReference;
 import java.io.IOException;

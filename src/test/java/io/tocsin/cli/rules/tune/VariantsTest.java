@@ -2,8 +2,8 @@ package io.tocsin.cli.rules.tune;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.AlertTypeRules;
-import io.tocsin.evaluate.rules.RuleFolder;
 import io.tocsin.model.RuleRef;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.SampleTelemetry;

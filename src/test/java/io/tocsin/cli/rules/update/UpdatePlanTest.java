@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.tocsin.cli.rules.update.UpdatePlan.Outcome;
-import io.tocsin.evaluate.rules.RuleFolder;
+import io.tocsin.evaluate.parse.RuleFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.evaluate.RuleReview;
-import io.tocsin.evaluate.rules.ExternalReference;
+import io.tocsin.evaluate.tables.ExternalReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

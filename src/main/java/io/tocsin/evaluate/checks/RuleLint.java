@@ -1,0 +1,56 @@
+package io.tocsin.evaluate.checks;
+
+import io.tocsin.evaluate.parse.RuleAttributes;
+import io.tocsin.evaluate.parse.RuleOutline;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.RuleSymbols;
+import io.tocsin.model.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Finds the errors of one rule that the compiler reports without a line, or not at all. */
+public final class RuleLint {
+    private final RuleOutline rule;
+    private final List<RuleProblem> problems = new ArrayList<>();
+
+    private RuleLint(RuleOutline rule) {
+        this.rule = rule;
+    }
+
+    /** The errors and warnings of one rule; empty if it has none. */
+    public static List<RuleProblem> problems(RuleOutline rule) {
+        RuleLint lint = new RuleLint(rule);
+        lint.problems.addAll(RuleAttributes.problems(rule));
+        int start = rule.section().start();
+        lint.add(FunctionCheck.draft(rule.text(), start, start, rule.section().end(), rule.functions()));
+        List<RuleProblem> inPatterns = PatternCheck.problems(rule);
+        lint.problems.addAll(inPatterns);
+        if (inPatterns.stream().allMatch(RuleProblem::warning)) {
+            lint.add(CrossProductCheck.problem(rule));
+        }
+        lint.problems.addAll(TerminationCheck.problems(rule));
+        lint.add(RuleSymbols.unboundVariable(rule));
+        lint.checkDurations();
+        return lint.problems;
+    }
+
+    private void add(RuleProblem problem) {
+        if (problem != null) {
+            problems.add(problem);
+        }
+    }
+
+    private void checkDurations() {
+        rule.right().calls(".holdFor", ".quietFor").stream()
+                .map(call -> call.argument(0))
+                .filter(duration -> Objects.nonNull(duration.literal()))
+                .forEach(duration -> {
+                    try {
+                        Text.duration(duration.literal());
+                    } catch (IllegalArgumentException invalid) {
+                        problems.add(rule.problem(duration.at() + 1, invalid.getMessage(), ""));
+                    }
+                });
+    }
+}

@@ -1,0 +1,360 @@
+package io.tocsin.evaluate.tables;
+
+import io.tocsin.evaluate.parse.FactTypes;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.WindowSpec;
+import io.tocsin.model.Limit;
+import io.tocsin.model.RuleRef;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Statistics;
+import io.tocsin.model.Text;
+import io.tocsin.model.Wire;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the columns of one line of a limit table, and reports each that is wrong. */
+final class LimitRowParser {
+    private static final String METRIC = "metric";
+    private static final String NODE = "node";
+    private static final String DIRECTION = "direction";
+    private static final String LIMIT = "limit";
+    private static final String CLEAR = "clear";
+    private static final String HOLD = "hold";
+    private static final String SEVERITY = "severity";
+    private static final String RUNBOOK = "runbook";
+    private static final String LABELS = LimitColumns.LABELS;
+    private static final String WINDOW = LimitColumns.WINDOW;
+    private static final String ALERT = LimitColumns.ALERT;
+    private static final String MESSAGE = LimitColumns.MESSAGE;
+
+    @Limit("characters of a cell of a limit table")
+    private static final int LONGEST_CELL = 200;
+
+    private static final Pattern METRIC_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.:/-]*");
+    private static final Pattern ALERT_TYPE = Pattern.compile("[A-Za-z][A-Za-z0-9_]*");
+    private static final Pattern FORBIDDEN_IN_NODE = Pattern.compile("[^\\p{L}\\p{N}_.:/@+~= *?-]");
+    private static final Pattern FORBIDDEN_IN_RUNBOOK = Pattern.compile("[\"\\\\]");
+    private static final Pattern NO_RUNBOOK = Pattern.compile("(?:none\\b|(?i:none)(?![^\\s:,]))[\\s:,]*+(.*)");
+
+    private static final Pattern FIGURE_OVER_PERIOD = Pattern.compile("(?i)(\\S++)\\s++(?:over\\s++)?+(\\S++)");
+
+    private final TableLine line;
+    private final LimitColumns columns;
+    private final List<RuleProblem> problems;
+
+    LimitRowParser(TableLine line, LimitColumns columns, List<RuleProblem> problems) {
+        this.line = line;
+        this.columns = columns;
+        this.problems = problems;
+    }
+
+    /** The row; to be used only if no error was reported. */
+    LimitRow row() {
+        TimestampFigure timestamp = TimestampFigure.before(cell(METRIC));
+        String metric = metric(timestamp);
+        NodePattern node = new NodePattern(node());
+        LimitLabels labels = labels();
+        LimitWindow window = window(metric);
+        LimitDirection direction = oneOf(DIRECTION, cell(DIRECTION), LimitDirection.values());
+        LimitUnit unit = unit(metric, timestamp, window);
+        boolean absence = direction == LimitDirection.ABSENT;
+        double limit = absence ? 0 : number(LIMIT, unit);
+        double clear = absence ? 0 : clear(direction, limit, unit);
+        Duration hold = hold();
+        Severity severity = oneOf(SEVERITY, cell(SEVERITY), Severity.values());
+        String runbook = runbook();
+        String alert = alert();
+        RowMessage message = message(unit);
+        checkTimestamp(timestamp, metric, direction);
+        if (absence) {
+            checkAbsence(message);
+        }
+        if (direction == null || severity == null) {
+            return null;
+        }
+        RuleRef place = new RuleRef("", line.file(), line.number());
+        return new LimitRow(
+                        place, alert, metric, timestamp, node, labels, window, direction, unit, limit, clear, hold,
+                        severity, message, runbook, text())
+                .named();
+    }
+
+    /** A row with plain numbers and no message of its own shows plain numbers, as the name of its metric stands beside them. */
+    private LimitUnit unit(String metric, TimestampFigure timestamp, LimitWindow window) {
+        String withUnit = LimitUnit.writtenIn(cell(LIMIT)) != null ? cell(LIMIT) : cell(CLEAR);
+        boolean plain = timestamp == null && cell(MESSAGE).isEmpty() && LimitUnit.writtenIn(withUnit) == null;
+        return plain
+                ? LimitUnit.NONE
+                : LimitRow.unitOf(metric, timestamp, window).withLimit(withUnit);
+    }
+
+    private void checkAbsence(RowMessage message) {
+        if (cell(NODE).equals("*")) {
+            report(
+                    NODE,
+                    "absent with * as its node would expect the metric from every node, also from probed web sites",
+                    "name the node that should send it, or several by a pattern such as db-*");
+        }
+        for (String column : List.of(LIMIT, CLEAR, WINDOW)) {
+            if (!cell(column).isEmpty()) {
+                report(
+                        column,
+                        column + " " + Text.cut(cell(column), 60) + " with absent",
+                        "leave it empty: hold says how long the metric may be missing");
+            }
+        }
+        if (cell(HOLD).matches("|0++\\D*+")) {
+            report(
+                    HOLD,
+                    "absent needs a hold, as every metric is missing just after a start",
+                    "write more than the time between two readings, such as 10m");
+        }
+        if (message != null && message.hasNumbers()) {
+            report(MESSAGE, "message: a missing metric has neither a value nor a limit", "remove that placeholder");
+        }
+    }
+
+    private void checkTimestamp(TimestampFigure timestamp, String metric, LimitDirection direction) {
+        if (timestamp == null) {
+            return;
+        }
+        if (LimitDrl.typedMetrics().contains(metric)) {
+            report(METRIC, metric + " is not a timestamp", "name a metric whose value is a time since 1970");
+        } else if (!cell(WINDOW).isEmpty()) {
+            report(WINDOW, "the " + timestamp.words + " a timestamp has no window", "leave the cell empty");
+        } else if (direction != null && direction.shown == null) {
+            report(DIRECTION, direction.wire() + " with the " + timestamp.words + " a timestamp", "write max or min");
+        }
+    }
+
+    /** Null if the cell is empty. */
+    private String alert() {
+        if (cell(ALERT).isEmpty()) {
+            return null;
+        }
+        if (!ALERT_TYPE.matcher(filled(ALERT, "")).matches()) {
+            report(
+                    ALERT,
+                    Text.quoted(cell(ALERT), 60) + " is not an alert type",
+                    "write letters, digits and _, such as unit_failed; a sentence goes into the column message");
+        }
+        return cell(ALERT);
+    }
+
+    /** Null if the cell is empty or wrong. */
+    private RowMessage message(LimitUnit unit) {
+        try {
+            return cell(MESSAGE).isEmpty() ? null : RowMessage.of(filled(MESSAGE, ""), unit);
+        } catch (IllegalArgumentException invalid) {
+            report(MESSAGE, "message: " + invalid.getMessage(), "");
+            return null;
+        }
+    }
+
+    /** The row with commas and decimal points, so that it is the same whichever program saved the table. */
+    private String text() {
+        boolean asWritten = line.separator() == CsvReader.COMMA && !line.text().endsWith(",");
+        if (asWritten || !problems.isEmpty()) {
+            return line.text();
+        }
+        List<String> cells = new ArrayList<>();
+        for (int column = 0; column < line.size(); column++) {
+            String cell = line.cell(column);
+            if ((column == columns.of(LIMIT) || column == columns.of(CLEAR)) && !cell.isEmpty()) {
+                cell = Objects.requireNonNullElse(CsvNumber.plain(cell, line.separator()), cell);
+            }
+            boolean quoted = cell.indexOf(CsvReader.COMMA) >= 0 || cell.startsWith("#");
+            cells.add(quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell);
+        }
+        while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty()) {
+            cells.remove(cells.size() - 1);
+        }
+        return String.join(",", cells);
+    }
+
+    private double clear(LimitDirection direction, double limit, LimitUnit unit) {
+        double clear = cell(CLEAR).isEmpty() ? limit : number(CLEAR, unit);
+        if (direction == LimitDirection.EQUALS && !cell(CLEAR).isEmpty()) {
+            report(CLEAR, "clear " + cell(CLEAR) + " with equals", "leave it empty: any other value ends the alert");
+        } else if (direction != null && direction.isBad(clear, limit) && clear != limit) {
+            report(
+                    CLEAR,
+                    "clear " + cell(CLEAR) + " is on the bad side of the limit " + cell(LIMIT),
+                    direction == LimitDirection.MAX
+                            ? "with max it is at or below the limit"
+                            : "with min it is at or above it");
+        }
+        return clear;
+    }
+
+    private LimitLabels labels() {
+        if (cell(LABELS).isEmpty()) {
+            return LimitLabels.ANY;
+        }
+        try {
+            LimitLabels labels = LimitLabels.of(filled(LABELS, ""));
+            labels.matchers().stream()
+                    .filter(matcher -> !cell(LABELS).contains("\""))
+                    .map(matcher -> CellSpelling.ofMatcher(matcher, cell(LABELS)))
+                    .filter(Objects::nonNull)
+                    .forEach(doubt -> warn(LABELS, doubt, ""));
+            return labels;
+        } catch (IllegalArgumentException invalid) {
+            report(LABELS, "labels: " + invalid.getMessage(), "");
+            return LimitLabels.ANY;
+        }
+    }
+
+    /** Null if the cell is empty or wrong. */
+    private LimitWindow window(String metric) {
+        Matcher parts = FIGURE_OVER_PERIOD.matcher(cell(WINDOW));
+        if (!parts.matches()) {
+            if (!cell(WINDOW).isEmpty()) {
+                report(
+                        WINDOW,
+                        "window " + Text.quoted(cell(WINDOW), 60) + " is not a figure and a period",
+                        "write mean over 15m, or nothing for the newest reading");
+            }
+            return null;
+        }
+        WindowFigure figure = oneOf(WINDOW, parts.group(1), WindowFigure.values());
+        boolean ofChecks = metric.equals(Statistics.HEALTH_CHECK);
+        if (!ofChecks && (figure == WindowFigure.FAILURES || figure == WindowFigure.FAILURE_SHARE)) {
+            report(
+                    WINDOW,
+                    metric + " has no " + figure.wire(),
+                    "only the metric health_check has; for a counter of failures write increase");
+        } else if (ofChecks && (figure == WindowFigure.INCREASE || figure == WindowFigure.RATE)) {
+            report(WINDOW, "health_check has no " + figure.wire(), "write failures");
+        }
+        try {
+            long period = new WindowSpec(false, metric, "", "", parts.group(2)).periodMillis();
+            return figure == null ? null : new LimitWindow(figure, Text.duration(Duration.ofMillis(period)));
+        } catch (IllegalArgumentException invalid) {
+            report(WINDOW, "window: " + invalid.getMessage(), "");
+            return null;
+        }
+    }
+
+    private String metric(TimestampFigure timestamp) {
+        String found = filled(METRIC, "write a figure, such as queue_depth or memory_usage");
+        found = timestamp == null
+                ? found
+                : found.substring(timestamp.words.length()).strip();
+        if (!found.isEmpty() && !METRIC_NAME.matcher(found).matches()) {
+            report(
+                    METRIC,
+                    "\"" + found + "\" is not a metric name",
+                    "letters, digits and _ . : / -; for a timestamp, age of NAME or time until NAME");
+        }
+        return found;
+    }
+
+    private String node() {
+        String found = filled(NODE, "write * for every node");
+        Matcher forbidden = FORBIDDEN_IN_NODE.matcher(found);
+        if (forbidden.find()) {
+            report(NODE, "\"" + forbidden.group() + "\" in a node pattern", hintFor(forbidden.group()));
+        } else if (found.contains("**")) {
+            report(NODE, "** in a node pattern", "one * is any run of characters already");
+        } else if (found.contains(" ") || found.equals("-")) {
+            String hint = found.equals("-")
+                    ? "write * for every node"
+                    : "give each node a row, or write ? for a space that is part of the name";
+            warn(NODE, "\"" + found + "\" matches only a node with exactly this name", hint);
+        }
+        return found;
+    }
+
+    private static String hintFor(String forbidden) {
+        return "* is any run of characters, ? any one"
+                + switch (forbidden) {
+                    case "!" -> "; for an exception, give that node a row above the general one";
+                    case ";", ",", "|", "&" -> "; give each node a row";
+                    default -> "";
+                };
+    }
+
+    private double number(String column, LimitUnit unit) {
+        String found = filled(column, "write a number");
+        if (found.isEmpty() || found.length() > LONGEST_CELL) {
+            return Double.NaN;
+        }
+        try {
+            return unit.read(found, line.separator());
+        } catch (IllegalArgumentException invalid) {
+            report(column, column + " " + invalid.getMessage(), "");
+            return Double.NaN;
+        }
+    }
+
+    private Duration hold() {
+        try {
+            return cell(HOLD).isEmpty() ? Duration.ZERO : LimitUnit.duration(cell(HOLD), line.separator());
+        } catch (IllegalArgumentException invalid) {
+            report(HOLD, "hold " + invalid.getMessage(), "");
+            return Duration.ZERO;
+        }
+    }
+
+    private String runbook() {
+        String found =
+                filled(RUNBOOK, "write a path or an address, or none with the reason: none: nothing to do at night");
+        Matcher none = NO_RUNBOOK.matcher(found);
+        Matcher forbidden = FORBIDDEN_IN_RUNBOOK.matcher(found);
+        if (none.matches()) {
+            if (none.group(1).isBlank()) {
+                report(RUNBOOK, "no runbook and no reason", "add the reason: none: nothing to do at night");
+            }
+            return null;
+        }
+        if (forbidden.find()) {
+            report(RUNBOOK, "\"" + forbidden.group() + "\" in a runbook", "write a path or an address");
+        }
+        return found;
+    }
+
+    private <E extends Wire> E oneOf(String column, String found, E[] allowed) {
+        for (E one : allowed) {
+            if (one.wire().equalsIgnoreCase(found)) {
+                return one;
+            }
+        }
+        TreeSet<String> words =
+                new TreeSet<>(Arrays.stream(allowed).map(Wire::wire).toList());
+        report(
+                column,
+                found.isEmpty() ? column + " is empty" : "unknown " + column + " \"" + found + "\"",
+                FactTypes.hint(found, words));
+        return null;
+    }
+
+    private String filled(String column, String hint) {
+        String found = cell(column);
+        if (found.isEmpty()) {
+            report(column, column + " is empty", hint);
+        } else if (found.length() > LONGEST_CELL) {
+            report(column, column + " has " + found.length() + " characters", "at most " + LONGEST_CELL);
+        }
+        return found;
+    }
+
+    private String cell(String column) {
+        int position = columns.of(column);
+        return position < 0 || position >= line.size() ? "" : line.cell(position);
+    }
+
+    private void report(String column, String what, String hint) {
+        problems.add(line.problem(columns.of(column), what, hint));
+    }
+
+    private void warn(String column, String what, String hint) {
+        problems.add(line.problem(columns.of(column), what, hint).asWarning());
+    }
+}
