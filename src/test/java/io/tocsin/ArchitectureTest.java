@@ -263,12 +263,12 @@ class ArchitectureTest {
             api    | store | History Diagnostics AlertStatistics StoreException AuditLog Note NoteStore RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
             api    | silence | MatcherSet                                   | it filters alerts as silences do
             cli.admin.backup | store | StoreFiles StoreSettings StoreException | it moves the files of a database and never reads them
-            monitor.scenario | store | Transaction ClusterSnapshot       | a scenario keeps nothing on disk
+            scenario | store | Transaction ClusterSnapshot       | a scenario keeps nothing on disk
             cli.rules.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk
-            monitor.replay | monitor.lane |                              | a replay cannot touch what is evaluated
+            replay | monitor.lane |                              | a replay cannot touch what is evaluated
             monitor.simulate | store | Transaction ClusterSnapshot DeliveryPlan DeliveryQueue DeliveryTraits OutageMessage Outcome | a simulated cluster keeps nothing on disk
             cli    | api   | AccountChanges AccountsSettings HttpSettings Runbooks | user, token and check read and change the files of accounts, and check finds the sections of runbooks as the server does
-            monitor.scenario | monitor.alert | Signal                    | a scenario acknowledges; what that does is the lifecycle's
+            scenario | monitor.alert | Signal                    | a scenario acknowledges; what that does is the lifecycle's
             """)
     void seesOnlyAPartOf(String area, String other, String names, String reason) {
         List<String> allowed = words(names);

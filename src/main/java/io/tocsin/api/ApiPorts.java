@@ -1,11 +1,11 @@
 package io.tocsin.api;
 
 import io.tocsin.monitor.port.MonitorPorts;
-import io.tocsin.monitor.replay.Replays;
 import io.tocsin.notify.NotifyPorts;
 import io.tocsin.oncall.service.OnCallPorts;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StatusReport;
+import io.tocsin.replay.Replays;
 
 /**
  * The parts of a member that the API calls. {@link ApiVerticle} gives each group of routes the ports that it needs.

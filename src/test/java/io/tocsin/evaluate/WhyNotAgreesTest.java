@@ -12,7 +12,7 @@ import io.tocsin.model.FlapDetection;
 import io.tocsin.model.Recovery;
 import io.tocsin.model.Route;
 import io.tocsin.model.RuleInfo;
-import io.tocsin.monitor.scenario.ScenarioFacts;
+import io.tocsin.scenario.ScenarioFacts;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;

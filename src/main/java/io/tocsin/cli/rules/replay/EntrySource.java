@@ -1,6 +1,6 @@
 package io.tocsin.cli.rules.replay;
 
-import io.tocsin.monitor.replay.EntryBatch;
+import io.tocsin.replay.EntryBatch;
 import java.io.IOException;
 import java.util.List;
 

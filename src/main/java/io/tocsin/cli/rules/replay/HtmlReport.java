@@ -2,7 +2,7 @@ package io.tocsin.cli.rules.replay;
 
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.monitor.replay.ReplayedAlert;
+import io.tocsin.replay.ReplayedAlert;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
-import io.tocsin.monitor.replay.ReplayedAlert;
+import io.tocsin.replay.ReplayedAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

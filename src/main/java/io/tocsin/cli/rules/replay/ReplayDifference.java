@@ -2,9 +2,9 @@ package io.tocsin.cli.rules.replay;
 
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Wire;
-import io.tocsin.monitor.replay.ReplayOutcome;
-import io.tocsin.monitor.replay.ReplayedAlert;
 import io.tocsin.monitor.simulate.Delivery;
+import io.tocsin.replay.ReplayOutcome;
+import io.tocsin.replay.ReplayedAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.tocsin.cli.rules.replay;
 
 import io.tocsin.evaluate.RuleSet;
-import io.tocsin.monitor.replay.ReplayOutcome;
+import io.tocsin.replay.ReplayOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

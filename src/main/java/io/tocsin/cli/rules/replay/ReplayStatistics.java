@@ -1,8 +1,8 @@
 package io.tocsin.cli.rules.replay;
 
 import io.tocsin.model.Severity;
-import io.tocsin.monitor.replay.ReplayOutcome;
-import io.tocsin.monitor.replay.ReplayedAlert;
+import io.tocsin.replay.ReplayOutcome;
+import io.tocsin.replay.ReplayedAlert;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

@@ -7,7 +7,7 @@
  * <ul>
  *   <li>{@link InputFiles} recognizes the format of a file. {@link CsvImport} reads CSV, and {@link PrometheusImport}
  *       the data of Prometheus.
- *   <li>{@link ReplayRunner} runs the engines of {@code monitor.replay}. {@link TextReport} and {@link HtmlReport} write its reports.
+ *   <li>{@link ReplayRunner} runs the engines of {@code replay}. {@link TextReport} and {@link HtmlReport} write its reports.
  * </ul>
  */
 package io.tocsin.cli.rules.replay;

@@ -2,9 +2,9 @@ package io.tocsin.cli.rules.test;
 
 import io.tocsin.cli.output.AnsiStyle;
 import io.tocsin.model.Text;
-import io.tocsin.monitor.scenario.CaseResult;
-import io.tocsin.monitor.scenario.ExpectationMismatch;
-import io.tocsin.monitor.scenario.TimelineEvent;
+import io.tocsin.scenario.CaseResult;
+import io.tocsin.scenario.ExpectationMismatch;
+import io.tocsin.scenario.TimelineEvent;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -2,8 +2,8 @@ package io.tocsin.cli.rules.test;
 
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
-import io.tocsin.monitor.scenario.CaseResult;
-import io.tocsin.monitor.scenario.ExpectationMismatch;
+import io.tocsin.scenario.CaseResult;
+import io.tocsin.scenario.ExpectationMismatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.tocsin.cli.output.AnsiStyle;
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.Text;
-import io.tocsin.monitor.scenario.CaseResult;
+import io.tocsin.scenario.CaseResult;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package io.tocsin.cli.rules.test;
 
 import io.tocsin.evaluate.parse.RuleProblem;
-import io.tocsin.monitor.scenario.CaseResult;
+import io.tocsin.scenario.CaseResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

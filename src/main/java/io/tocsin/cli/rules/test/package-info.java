@@ -1,6 +1,6 @@
 /**
  * Selects scenarios for {@code tocsin test}, runs them and reports the results. The scenarios themselves are read and
- * played in {@code monitor/scenario/}. This package starts no appliance, and does not import {@code store}.
+ * played in {@code scenario/}. This package starts no appliance, and does not import {@code store}.
  *
  * <h2>Where things are</h2>
  *

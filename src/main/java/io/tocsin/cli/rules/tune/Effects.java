@@ -1,8 +1,8 @@
 package io.tocsin.cli.rules.tune;
 
 import io.tocsin.model.Text;
-import io.tocsin.monitor.replay.ReplayOutcome;
-import io.tocsin.monitor.replay.ReplayedAlert;
+import io.tocsin.replay.ReplayOutcome;
+import io.tocsin.replay.ReplayedAlert;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.tocsin.cli.rules.tune;
 
 import io.tocsin.model.Alert;
-import io.tocsin.monitor.replay.ReplayOutcome;
+import io.tocsin.replay.ReplayOutcome;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 

@@ -3,7 +3,7 @@ package io.tocsin.cli.rules.update;
 import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.evaluate.parse.RuleFolderListing;
 import io.tocsin.evaluate.parse.RuleProblem;
-import io.tocsin.monitor.scenario.ScenarioFile;
+import io.tocsin.scenario.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

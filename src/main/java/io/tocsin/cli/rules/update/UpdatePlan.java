@@ -1,6 +1,6 @@
 package io.tocsin.cli.rules.update;
 
-import io.tocsin.monitor.scenario.ScenarioFile;
+import io.tocsin.scenario.ScenarioFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

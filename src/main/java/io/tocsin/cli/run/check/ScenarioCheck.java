@@ -2,10 +2,10 @@ package io.tocsin.cli.run.check;
 
 import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleProblem;
-import io.tocsin.monitor.scenario.Scenario;
-import io.tocsin.monitor.scenario.ScenarioFault;
-import io.tocsin.monitor.scenario.ScenarioFile;
-import io.tocsin.monitor.scenario.ScenarioReader;
+import io.tocsin.scenario.Scenario;
+import io.tocsin.scenario.ScenarioFault;
+import io.tocsin.scenario.ScenarioFile;
+import io.tocsin.scenario.ScenarioReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

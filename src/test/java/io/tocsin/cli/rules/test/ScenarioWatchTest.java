@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.cli.command.ProductServices;
-import io.tocsin.monitor.scenario.TwoRuleFolder;
+import io.tocsin.scenario.TwoRuleFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

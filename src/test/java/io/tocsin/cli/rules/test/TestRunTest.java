@@ -3,7 +3,7 @@ package io.tocsin.cli.rules.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.cli.command.ProductServices;
-import io.tocsin.monitor.scenario.TwoRuleFolder;
+import io.tocsin.scenario.TwoRuleFolder;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

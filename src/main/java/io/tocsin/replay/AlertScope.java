@@ -1,0 +1,180 @@
+package io.tocsin.replay;
+
+import io.tocsin.evaluate.ResumePoint;
+import io.tocsin.evaluate.StateBlocks;
+import io.tocsin.model.Alert;
+import io.tocsin.model.Because;
+import io.tocsin.model.CountedSeries;
+import io.tocsin.model.CounterRate;
+import io.tocsin.model.DebugTrace;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Life;
+import io.tocsin.model.Limit;
+import io.tocsin.model.Reading;
+import io.tocsin.model.SeriesEnd;
+import io.tocsin.model.Source;
+import io.tocsin.model.Statistics;
+import io.tocsin.model.Telemetry;
+import io.tocsin.model.Timing;
+import io.tocsin.model.Topology;
+import io.tocsin.model.Total;
+import io.tocsin.model.Trend;
+import io.tocsin.record.RecordingEntry;
+import io.tocsin.record.RecordingHeader;
+import io.tocsin.store.ClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The readings behind an alert. For an alert about a node, they are all readings of that node and of the others that its rules matched,
+ * since a rule may also depend on what it did not find. For a total or a sum they are the series of that metric. For any other alert
+ * about a cluster they are all of its readings.
+ */
+final class AlertScope {
+    private static final Duration AFTER_ITS_END = Duration.ofMinutes(15);
+
+    @Limit("hours after an alert has fired whose readings belong to it")
+    private static final int MAX_HOURS_AFTER_FIRING = 2;
+
+    private final Alert alert;
+    private final Set<String> nodes = new HashSet<>();
+    private final Set<String> metrics = new HashSet<>();
+    private final Set<String> kinds = new HashSet<>();
+    private boolean wholeCluster;
+
+    AlertScope(Life life) {
+        this.alert = life.alert();
+        nodes.add(alert.node());
+        for (Because because : life.because()) {
+            because.facts().forEach(this::add);
+            List<CountedSeries.Family> families =
+                    because.counted() == null ? List.of() : because.counted().families();
+            families.stream().filter(family -> family.node() == null).forEach(family -> kinds.add(family.kind()));
+        }
+        wholeCluster |= alert.node() == null && metrics.isEmpty() && kinds.isEmpty();
+        nodes.remove(null);
+    }
+
+    private void add(Object fact) {
+        if (fact instanceof Total total) {
+            metrics.add(total.metric());
+            metrics.add(CounterRate.nameOf(total.metric()));
+        } else if (fact instanceof Statistics window) {
+            nodes.add(window.node());
+        } else if (fact instanceof Trend trend) {
+            nodes.add(trend.node());
+        } else if (fact instanceof Reading reading) {
+            nodes.add(reading.node());
+        } else if (fact instanceof Source source) {
+            nodes.add(source.node());
+            wholeCluster |= alert.node() == null;
+        } else {
+            wholeCluster |= fact instanceof Topology;
+        }
+    }
+
+    /** The last instant whose readings belong to an alert; that of an open one may be yet to come. */
+    static Instant end(Alert alert) {
+        Instant latest = Objects.requireNonNullElse(alert.firedAt(), alert.since())
+                .plus(Duration.ofHours(MAX_HOURS_AFTER_FIRING));
+        Instant over =
+                alert.resolution() == null ? latest : alert.resolution().at().plus(AFTER_ITS_END);
+        return over.isBefore(latest) ? over : latest;
+    }
+
+    Alert alert() {
+        return alert;
+    }
+
+    boolean includes(Telemetry one) {
+        if (one instanceof DebugTrace) {
+            return false;
+        }
+        if (wholeCluster || one.node() == null || nodes.contains(one.node())) {
+            return true;
+        }
+        if (one instanceof Reading reading) {
+            return metrics.contains(reading.metric())
+                    || reading instanceof HealthCheck && metrics.contains(Statistics.HEALTH_CHECK)
+                    || !kinds.isEmpty() && kinds.contains(reading.kind());
+        }
+        // latency and throughput are made of timings, and an end may be that of a series in a total
+        return (one instanceof Timing || SeriesEnd.isOne(one)) && !(metrics.isEmpty() && kinds.isEmpty());
+    }
+
+    /** Without the nodes that the configuration lists, unless their readings are there: they would count as silent. */
+    RecordingHeader narrowed(RecordingHeader header) {
+        Topology topology = wholeCluster ? header.topologies().get(alert.cluster()) : null;
+        return header.with(topology == null ? Map.of() : Map.of(alert.cluster(), topology));
+    }
+
+    /** A state without the other nodes, for lane 0. */
+    RecordingEntry.Opened narrowed(RecordingEntry.Opened opened) {
+        RecordingEntry.Detail detail = opened.detail();
+        if (detail != null && detail.resume() != null) {
+            ResumePoint all = detail.resume();
+            List<Reading> readings =
+                    all.readings().stream().filter(this::includes).toList();
+            Set<String> sources = new HashSet<>();
+            readings.forEach(reading -> sources.add(reading.node()));
+            Set<String> names = new HashSet<>();
+            opened.snapshot().sources().stream()
+                    .filter(source -> hasNode(source.node()) || sources.contains(source.node()))
+                    .forEach(source -> names.add(source.name()));
+            ResumePoint some = new ResumePoint(
+                    all.startedAt(),
+                    all.expiryEnabled(),
+                    readings,
+                    all.sources().stream()
+                            .filter(source -> wholeCluster || names.contains(source.name()))
+                            .toList(),
+                    all.alerts().stream().filter(this::isOwn).toList());
+            detail = new RecordingEntry.Detail(detail.settings(), detail.quarantined(), some, detail.whole());
+        }
+        return new RecordingEntry.Opened(
+                0,
+                opened.at(),
+                opened.cluster(),
+                opened.ruleHash(),
+                wholeCluster ? opened.snapshot() : narrowed(opened.snapshot()),
+                opened.continued(),
+                opened.ruleTexts(),
+                detail);
+    }
+
+    private ClusterSnapshot narrowed(ClusterSnapshot all) {
+        return new ClusterSnapshot(
+                all.epoch(),
+                own(all.open().stream()),
+                all.lives().containsKey(alert.key())
+                        ? Map.of(alert.key(), all.lives().get(alert.key()))
+                        : Map.of(),
+                all.sources().stream().filter(source -> hasNode(source.node())).toList(),
+                all.fired().stream()
+                        .filter(one -> hasNode(one.node()) || one.key().equals(alert.key()))
+                        .toList(),
+                own(all.muted().stream()),
+                own(all.recovered().stream()),
+                all.lifeFloor(),
+                own(all.unreported().stream()),
+                StateBlocks.ofNodes(all.state(), nodes, metrics));
+    }
+
+    private List<Life> own(Stream<Life> lives) {
+        return lives.filter(life -> isOwn(life.alert())).toList();
+    }
+
+    private boolean isOwn(Alert other) {
+        return hasNode(other.node()) || other.key().equals(alert.key());
+    }
+
+    private boolean hasNode(String node) {
+        return wholeCluster || nodes.contains(node);
+    }
+}

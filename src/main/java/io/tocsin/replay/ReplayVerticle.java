@@ -1,0 +1,329 @@
+package io.tocsin.replay;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.tocsin.bus.Address;
+import io.tocsin.bus.Failure;
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.membership.Ownership;
+import io.tocsin.model.Life;
+import io.tocsin.model.Text;
+import io.tocsin.monitor.port.MonitorPorts;
+import io.tocsin.monitor.port.Query;
+import io.tocsin.platform.call.Port;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.platform.process.HeapNearlyFull;
+import io.tocsin.record.Excerpt;
+import io.tocsin.store.Store;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves {@link Replays}. Each member records the clusters that it owns, so every question goes to all members, and their answers are
+ * joined. A member that does not answer is named, as it may have what is missing.
+ */
+public final class ReplayVerticle extends VerticleBase implements Replays {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplayVerticle.class);
+    private static final Duration REPORT_EVERY = Duration.ofSeconds(2);
+    private static final Duration STATUS_LIMIT = Duration.ofSeconds(3);
+    private static final Duration MEMBER_LIMIT = TIME_LIMIT.plusSeconds(3);
+
+    /** Half of the time, so that the parts can still be joined. */
+    private static final Duration CUT_LIMIT = TIME_LIMIT.dividedBy(2);
+
+    private final LocalRecording recording;
+    private final Member member;
+    private final Port<Replays> port;
+    private final MeterRegistry registry;
+    private final HeapNearlyFull heap = new HeapNearlyFull();
+    private ReplayThread thread;
+    private boolean keeping;
+    private volatile boolean stopping;
+
+    /**
+     * What it needs of the member that it runs in.
+     *
+     * @param rules those in force at present
+     * @param pages whether a receiver reaches a person on call, or keeps incidents
+     * @param zone in which times are read and written
+     * @param problem is told why nothing is recorded, or null
+     */
+    public record Member(
+            Store store,
+            Ownership ownership,
+            MonitorPorts ports,
+            Supplier<RuleSet> rules,
+            Predicate<String> pages,
+            Supplier<ZoneId> zone,
+            Consumer<String> problem,
+            TimerClock clock) {}
+
+    /** Once deployed, it serves the port. */
+    public ReplayVerticle(LocalRecording recording, Member member, Port<Replays> port, MeterRegistry registry) {
+        this.recording = recording;
+        this.member = member;
+        this.port = port;
+        this.registry = registry;
+    }
+
+    @Override
+    public Future<?> start() {
+        thread = new ReplayThread(vertx, TIME_LIMIT);
+        port.serve(context, this);
+        startKeeper();
+        if (recording.recorder() != null) {
+            vertx.setPeriodic(
+                    REPORT_EVERY.toMillis(),
+                    any -> member.problem.accept(recording.recorder().problem()));
+        }
+        String self = member.ownership.self();
+        return self == null
+                ? Future.succeededFuture()
+                : vertx.eventBus()
+                        .consumer(
+                                Address.MEMBER_REPLAY + self, message -> Refusals.reply(message, here(message.body())))
+                        .completion();
+    }
+
+    private void startKeeper() {
+        ExcerptKeeper keeper = new ExcerptKeeper(recording, member.store, member.pages, registry);
+        WorkerExecutor worker = vertx.createSharedWorkerExecutor("excerpt-keeper", 1, 2, TimeUnit.MINUTES);
+        member.clock.every(ExcerptKeeper.EVERY, () -> {
+            if (!keeping) {
+                keeping = true;
+                worker.executeBlocking(() -> {
+                            keeper.pass(member.clock.instant(), () -> stopping);
+                            return null;
+                        })
+                        .onFailure(fault -> LOG.debug("the readings behind alerts are kept by the next pass", fault))
+                        .onComplete(any -> keeping = false);
+            }
+        });
+    }
+
+    @Override
+    public Future<?> stop() {
+        stopping = true;
+        thread.close();
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<JsonObject> whyNot(String rule, String node, String cluster, String at) {
+        Instant instant = PastTime.parse(at, member.clock.instant(), member.zone.get());
+        Future<String> named = cluster != null
+                ? Future.succeededFuture(cluster)
+                : member.ports.queries().caller().ask(Query.clusterOf(node));
+        return named.compose(name -> {
+            JsonObject request = JsonObject.of(
+                    "what", "why-not", "rule", rule, "node", node, "cluster", name, "at", instant.toString());
+            return askAll(request, MEMBER_LIMIT).compose(answers -> chosen(answers, name, instant));
+        });
+    }
+
+    /** A member that was suspended may have recorded a cluster that it had lost, so the highest epoch counts. */
+    private Future<JsonObject> chosen(Map<String, Future<Object>> answers, String cluster, Instant at) {
+        Optional<String> best = answers.keySet().stream()
+                .filter(name -> answers.get(name).result() instanceof JsonObject json && json.containsKey("answer"))
+                .max(Comparator.comparing(
+                        name -> ((JsonObject) answers.get(name).result()).getLong("epoch")));
+        if (best.isPresent()) {
+            JsonObject answer = ((JsonObject) answers.get(best.get()).result()).getJsonObject("answer");
+            answer.getJsonObject("recording").put("member", answers.size() > 1 ? best.get() : null);
+            return Future.succeededFuture(answer);
+        }
+        Optional<Throwable> refusal = answers.values().stream()
+                .filter(answer -> answer.failed() && Refusals.code(answer.cause()) > 0)
+                .map(Future::cause)
+                .max(Comparator.comparing(Refusals::isFinal));
+        if (refusal.isPresent()) {
+            return Future.failedFuture(refusal.get());
+        }
+        String reasons = answers.entrySet().stream()
+                .filter(answer -> answer.getValue().succeeded())
+                .map(answer -> (answers.size() > 1 ? "on " + answer.getKey() + " " : "")
+                        + ((JsonObject) answer.getValue().result()).getString("missing"))
+                .collect(Collectors.joining("; "));
+        return elsewhere(answers)
+                .compose(others -> Refusals.failed(
+                        Failure.NOT_FOUND,
+                        "cluster " + Text.clean(Text.cut(cluster, 80)) + " is not recorded at "
+                                + PastTime.text(at, member.zone.get()) + ": " + reasons + others));
+    }
+
+    /** The end of a sentence that names the members which have not answered; empty if all have. */
+    private Future<String> elsewhere(Map<String, Future<Object>> answers) {
+        return unanswered(answers).map(names -> names.isEmpty() ? "" : "; " + mayBeOn(names));
+    }
+
+    private static String mayBeOn(List<String> members) {
+        return "it may be on " + String.join(" or ", members) + ", which is down, busy or runs an earlier version";
+    }
+
+    /** The members that were asked in vain, and those that have left. */
+    private Future<List<String>> unanswered(Map<String, Future<Object>> answers) {
+        List<String> names = answers.keySet().stream()
+                .filter(name -> answers.get(name).failed())
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (member.ownership.self() == null) {
+            return Future.succeededFuture(names);
+        }
+        return member.ports
+                .members()
+                .caller(STATUS_LIMIT)
+                .get()
+                .map(status -> {
+                    status.getJsonArray("members").stream()
+                            .map(JsonObject.class::cast)
+                            .filter(one -> Set.of("left", "lost").contains(one.getString("state")))
+                            .map(one -> one.getString("member"))
+                            .filter(name -> !answers.containsKey(name))
+                            .forEach(names::add);
+                    return names;
+                })
+                .otherwise(names);
+    }
+
+    @Override
+    public Future<Buffer> behind(String alertId, Duration lead) {
+        return vertx.executeBlocking(() -> stored(alertId).alert(), false).compose(alert -> {
+            Instant now = member.clock.instant();
+            Instant from = alert.since().minus(lead);
+            Instant to = AlertScope.end(alert).isBefore(now) ? AlertScope.end(alert) : now;
+            JsonObject request =
+                    JsonObject.of("what", "excerpt", "alert_id", alertId, "from", from.toString(), "to", to.toString());
+            return askAll(request, MEMBER_LIMIT).compose(answers -> {
+                Future<Object> own = answers.values().iterator().next();
+                if (own.failed()) {
+                    return Future.failedFuture(own.cause());
+                }
+                return unanswered(answers)
+                        .compose(unanswered -> thread.submit(checkTime -> {
+                            List<Excerpt> parts = answers.values().stream()
+                                    .filter(Future::succeeded)
+                                    .map(part -> Excerpt.read((byte[]) part.result(), alert.cluster(), from, to))
+                                    .toList();
+                            return JsonObject.of("alert_id", alertId)
+                                    .mergeIn(withMembers(Excerpt.join(parts), unanswered)
+                                            .json())
+                                    .put("unanswered", new JsonArray(unanswered))
+                                    .toBuffer();
+                        }));
+            });
+        });
+    }
+
+    private static Excerpt withMembers(Excerpt excerpt, List<String> unanswered) {
+        return unanswered.isEmpty() ? excerpt : excerpt.withHint(mayBeOn(unanswered));
+    }
+
+    private Life stored(String alertId) {
+        return member.store
+                .history()
+                .life(alertId)
+                .orElseThrow(() -> Refusals.of(Failure.NOT_FOUND, "there is no alert " + Text.quoted(alertId, 80)));
+    }
+
+    @Override
+    public Future<JsonObject> recordings() {
+        return askAll(JsonObject.of("what", "reach"), STATUS_LIMIT).compose(answers -> {
+            JsonArray members = new JsonArray();
+            answers.forEach((name, answer) -> {
+                if (answer.succeeded()) {
+                    members.add(JsonObject.of("member", member.ownership.self() == null ? null : name)
+                            .mergeIn((JsonObject) answer.result()));
+                }
+            });
+            return unanswered(answers)
+                    .map(names -> JsonObject.of("members", members, "unanswered", new JsonArray(names)));
+        });
+    }
+
+    /** The completed answers by member, this one first. */
+    private Future<Map<String, Future<Object>>> askAll(JsonObject request, Duration limit) {
+        String self = member.ownership.self();
+        Map<String, Future<Object>> answers = new LinkedHashMap<>();
+        answers.put(self == null ? "this member" : self, here(request));
+        DeliveryOptions options = new DeliveryOptions().setSendTimeout(limit.toMillis());
+        for (String other : self == null ? List.<String>of() : member.ownership.members()) {
+            answers.computeIfAbsent(
+                    other,
+                    name -> vertx.eventBus()
+                            .request(Address.MEMBER_REPLAY + name, request, options)
+                            .map(reply -> reply.body()));
+        }
+        return Future.join(List.copyOf(answers.values())).transform(any -> Future.succeededFuture(answers));
+    }
+
+    /** Answers from the recording of this member. Any application on the bus can send a request. */
+    private Future<Object> here(Object body) {
+        try {
+            JsonObject request = (JsonObject) body;
+            Future<Object> answer = switch (request.getString("what")) {
+                case "reach" -> vertx.executeBlocking(recording::json, false);
+                case "why-not" -> whyNotHere(request);
+                case "excerpt" -> excerptHere(request);
+                default -> throw new IllegalArgumentException("unknown request");
+            };
+            return answer.recover(fault -> Refusals.code(fault) > 0
+                    ? Future.failedFuture(fault)
+                    : Refusals.failed(Failure.BUSY, "the replay failed: " + Text.clean(String.valueOf(fault))));
+        } catch (ClassCastException | IllegalArgumentException | NullPointerException | DateTimeException invalid) {
+            return Refusals.failed(Failure.INVALID, "a field of the request is missing or has the wrong type");
+        }
+    }
+
+    private Future<Object> whyNotHere(JsonObject request) {
+        var question = new PastWhyNot.Question(
+                request.getString("rule"),
+                request.getString("node"),
+                request.getString("cluster"),
+                Instant.parse(request.getString("at")));
+        return thread.submit(checkTime -> whyNot(question, PastWhyNot.Limits.ofHeap(checkTime, heap)));
+    }
+
+    /** A reload closes the rules that were in force, so a replay that it has overtaken is repeated. */
+    private JsonObject whyNot(PastWhyNot.Question question, PastWhyNot.Limits limits) throws IOException {
+        while (true) {
+            RuleSet rules = member.rules.get();
+            JsonObject answer = PastWhyNot.ask(question, recording, rules, member.zone.get(), limits);
+            if (member.rules.get() == rules) {
+                return answer;
+            }
+        }
+    }
+
+    private Future<Object> excerptHere(JsonObject request) {
+        String id = request.getString("alert_id");
+        Instant from = Instant.parse(request.getString("from"));
+        Instant to = Instant.parse(request.getString("to"));
+        long end = System.nanoTime() + CUT_LIMIT.toNanos();
+        return thread.submit(checkTime -> ExcerptKeeper.behind(
+                        recording, stored(id), from, to, () -> stopping || System.nanoTime() - end >= 0)
+                .bytes());
+    }
+}

@@ -1,0 +1,120 @@
+package io.tocsin.scenario;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleFolderListing;
+import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.model.Text;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Runs the scenarios of changed rules, within a time limit. */
+public final class ReloadScenarios {
+    private static final int MAX_FAILURE_LENGTH = 300;
+
+    private final Duration limit;
+    private final CaseThreads threads;
+
+    /**
+     * For any rules.
+     *
+     * @param limit after which no further file is run
+     * @param threads what cases run on
+     */
+    public ReloadScenarios(Duration limit, CaseThreads threads) {
+        this.limit = limit;
+        this.threads = threads;
+    }
+
+    /**
+     * The result of one run.
+     *
+     * @param problems failed cases, invalid files and, as warnings, rule files without scenarios
+     * @param cases the cases that ran
+     * @param skippedFiles how many files did not run, as the time was over
+     */
+    public record Result(List<RuleProblem> problems, List<Case> cases, int skippedFiles) {}
+
+    /**
+     * A case that ran.
+     *
+     * @param file its file below the folder
+     * @param name its name
+     * @param line where it begins
+     * @param passed whether all expectations were met
+     */
+    public record Case(String file, String name, int line, boolean passed) {}
+
+    /**
+     * Runs the scenarios below a folder, except the guards, which {@link GuardCheck} runs. Blocks.
+     *
+     * @param files selects and orders the names of the scenario files
+     * @param giveWay asked before each case; once it is true, the rest is skipped
+     */
+    public Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> files, BooleanSupplier giveWay) {
+        long end = System.nanoTime() + limit.toNanos();
+        ScenarioRunner runner = new ScenarioRunner(rules, threads);
+        RuleFolderListing tree = RuleFolderListing.of(folder, ScenarioFile.ENDING);
+        List<RuleProblem> problems = rules.rules().stream()
+                .filter(rule -> !rules.isRouteRow(rule))
+                .map(rule -> rule.ref().file())
+                .distinct()
+                .map(file -> ScenarioFile.missing(folder, file))
+                .filter(Objects::nonNull)
+                .map(RuleProblem::asWarning)
+                .collect(Collectors.toCollection(ArrayList::new));
+        problems.addAll(tree.problems());
+        List<Case> cases = new ArrayList<>();
+        int skipped = 0;
+        List<String> names = tree.files().keySet().stream()
+                .filter(name -> rules.drafts().stream()
+                        .noneMatch(draft -> ScenarioFile.beside(draft).equals(name)))
+                .toList();
+        for (String name : files.apply(names)) {
+            if (System.nanoTime() - end >= 0 || giveWay.getAsBoolean()) {
+                skipped++;
+                continue;
+            }
+            try {
+                Scenario scenario = ScenarioReader.read(tree.files().get(name));
+                for (Scenario.Case one : scenario.guard() ? List.<Scenario.Case>of() : scenario.cases()) {
+                    if (giveWay.getAsBoolean()) {
+                        break;
+                    }
+                    CaseResult result = runner.run(scenario.file(), one);
+                    cases.add(new Case(name, Text.clean(result.name()), result.line(), result.passed()));
+                    if (!result.passed()) {
+                        problems.add(failure(name, result));
+                    }
+                }
+            } catch (ScenarioFault fault) {
+                fault.problems().forEach(problem -> problems.add(renamed(name, problem)));
+            }
+        }
+        return new Result(List.copyOf(problems), List.copyOf(cases), skipped);
+    }
+
+    private static RuleProblem failure(String file, CaseResult result) {
+        int more = result.failures().size() - 1;
+        String what = "case \"" + Text.clean(result.name()) + "\": "
+                + Text.clean(Text.cut(result.failures().get(0), MAX_FAILURE_LENGTH))
+                + (more > 0 ? " (and " + more + " more)" : "");
+        return new RuleProblem(file, result.line(), 1, what, "", false);
+    }
+
+    /** The same problem with the file's name below the folder. */
+    private static RuleProblem renamed(String file, RuleProblem problem) {
+        return new RuleProblem(
+                file,
+                Math.max(1, problem.line()),
+                Math.max(1, problem.column()),
+                problem.what(),
+                problem.hint(),
+                problem.warning());
+    }
+}

@@ -1,0 +1,324 @@
+package io.tocsin.scenario;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.WorkTracker;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Text;
+import io.tocsin.model.Topology;
+import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.Recipients;
+import io.vertx.core.json.JsonObject;
+import java.io.File;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+
+/** Runs cases under one rule set, with the shipped receivers and those that the rules route to. Thread-safe. */
+public final class ScenarioRunner {
+    private static final Set<String> SHIPPED_RECEIVERS = Set.of("log", "slack", "pagerduty");
+    private static final Duration MAX_ACTION_TIME = Duration.ofSeconds(10);
+    private static final int MAX_ALERTS_NAMED = 5;
+
+    private final RuleSet rules;
+    private final RuleIndex index;
+    private final CaseThreads threads;
+    private final Set<String> receivers = new TreeSet<>(SHIPPED_RECEIVERS);
+
+    /** The shipped scenarios expect the shipped routing and limits, so they run without tables of routes and exceptions. */
+    private final List<String> withoutSiteTables;
+
+    /** Runs cases against these rules. A case fails if a rule does not return within ten seconds. */
+    public ScenarioRunner(RuleSet rules) {
+        this(rules, new CaseThreads(MAX_ACTION_TIME));
+    }
+
+    ScenarioRunner(RuleSet rules, CaseThreads threads) {
+        this.rules = rules;
+        this.threads = threads;
+        this.index = new RuleIndex(rules);
+        this.withoutSiteTables =
+                rules.routes().rows().isEmpty() && rules.exceptions().rows().isEmpty()
+                        ? List.of()
+                        : ScenarioFile.shipped();
+        receivers.addAll(rules.routedReceivers());
+    }
+
+    /** Opens an empty session, which takes long the first time, so that the times of cases leave it out. */
+    public void warmUp() {
+        Map<String, Topology> any = Map.of("-", new Topology("-", List.of("-"), 1));
+        new ScenarioSimulator(
+                        rules,
+                        Scenario.Start.DEFAULT,
+                        new Recipients(receivers),
+                        Set.of(),
+                        any,
+                        List.of(),
+                        Set.of(),
+                        (monitor, step) -> {})
+                .close();
+    }
+
+    /** Runs all cases of a scenario. */
+    List<CaseResult> run(Scenario scenario) {
+        return scenario.cases().stream().map(one -> run(scenario.file(), one)).toList();
+    }
+
+    /**
+     * Runs one case on a simulated clock. Blocks.
+     *
+     * @param file the name of the scenario file, for the result
+     */
+    public CaseResult run(String file, Scenario.Case one) {
+        long began = System.nanoTime();
+        AtomicReference<Scenario.TimedAction> current = new AtomicReference<>();
+        try {
+            return threads.run(tracker -> run(file, one, tracker, current));
+        } catch (CaseThreads.StuckException stuck) {
+            Scenario.TimedAction at = current.get();
+            ExpectationMismatch failure = ExpectationMismatch.failed(
+                    at == null ? Duration.ZERO : at.at(),
+                    at == null ? one.line() : at.line(),
+                    "rule",
+                    Text.clean(stuck.getMessage()));
+            return new CaseResult(
+                    file,
+                    one.line(),
+                    one.name(),
+                    List.of(failure),
+                    List.of(),
+                    Map.of(),
+                    one.length(),
+                    Duration.ofNanos(System.nanoTime() - began));
+        }
+    }
+
+    private CaseResult run(
+            String file, Scenario.Case one, WorkTracker tracker, AtomicReference<Scenario.TimedAction> current) {
+        long began = System.nanoTime();
+        AddedAlerts added = new AddedAlerts(rules);
+        ObservedChanges observed =
+                new ObservedChanges(one.start().at(), (alert, because) -> added.isAddedTo(file, alert, because));
+        List<ExpectationMismatch> mismatches = new ArrayList<>();
+        Map<String, Long> fired;
+        try (ScenarioSimulator simulator = new ScenarioSimulator(
+                rulesFor(file),
+                one.start(),
+                recipients(one),
+                one.pagerDuty(),
+                one.clusters(),
+                one.maintenance(),
+                actions(one),
+                observed::add)) {
+            Map<String, Long> firedBefore = Map.of();
+            for (Scenario.TimedAction action : one.timeline()) {
+                current.set(action);
+                WorkTracker.Work work = tracker.begin(one.name(), rules);
+                simulator.advance(action.at());
+                observed.reach(one.start().at().plus(action.at()));
+                if (action.action() instanceof Scenario.Expect expect) {
+                    FailureExplanation why = new FailureExplanation(index, simulator, observed, firedBefore);
+                    List<ExpectationMismatch> found = compare(why, observed, action, expect);
+                    mismatches.addAll(found);
+                    firedBefore = simulator.fired();
+                    add(observed, action, found.isEmpty() ? "expect" : "failed", "line " + action.line());
+                } else {
+                    mismatches.addAll(act(one, simulator, observed, action));
+                }
+                tracker.end(work);
+            }
+            simulator
+                    .faults()
+                    .forEach((rule, reason) -> mismatches.add(ExpectationMismatch.failed(
+                            one.length(), one.line(), "rule", index.title(rule) + " failed: " + Text.clean(reason))));
+            fired = simulator.fired();
+        }
+        return new CaseResult(
+                file,
+                one.line(),
+                one.name(),
+                mismatches,
+                observed.timeline().events(),
+                fired,
+                one.length(),
+                Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    private RuleSet rulesFor(String scenario) {
+        String path = new File(scenario).getAbsolutePath().replace('\\', '/');
+        return withoutSiteTables.stream().anyMatch(name -> path.endsWith("/" + name))
+                ? rules.withoutRouteTables().withoutExceptions()
+                : rules;
+    }
+
+    /** Receivers exist that people of the case have; what rules route to a rota goes there only. */
+    private Recipients recipients(Scenario.Case one) {
+        OnCallSettings onCall = one.onCall();
+        Set<String> all = new TreeSet<>(receivers);
+        for (Scenario.TimedAction action : one.timeline()) {
+            if (action.action() instanceof Scenario.UseRoutes routes) {
+                routes.table()
+                        .table()
+                        .rows()
+                        .forEach(row -> all.addAll(row.target().receivers()));
+            }
+        }
+        all.addAll(one.pagerDuty());
+        all.removeAll(onCall.rotas().keySet());
+        all.removeAll(onCall.people().keySet());
+        onCall.people().values().forEach(contacts -> contacts.forEach(contact -> all.add(contact.receiver())));
+        onCall.rotas().values().stream()
+                .flatMap(rota -> rota.layers().stream())
+                .flatMap(layer -> layer.people().stream())
+                .filter(person -> !onCall.people().containsKey(person))
+                .forEach(all::add);
+        return new Recipients(all, onCall, List.of());
+    }
+
+    /** The recovery actions of a case: those that rules need, and those that the case expects. */
+    private Set<String> actions(Scenario.Case one) {
+        Set<String> actions = new TreeSet<>(rules.recoveryActions());
+        for (Scenario.TimedAction action : one.timeline()) {
+            if (action.action() instanceof Scenario.Expect expect && expect.recoveries() != null) {
+                expect.recoveries().forEach(recovery -> {
+                    if (recovery.get("action") instanceof String name) {
+                        actions.add(name);
+                    }
+                });
+            }
+        }
+        return actions;
+    }
+
+    private static void add(ObservedChanges observed, Scenario.TimedAction action, String what, String text) {
+        observed.timeline().add(action.at(), what, text, action.line());
+    }
+
+    private static List<ExpectationMismatch> act(
+            Scenario.Case one, ScenarioSimulator simulator, ObservedChanges observed, Scenario.TimedAction action) {
+        if (action.action() instanceof Scenario.Send send) {
+            observed.timeline().sent(action.at(), send);
+            simulator.send(send);
+        } else if (action.action() instanceof Scenario.Scrape scrape) {
+            observed.timeline().scraped(action.at(), scrape);
+            simulator.scrape(scrape);
+        } else if (action.action() instanceof Scenario.Respond response) {
+            return command(observed, action, response, simulator);
+        } else if (action.action() instanceof Scenario.AddSilence silence) {
+            add(
+                    observed,
+                    action,
+                    "silence",
+                    silence.matchers().stream().map(LabelMatcher::toString).collect(Collectors.joining(" ")));
+            simulator.silence(silence);
+        } else if (action.action() instanceof Scenario.UseRoutes routes) {
+            add(
+                    observed,
+                    action,
+                    "routes",
+                    Text.counted(routes.table().table().rows().size(), "row"));
+            simulator.useRoutes(routes);
+        } else if (action.action() instanceof Scenario.TakeOver shift) {
+            add(observed, action, "takeover", shift.person() + " is on call for " + shift.rota());
+            simulator.takeOver(shift, one.onCall());
+        } else {
+            add(observed, action, "restart", "killed and restored from the store");
+            simulator.restart();
+        }
+        return List.of();
+    }
+
+    private static List<ExpectationMismatch> command(
+            ObservedChanges observed,
+            Scenario.TimedAction action,
+            Scenario.Respond response,
+            ScenarioSimulator simulator) {
+        String name = response.name();
+        Map<String, Object> match = response.match();
+        List<Alert> open = observed.alerts().stream().filter(Alert::open).toList();
+        List<Alert> matching = open.stream()
+                .filter(alert -> alert.state() != AlertState.PENDING)
+                .filter(alert -> ListComparison.matches(match, ObservedChanges.json(alert)))
+                .toList();
+        add(observed, action, name, FactText.item(match));
+        String problem;
+        if (matching.size() == 1) {
+            Alert alert = matching.get(0);
+            problem = simulator
+                    .execute(alert.cluster(), response.command().apply(alert.id()))
+                    .reason();
+        } else if (matching.isEmpty()) {
+            problem = "no open alert matches " + FactText.item(match) + "; "
+                    + (open.isEmpty() ? "no alert is open" : "open: " + titles(open));
+        } else {
+            problem = matching.size() + " open alerts match: " + titles(matching) + "; name node or subject too";
+        }
+        return problem == null
+                ? List.of()
+                : List.of(ExpectationMismatch.failed(action.at(), action.line(), name, Text.clean(problem)));
+    }
+
+    private static String titles(List<Alert> alerts) {
+        return alerts.stream()
+                .limit(MAX_ALERTS_NAMED)
+                .map(alert -> alert.alertType() + ' ' + alert.subject() + " ("
+                        + alert.state().wire() + ')')
+                .collect(Collectors.joining(", "));
+    }
+
+    private static List<ExpectationMismatch> compare(
+            FailureExplanation why, ObservedChanges observed, Scenario.TimedAction action, Scenario.Expect expect) {
+        List<ExpectationMismatch> mismatches = new ArrayList<>();
+        if (expect.alerts() != null) {
+            compare(why, action, "alerts", expect.alerts(), observed.changedAlerts(), mismatches);
+            mismatches.removeIf(one -> one.expected() == null && observed.optional(one.got()));
+        }
+        if (expect.notifications() != null) {
+            compare(why, action, "notifications", expect.notifications(), observed.notifications(), mismatches);
+        }
+        if (expect.delivered() != null) {
+            compare(why, action, "delivered", expect.delivered(), observed.delivered(), mismatches);
+        }
+        if (expect.escalations() != null) {
+            compare(why, action, "escalations", expect.escalations(), observed.escalations(), mismatches);
+        }
+        if (expect.recoveries() != null) {
+            compare(why, action, "recoveries", expect.recoveries(), observed.recoveries(), mismatches);
+        }
+        if (expect.firing() != null) {
+            mismatches.addAll(observed.firing().compare(expect.firing(), action, why));
+        }
+        observed.firing().expected(action.at());
+        observed.clear();
+        return mismatches;
+    }
+
+    private static void compare(
+            FailureExplanation why,
+            Scenario.TimedAction action,
+            String list,
+            List<Map<String, Object>> expected,
+            List<JsonObject> got,
+            List<ExpectationMismatch> mismatches) {
+        ListComparison comparison = ListComparison.of(expected, got);
+        for (ListComparison.Pair pair : comparison.missing()) {
+            mismatches.add(new ExpectationMismatch(
+                    action.at(),
+                    action.line(),
+                    list,
+                    pair.expected(),
+                    pair.got(),
+                    why.missing(list, pair.expected(), pair.got())));
+        }
+        for (JsonObject extra : comparison.extra()) {
+            mismatches.add(
+                    new ExpectationMismatch(action.at(), action.line(), list, null, extra, why.extra(list, extra)));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.tocsin.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tocsin.evaluate.RuleSet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Upgraders keep their rules folder: that of each release loads, and its scenarios fail only where its upgrade page says so. */
+class ReleasedRulesTest {
+    /** By release, the file and name of each case whose result was corrected on purpose. */
+    private static final Map<String, List<String>> CORRECTED = Map.of(
+            "9947d939",
+            List.of(
+                    "cause/node_failure.scenario.yaml: alerts that are still open when the node is up again are notified then"));
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.1.0", "9947d939", "ccae0988", "a869089e"})
+    void scenariosFailOnlyWhereAResultWasCorrected(String release) throws Exception {
+        Path folder = Path.of("src/test/resources/upgrade", release, "rules");
+        List<String> failed = new ArrayList<>();
+        try (RuleSet rules = RuleSet.load(folder);
+                Stream<Path> walk = Files.walk(folder)) {
+            List<Path> files = walk.filter(path -> path.toString().endsWith(".scenario.yaml"))
+                    .toList();
+            assertThat(files).isNotEmpty();
+            for (Path file : files) {
+                new ScenarioRunner(rules)
+                        .run(ScenarioReader.read(file)).stream()
+                                .filter(result -> !result.passed())
+                                .forEach(result -> failed.add(folder.relativize(file) + ": " + result.name()));
+            }
+        }
+        assertThat(failed).containsExactlyInAnyOrderElementsOf(CORRECTED.getOrDefault(release, List.of()));
+        String steps = Files.readString(Path.of("docs/operations/upgrades/from-" + release + ".md"))
+                .replaceAll("\\s+", " ");
+        assertThat(failed).allSatisfy(one -> assertThat(steps).contains(one.split(": ", 2)));
+    }
+}
