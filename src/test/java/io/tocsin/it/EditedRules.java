@@ -68,7 +68,7 @@ public final class EditedRules {
     }
 
     /**
-     * Leaves the escalation of critical alerts to those about memory, which is what a {@link MemoryLeakStory} needs; a test can
+     * Leaves the escalation of critical alerts to those about memory, which is what a {@link io.tocsin.it.failover.MemoryLeakStory} needs; a test can
      * count the notifications of all others.
      */
     public EditedRules withOnlyMemoryEscalated() {

@@ -23,7 +23,7 @@ public final class PackagedJar {
 
     /**
      * Flags for a short run: code is compiled quickly rather than well, and large pages save a tenth of the processor time of a
-     * start on virtual machines, where page faults are slow. Bytecode is not verified; {@link StartIT} turns that on for one process.
+     * start on virtual machines, where page faults are slow. Bytecode is not verified; {@link io.tocsin.it.process.StartIT} turns that on for one process.
      */
     public static final List<String> QUICK = List.of(
             "-XX:TieredStopAtLevel=1",

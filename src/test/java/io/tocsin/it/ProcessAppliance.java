@@ -202,7 +202,7 @@ public final class ProcessAppliance extends MemberProcess {
         return http;
     }
 
-    /** Takes it out of the turn of {@link ThreeMemberProcesses#client}, or back into it. */
+    /** Takes it out of the turn of {@link io.tocsin.it.failover.ThreeMemberProcesses#client}, or back into it. */
     public void avoided(boolean now) {
         avoided = now;
     }

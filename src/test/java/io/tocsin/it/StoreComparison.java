@@ -68,7 +68,7 @@ public final class StoreComparison {
                 .collect(Collectors.toMap(row -> row.get(0), row -> port(row.get(1))));
     }
 
-    /** A port identifies a member, which has several addresses behind a {@link MemberNetwork}. */
+    /** A port identifies a member, which has several addresses behind a {@link io.tocsin.it.failover.MemberNetwork}. */
     private static String port(String address) {
         return address == null ? "nobody" : address.substring(address.lastIndexOf(':') + 1);
     }

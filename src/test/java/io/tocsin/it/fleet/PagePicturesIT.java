@@ -1,0 +1,114 @@
+package io.tocsin.it.fleet;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ScreenshotScale;
+import io.tocsin.it.PackagedJar;
+import io.tocsin.it.web.Browser;
+import io.tocsin.it.web.PageViewCases;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Takes the pictures in {@code docs/images} of a {@link Fleet}: {@code mvn verify -Dit.test=PagePicturesIT -Dtocsin.pictures=true}.
+ * With {@code -Dtocsin.pictures.folder=DIR} they go elsewhere.
+ */
+@EnabledIfSystemProperty(named = "tocsin.pictures", matches = "true")
+class PagePicturesIT {
+    private static final Path FOLDER =
+            PackagedJar.PROJECT.resolve(System.getProperty("tocsin.pictures.folder", "docs/images"));
+
+    private static final Browser.Look WIDE = Browser.Look.WIDE;
+    private static final Browser.Look ALL_ROWS = new Browser.Look(WIDE.width(), 876, true);
+    private static final Consumer<Page> AS_IT_OPENS = page -> {};
+
+    @Test
+    void takePictures(@TempDir Path home) throws Exception {
+        try (Fleet fleet = Fleet.start(home)) {
+            playAnAfternoon(fleet);
+            String disk =
+                    fleet.alerts("state=firing&alert_type=disk_usage").get(0).getString("id");
+            take(fleet, "now", ALL_ROWS, "now", AS_IT_OPENS);
+            take(fleet, "now", Browser.Look.PHONE, "now", AS_IT_OPENS);
+            take(
+                    fleet,
+                    "alert/" + disk,
+                    WIDE,
+                    "alert",
+                    page -> assertThat(page.locator("time-chart")).isVisible());
+            take(fleet, "nodes", WIDE, "nodes", AS_IT_OPENS);
+            take(fleet, "silences", WIDE, "silence", PagePicturesIT::planAReboot);
+            take(
+                    fleet,
+                    "oncall",
+                    WIDE,
+                    "oncall",
+                    page -> page.locator("[data-act=open-swap]").click());
+            playTheWeekend(fleet, disk);
+            take(fleet, "history", WIDE, "history", AS_IT_OPENS);
+        }
+    }
+
+    /** Prometheus raises a warning, a disk fills up, and then the three outages begin. */
+    private static void playAnAfternoon(Fleet fleet) {
+        FleetServer web = fleet.server("web-3");
+        fleet.prometheus.fireHttpErrors(web);
+        fleet.pass(Duration.ofMinutes(3));
+        for (int percent = 79; percent <= 96; percent++) {
+            fleet.server("db-replica-02").disk(percent);
+            fleet.pass(Duration.ofMinutes(1));
+        }
+        fleet.playThreeOutages();
+    }
+
+    /** All recovers, and an alert that ends by itself wakes cem twice. */
+    private static void playTheWeekend(Fleet fleet, String disk) {
+        FleetServer web = fleet.server("web-3");
+        fleet.as("ann", "POST", "/api/v1/alerts/" + disk + "/ack", new JsonObject());
+        fleet.as("ann", "POST", "/api/v1/alerts/" + disk + "/notes", JsonObject.of("verdict", "real"));
+        fleet.server("db-replica-02").disk(40);
+        fleet.prometheus.resolve("HighErrorRate", web);
+        fleet.endOutages();
+        for (String night : List.of("2026-12-19T01:10:00Z", "2026-12-20T03:40:00Z")) {
+            fleet.skipTo(Instant.parse(night));
+            fleet.prometheus.fire("CheckoutSlow", web, "critical", "p99 > 2", "Checkout is slow", "p99 is 2.4 s");
+            fleet.pass(Duration.ofMinutes(2));
+            fleet.prometheus.resolve("CheckoutSlow", web);
+            fleet.pass(Duration.ofMinutes(1));
+        }
+    }
+
+    private static void planAReboot(Page page) {
+        page.locator("[name=matchers]").fill("web");
+        for (String node : List.of("web-4", "web-5")) {
+            page.locator("[aria-label=Nodes] .chip:has-text('" + node + "')").click();
+        }
+        page.getByLabel("Tonight at 22:00").check();
+        page.getByLabel("1 h").check();
+        page.getByLabel("Reason").fill("new kernel");
+        assertThat(page.locator(".plan-preview")).containsText("It covers 2 nodes");
+    }
+
+    private static void take(Fleet fleet, String view, Browser.Look look, String name, Consumer<Page> prepare) {
+        try (Browser.Tab tab = FleetBrowser.open(fleet, view, look, "ann")) {
+            Page page = tab.page();
+            assertThat(page.locator(".connection")).hasText("Live");
+            assertThat(page.locator("main .panel").first()).isVisible();
+            assertThat(page.locator("main")).not().containsText("Loading");
+            prepare.accept(page);
+            // two frames, as charts are drawn after the page
+            page.evaluate(PageViewCases.TWO_FRAMES);
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setPath(FOLDER.resolve(name + "-" + look.name() + ".png"))
+                    .setScale(ScreenshotScale.CSS));
+        }
+    }
+}

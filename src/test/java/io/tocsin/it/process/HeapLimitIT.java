@@ -1,0 +1,121 @@
+package io.tocsin.it.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tocsin.LauncherFlags;
+import io.tocsin.bench.load.WriteRequests;
+import io.tocsin.bench.load.WriteRequests.Sample;
+import io.tocsin.it.HttpCaller;
+import io.tocsin.it.PackagedJar;
+import io.tocsin.it.ProcessAppliance;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A sender of ever new series, by remote write: an appliance takes those for which its heap has room and refuses the others
+ * quickly, while the existing ones go on. With {@code -Dtocsin.figures=true} it prints what that costs.
+ */
+@Tag("fault")
+class HeapLimitIT {
+    private static final int SAMPLES = 2000;
+    private static final int REFUSALS = 20;
+
+    @TempDir
+    Path folder;
+
+    private ProcessAppliance appliance;
+    private int next;
+
+    @ParameterizedTest(name = "{0} MB")
+    @ValueSource(ints = {256, 512, 1024})
+    void newSeriesAreRefusedInTimeAndExistingOnesGoOn(int megabytes) {
+        try (ProcessAppliance started = new ProcessAppliance(folder, PackagedJar.PROJECT.resolve("rules"))) {
+            appliance = started.flags(LauncherFlags.of("run").toArray(String[]::new))
+                    .flag("-Xmx" + megabytes + "m")
+                    .start();
+            List<Duration> refusals = new ArrayList<>();
+            while (refusals.size() < REFUSALS) {
+                Duration before = started.cpu();
+                HttpCaller.Answer answer = send(i -> "new-" + next++);
+                if (answer.status() == 400) {
+                    refusals.add(started.cpu().minus(before));
+                    assertThat(answer.body()).contains("samples were refused: series: the limit is reached");
+                } else {
+                    assertThat(answer.status()).as(answer.body()).isEqualTo(204);
+                }
+                assertThat(send(i -> "known-" + i).status())
+                        .as("existing series")
+                        .isEqualTo(204);
+            }
+            await().untilAsserted(() -> assertThat(started.http().alerts("&alert_type=member_problem"))
+                    .singleElement()
+                    .satisfies(alert -> assertThat(alert.getString("message")).contains("the heap of " + megabytes)));
+            refusals.sort(null);
+            if (Boolean.getBoolean("tocsin.figures")) {
+                printFigures(megabytes, refusals);
+            }
+            assertThat(refusals.get(REFUSALS / 2)).isLessThan(Duration.ofSeconds(2));
+        }
+    }
+
+    private HttpCaller.Answer send(IntFunction<String> pod) {
+        List<Sample> samples = IntStream.range(0, SAMPLES)
+                .mapToObj(i -> new Sample(
+                        Map.of(
+                                "__name__", "requests_" + i % 10,
+                                "instance", "10.0.0." + i % 200 + ":9100",
+                                "job", "node",
+                                "namespace", "shop",
+                                "pod", "checkout-7d9f8b6c5-" + pod.apply(i)),
+                        i,
+                        0))
+                .toList();
+        byte[] body = WriteRequests.compressed(WriteRequests.version1(samples));
+        // as senders do, repeats what is to be tried again
+        return await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> appliance.http().post("/api/v1/write", "application/x-protobuf", body),
+                        answer -> answer.status() != 503);
+    }
+
+    private void printFigures(int megabytes, List<Duration> refusals) {
+        System.out.printf(
+                "heap of %d MB: %,.0f series; a request with %d new ones is refused after %d ms of CPU time (median), %d ms (maximum);"
+                        + " CPU per refused sample %.1f µs, per taken one %.1f µs%n",
+                megabytes,
+                appliance.http().metric("tocsin_series{"),
+                SAMPLES,
+                refusals.get(REFUSALS / 2).toMillis(),
+                refusals.get(REFUSALS - 1).toMillis(),
+                cpuMicros(i -> "new-" + next++),
+                cpuMicros(i -> "known-" + i));
+    }
+
+    /** The processor time of the appliance for a sample. */
+    private double cpuMicros(IntFunction<String> pod) {
+        int requests = 50;
+        Duration before = cpu();
+        for (int i = 0; i < requests; i++) {
+            send(pod);
+        }
+        return cpu().minus(before).toNanos() / 1e3 / requests / SAMPLES;
+    }
+
+    private Duration cpu() {
+        return ProcessHandle.of(appliance.pid())
+                .orElseThrow()
+                .info()
+                .totalCpuDuration()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,121 @@
+package io.tocsin.it.sources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tocsin.it.EditedRules;
+import io.tocsin.it.LocalAppliance;
+import io.tocsin.it.PackagedJar;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code ./tocsin rules} says about the inputs of a user's rules among shipped ones. */
+class UnseenInputsTest {
+    private static final Map<String, String> RULES = Map.of(
+            "one of two", "Metric(name in (\"orders\", \"http_errors\"), value > 9)",
+            "absent", "not Metric(name == \"bakup_ok\")",
+            "label", "Metric(name == \"orders\", labels[\"evn\"] == \"prod\", value > 9)",
+            "other type", "Metric(name == \"memory_usage\", value > 99)",
+            "trend", "Trend(metric == \"orders\", slopePerMinute > 5)",
+            "two clusters", "Metric(name == \"orders\") exists Metric(name == \"stock\")",
+            "fine", "Metric(name matches \"ord.*\", labels[\"env\"] == \"prod\", value > 9)");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void ownRulesWithoutInputAreNamedWithWhatMayHaveBeenMeant() throws Exception {
+        try (LocalAppliance tocsin =
+                new LocalAppliance(folder, rules()).config("").start()) {
+            // a cluster that is claimed during a search makes its answer "unknown"
+            await().untilAsserted(() ->
+                    assertThat(states(tocsin)).containsEntry("fine", "unseen").containsEntry("off", "unseen"));
+            send(tocsin);
+
+            PackagedJar.Result result = tocsin.run("rules");
+            assertThat(result.out().substring(result.out().indexOf("Shipped rules that lack input: ")))
+                    .contains(
+                            "8 of your own rules lack input:",
+                            "queue_dept is not seen; did you mean queue_depth?",
+                            "orders of web-l is not seen; did you mean web-1?",
+                            "Metric(name == \"http_errors\") is not seen; did you mean http_errors_total?",
+                            "is not seen, so its \"not\" always holds; did you mean backup_ok?",
+                            "labels[\"evn\"] == \"prod\") is not seen; did you mean env?",
+                            "it arrives as ResourceUsage, not as Metric",
+                            "a trend needs at least 15 minutes",
+                            "Metric(name == \"stock\") is seen in depot")
+                    .doesNotContain("replication_lag_seconds", "fine", "nothing");
+            assertThat(result.out()).containsPattern("disabled +own.drl:\\d+ +off");
+            assertThat(result.err()).contains("warning: rule \"fine\" has no comment above it");
+            assertThat(states(tocsin))
+                    .containsEntry("fine", "seen")
+                    .containsEntry("one of two", "partly")
+                    .containsEntry("two clusters", "apart")
+                    .containsEntry("queue_depth of any node is too high, warning", "seen")
+                    .containsEntry("queue_depth of batch-* is too high, warning", "unseen");
+
+            tocsin.stop();
+            Instant stopped = Instant.now();
+            tocsin.start();
+            assertThat(states(tocsin)).containsEntry("fine", "unseen");
+            assertThat(answer(tocsin).getJsonObject("input_search").getInstant("since"))
+                    .isAfterOrEqualTo(stopped);
+        }
+    }
+
+    private Path rules() throws Exception {
+        Path rules =
+                EditedRules.only(folder.resolve("rules"), "threshold/memory").folder();
+        Files.writeString(
+                rules.resolve("threshold/limits.csv"), Files.readString(Path.of("rules/threshold/limits.csv")) + """
+                queue_dept,*,max,5,,1m,warning,docs/runbooks/limits.md
+                orders,web-l,max,5,,1m,warning,docs/runbooks/limits.md
+                """);
+        StringBuilder drl = new StringBuilder("package rules;\nimport io.tocsin.model.*;\n");
+        RULES.forEach((name, left) -> drl.append(rule(name, "", left)));
+        Files.writeString(rules.resolve("own.drl"), drl + rule("off", "enabled false", "Metric(name == \"nothing\")"));
+        return rules;
+    }
+
+    private static String rule(String name, String attribute, String left) {
+        return """
+                rule "%s"
+                %s
+                when
+                    %s
+                then
+                    insertLogical(Finding.ofCluster("%s", "c").warning("m"));
+                end
+                """.formatted(name, attribute, left, name.replace(' ', '_'));
+    }
+
+    private static void send(LocalAppliance tocsin) {
+        String messages = """
+                [{"type": "metric", "node": "web-1", "name": "orders", "value": 1, "labels": {"env": "prod"}},
+                 {"type": "metric", "node": "web-1", "name": "http_errors_total", "value": 1},
+                 {"type": "metric", "node": "web-1", "name": "backup_ok", "value": 1},
+                 {"type": "metric", "node": "web-1", "name": "queue_depth", "value": 1},
+                 {"type": "resource_usage", "node": "web-1", "resource_type": "memory", "usage_percent": 1},
+                 {"type": "metric", "cluster": "depot", "node": "d1", "name": "stock", "value": 1}]""";
+        assertThat(tocsin.http()
+                        .post("/api/v1/telemetry", "application/json", messages)
+                        .status())
+                .isEqualTo(202);
+    }
+
+    private static JsonObject answer(LocalAppliance tocsin) {
+        return tocsin.http().get("/api/v1/rules?inputs=true").json();
+    }
+
+    private static Map<String, String> states(LocalAppliance tocsin) {
+        return answer(tocsin).getJsonArray("rules").stream()
+                .map(JsonObject.class::cast)
+                .collect(Collectors.toMap(rule -> rule.getString("name"), rule -> rule.getString("input_state")));
+    }
+}

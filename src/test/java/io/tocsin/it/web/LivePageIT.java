@@ -1,0 +1,29 @@
+package io.tocsin.it.web;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * The tests of live updates and those with a real appliance, as one class in one thread so that they share a browser. They
+ * take as long as {@link WebPageIT}, beside which they run.
+ */
+@Order(2)
+class LivePageIT {
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class LiveUpdates extends PageStreamCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Alerts extends PageApplianceCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Accounts extends PageAccountCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class OnCall extends OnCallCases {}
+}
