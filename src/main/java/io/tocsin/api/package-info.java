@@ -28,27 +28,27 @@
  * <h2>Web UI</h2>
  *
  * <ul>
- *   <li>Each view is one resource with its forms: {@code page/alert-list-view.js}, {@code page/alert-view.js},
- *       {@code page/cluster-view.js}, {@code page/nodes-view.js}, {@code page/node-view.js},
- *       {@code page/checks-view.js}, {@code page/silences-view.js},
- *       {@code page/oncall-view.js}, {@code page/ways-view.js}, {@code page/receivers-view.js},
- *       {@code page/route-test-view.js}, {@code page/rules-view.js}, {@code page/history-view.js} and
- *       {@code page/diagnostics-view.js}. A new view is added in {@code page/app.js}.
+ *   <li>Each view is one resource with its forms: {@code page/alert-list/alert-list-view.js}, {@code page/alert/alert-view.js},
+ *       {@code page/nodes/cluster-view.js}, {@code page/nodes/nodes-view.js}, {@code page/nodes/node-view.js},
+ *       {@code page/nodes/checks-view.js}, {@code page/silences/silences-view.js},
+ *       {@code page/oncall/oncall-view.js}, {@code page/oncall/ways-view.js}, {@code page/receivers/receivers-view.js},
+ *       {@code page/receivers/route-test-view.js}, {@code page/rules/rules-view.js}, {@code page/history/history-view.js} and
+ *       {@code page/diagnostics/diagnostics-view.js}. A new view is added in {@code page/app.js}.
  *   <li>{@code page/layout.js} has the header, navigation and footer. {@code page/base.css} has the colours, dark mode
  *       and type, {@code page/icons.js} the icons, and {@code page/ui.js} the shared controls.
- *   <li>{@code page/cluster-cards.js} draws the cards of clusters on the start page.
- *   <li>{@code page/alert-row.js} draws one row of the list of alerts, with its buttons. {@code page/alert-filter.js}
- *       searches, filters, orders and groups the list, and {@code page/alert-selection.js} selects several alerts.
- *   <li>{@code page/alert-actions.js} sends and undoes an acknowledgement or a resolution. The form with a note is in
- *       {@code page/alert-view.js}, and its durations are in {@code page/ui.js}.
- *   <li>{@code page/silence-actions.js} silences from an alert or a node, and has the durations on offer.
- *   <li>{@code page/alert-timeline.js}, {@code page/alert-reasons.js} and {@code page/alert-runbook.js} are the
+ *   <li>{@code page/alert-list/cluster-cards.js} draws the cards of clusters on the start page.
+ *   <li>{@code page/alert-list/alert-row.js} draws one row of the list of alerts, with its buttons. {@code page/alert-list/alert-filter.js}
+ *       searches, filters, orders and groups the list, and {@code page/alert-list/alert-selection.js} selects several alerts.
+ *   <li>{@code page/alert/alert-actions.js} sends and undoes an acknowledgement or a resolution. The form with a note is in
+ *       {@code page/alert/alert-view.js}, and its durations are in {@code page/ui.js}.
+ *   <li>{@code page/silences/silence-actions.js} silences from an alert or a node, and has the durations on offer.
+ *   <li>{@code page/alert/alert-timeline.js}, {@code page/alert/alert-reasons.js} and {@code page/alert/alert-runbook.js} are the
  *       sections of one alert.
- *   <li>{@code page/time-chart.js} draws a chart, {@code page/cluster-charts.js} those of a cluster, and
- *       {@code page/sparkline.js} the small one in a row.
- *   <li>{@code page/node-table.js} and {@code page/check-table.js} draw the tables of nodes and checks, and
- *       {@code page/inventory.js} has their search and paging.
- *   <li>{@code page/push-devices.js} switches push on and
+ *   <li>{@code page/charts/time-chart.js} draws a chart, {@code page/nodes/cluster-charts.js} those of a cluster, and
+ *       {@code page/charts/sparkline.js} the small one in a row.
+ *   <li>{@code page/nodes/node-table.js} and {@code page/nodes/check-table.js} draw the tables of nodes and checks, and
+ *       {@code page/nodes/inventory.js} has their search and paging.
+ *   <li>{@code page/oncall/push-devices.js} switches push on and
  *       lists the devices.
  *   <li>{@code page/format.js} writes times, durations and numbers. {@code page/shortcuts.js} has the keyboard
  *       shortcuts.

@@ -3,9 +3,9 @@
  * @module
  */
 import { html, render } from './lib/lit-html.js';
-import * as alertList from './alert-list-view.js';
-import * as alert from './alert-view.js';
-import { sendInterrupted } from './alert-actions.js';
+import * as alertList from './alert-list/alert-list-view.js';
+import * as alert from './alert/alert-view.js';
+import { sendInterrupted } from './alert/alert-actions.js';
 import { loadSession, loginRequired, session } from './api.js';
 import { layout } from './layout.js';
 import { startLiveUpdates, stopLiveUpdates } from './live-state.js';
@@ -15,19 +15,19 @@ import { renderWith, requestRender } from './render.js';
 import { listLink, onNavigate, route } from './router.js';
 import { listenForShortcuts } from './shortcuts.js';
 
-const checks = onDemand(() => import('./checks-view.js'));
-const cluster = onDemand(() => import('./cluster-view.js'));
-const diagnostics = onDemand(() => import('./diagnostics-view.js'));
-const history = onDemand(() => import('./history-view.js'));
-const node = onDemand(() => import('./node-view.js'));
-const nodes = onDemand(() => import('./nodes-view.js'));
-const onCall = onDemand(() => import('./oncall-view.js'));
-const receivers = onDemand(() => import('./receivers-view.js'));
-const silences = onDemand(() => import('./silences-view.js'));
-const routes = onDemand(() => import('./route-test-view.js'));
-const whyNot = onDemand(() => import('./why-not-view.js'));
-const rules = onDemand(() => import('./rules-view.js'));
-const ways = onDemand(() => import('./ways-view.js'));
+const checks = onDemand(() => import('./nodes/checks-view.js'));
+const cluster = onDemand(() => import('./nodes/cluster-view.js'));
+const diagnostics = onDemand(() => import('./diagnostics/diagnostics-view.js'));
+const history = onDemand(() => import('./history/history-view.js'));
+const node = onDemand(() => import('./nodes/node-view.js'));
+const nodes = onDemand(() => import('./nodes/nodes-view.js'));
+const onCall = onDemand(() => import('./oncall/oncall-view.js'));
+const receivers = onDemand(() => import('./receivers/receivers-view.js'));
+const silences = onDemand(() => import('./silences/silences-view.js'));
+const routes = onDemand(() => import('./receivers/route-test-view.js'));
+const whyNot = onDemand(() => import('./rules/why-not-view.js'));
+const rules = onDemand(() => import('./rules/rules-view.js'));
+const ways = onDemand(() => import('./oncall/ways-view.js'));
 
 /** The views by their name in the URL. Each module has `view()`, `title()` and `shortcuts`. */
 const VIEWS = { __proto__: null, now: alertList, alert, nodes, node, cluster, checks, silences, oncall: onCall, ways, receivers, routes, rules, 'why-not': whyNot, history, diagnostics };
@@ -119,6 +119,6 @@ setInterval(() => {
 }, RENDER_INTERVAL_MS);
 document.addEventListener('visibilitychange', requestRender);
 // on a device with push notifications, this module watches who logs in
-navigator.serviceWorker?.getRegistration().then((worker) => worker && import('./push-devices.js')).catch(() => {});
+navigator.serviceWorker?.getRegistration().then((worker) => worker && import('./oncall/push-devices.js')).catch(() => {});
 requestRender();
 start();

@@ -3,7 +3,7 @@
  * offers no stream. The highest revision of an alert wins, so responses may arrive in any order.
  * @module
  */
-import { SEVERITIES } from './alert-filter.js';
+import { SEVERITIES } from './alert-list/alert-filter.js';
 import { get, loadSession, relative } from './api.js';
 import { EventStream } from './event-stream.js';
 import { invalidate } from './query-cache.js';

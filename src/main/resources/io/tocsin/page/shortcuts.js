@@ -3,7 +3,7 @@
  * @module
  */
 import { html } from './lib/lit-html.js';
-import { undoLast } from './alert-actions.js';
+import { undoLast } from './alert/alert-actions.js';
 import { linkTo, listLink, navigate, route, updateQuery } from './router.js';
 import { showDialog } from './ui.js';
 

@@ -1,0 +1,134 @@
+/**
+ * Probes, scrape targets, queries and jobs as one table, failing ones first.
+ * @module
+ */
+import { html, nothing } from '../lib/lit-html.js';
+import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime, pluralize } from '../format.js';
+import { iconLabel } from '../icons.js';
+import { incompleteNotice, moreButton, notice, shownRows } from './inventory.js';
+import { cachedGet } from '../query-cache.js';
+import { linkTo } from '../router.js';
+import { serverNow } from '../server-clock.js';
+
+const REFRESH_MS = 10_000;
+const DAY_MS = 86_400_000;
+/** A certificate is marked, and listed before the healthy checks, from so many days before its end. */
+const SOON_DAYS = 14;
+/** The icons of states, the worst first. */
+const HEALTH = ['unhealthy', 'degraded', 'unknown', 'pending', 'healthy'];
+const JOB_HEALTH = { missed: 'unhealthy', failed: 'unhealthy', slow: 'degraded', due: 'pending', running: 'pending', ok: 'healthy' };
+const QUERY_HEALTH = { failed: 'unhealthy', server_failed: 'unhealthy', not_running: 'degraded', never_matched: 'degraded', empty: 'healthy', ok: 'healthy' };
+const PROBE_STATES = { pass: 'up', fail: 'down' };
+const names = new Intl.Collator('en', { numeric: true });
+
+/** The kinds of checks, with their texts. */
+export const KINDS = [['probe', 'Probes'], ['scrape', 'Scrape targets'], ['query', 'Queries'], ['job', 'Jobs']];
+
+/** The checks as last computed, and the answers that they were computed from. */
+let computed = { answers: [], checks: [] };
+
+/**
+ * The checks of all kinds in one form, the worst first.
+ * @param {{cluster: string, node: string}} [only] the node whose checks are wanted
+ * @returns {{checks: object[], loading: boolean, notices: any[]}} the notices say what is missing
+ */
+export function loadChecks(only) {
+  const sources = [
+    ['Probes', cachedGet(`/api/v1/checks${only ? `?${new URLSearchParams(only)}` : ''}`, REFRESH_MS)],
+    ['Scrape targets and queries', cachedGet('/api/v1/targets', REFRESH_MS)],
+    ['Jobs', cachedGet('/api/v1/checkins', REFRESH_MS)],
+  ];
+  const answers = sources.map(([, response]) => response.data);
+  const [probes, targets, jobs] = answers;
+  if (answers.some((answer, i) => answer !== computed.answers[i])) {
+    const checks = [probes?.checks.map(ofProbe), targets?.targets.map(ofTarget), targets?.queries?.map(ofQuery), jobs?.checkins.map(ofJob)]
+      .flatMap((some) => some ?? []).sort(worstFirst);
+    computed = { answers, checks };
+  }
+  return {
+    checks: only ? computed.checks.filter(({ cluster, node }) => cluster === only.cluster && node === only.node) : computed.checks,
+    loading: sources.some(([, { data, error }]) => !data && !error),
+    notices: [
+      ...sources.filter(([, { data, error }]) => !data && error).map(([name, { error }]) => notice(`${name} are missing: ${error.message}.`)),
+      ...(targets?.problems ?? []).map(({ job, problem }) => notice(job ? `${job}: ${problem}` : problem)),
+      probes ? incompleteNotice(probes, 'probe') : nothing,
+    ],
+  };
+}
+
+function ofProbe({ name, cluster, node, labels, target, result, fresh, error, duration_ms: ms, checked_at: at, certificate_expires_at: expires }) {
+  const health = result !== 'pass' ? 'unhealthy' : fresh ? 'healthy' : 'degraded';
+  return {
+    kind: 'probe', name, cluster, node, labels, target, health, ms, at, expires, problem: error,
+    state: fresh || result !== 'pass' ? PROBE_STATES[result] ?? result : 'silent',
+  };
+}
+
+function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at, watched, switched_off: off }) {
+  const [health, state] = { true: [problem ? 'degraded' : 'healthy', 'up'], false: ['unhealthy', 'down'] }[up] ?? ['unknown', 'new'];
+  return { kind: 'scrape', name: job, cluster, node, target, health, state, ms, at, problem: error ?? problem, watched, off };
+}
+
+function ofQuery({ name, labels, expr, state, problem, duration_ms: ms, last_run: at }) {
+  return { kind: 'query', name, labels, target: expr, health: QUERY_HEALTH[state] ?? 'unknown', state, ms, at, problem };
+}
+
+function ofJob({ name, cluster, node, labels, times, state, message, output, run_ms: ms, ended_at: at, due_at: due }) {
+  return { kind: 'job', name, cluster, node, labels, target: times, health: JOB_HEALTH[state] ?? 'unknown', state, ms, at, due, output, problem: message };
+}
+
+function daysLeft({ expires }) {
+  return expires ? (Date.parse(expires) - serverNow()) / DAY_MS : Infinity;
+}
+
+function worstFirst(a, b) {
+  const rank = (check) => Math.min(HEALTH.indexOf(check.health), daysLeft(check) < SOON_DAYS ? 1 : Infinity);
+  // the many scrape targets that are up come last
+  return rank(a) - rank(b) || (a.kind === 'scrape') - (b.kind === 'scrape') || names.compare(b.kind, a.kind)
+    || names.compare(a.name, b.name) || names.compare(a.node ?? '', b.node ?? '');
+}
+
+/** The table; `withNodes` adds the column of nodes. */
+export function checkTable(checks, withNodes) {
+  return html`<table class="inventory check-table responsive" aria-label="Checks">
+    <thead><tr><th>Check</th><th>State</th>${withNodes ? html`<th>Node</th>` : nothing}<th>Kind</th><th class="right">Response time</th><th class="right">Certificate</th><th class="right">Last run</th></tr></thead>
+    <tbody>${shownRows(checks).map((check) => row(check, withNodes))}</tbody></table>${moreButton(checks, 'check')}`;
+}
+
+function row(check, withNodes) {
+  const { name, cluster, node, target, due, problem, output, ms, at } = check;
+  const cell = (label, value) => html`<td class="right nowrap ${value ? '' : 'muted'}" data-label=${label}>${value || '–'}</td>`;
+  return html`<tr><td class="title"><b>${name}</b> <span class="small">${target}${due ? `, due ${formatTime(due, serverNow())}` : ''}</span>
+      ${problem ? html`<div class="small">${inLocalTime(problem)}</div>` : nothing}
+      ${coverage(check, !withNodes)}
+      ${output ? html`<details><summary class="small">Output</summary><pre>${output}</pre></details>` : nothing}</td>
+    <td>${iconLabel(check.health, check.state === 'ok' ? 'OK' : capitalize(humanize(check.state)))}</td>
+    ${withNodes ? html`<td class=${node ? 'node-cell' : 'muted'}>${node ? html`<a href=${linkTo('node', node, { cluster })}><bdi>${node}</bdi></a>` : '–'}</td>` : nothing}
+    <td>${capitalize(check.kind)}</td>
+    ${cell('took', ms != null && took(ms))}${cell('certificate', check.expires && certificate(check))}
+    ${cell('last run', at && `${formatDuration(serverNow() - Date.parse(at))} ago`)}</tr>`;
+}
+
+/**
+ * What is watched on a scrape target. That no rule reads it is always said.
+ * @param {{watched?: string[] | null, off?: string[] | null}} check the types of its alerts, and those that are switched off
+ * @param {boolean} listed whether there is room to list them
+ */
+function coverage({ watched, off }, listed) {
+  if (!watched) return nothing;
+  if (!watched.length && !off.length) return html`<div class="small">No rule reads its metrics. Only a failed scrape raises an alert.</div>`;
+  const line = (title, types) => (listed && types.length ? html`<div class="small">${title}: ${types.join(', ')}</div>` : nothing);
+  return html`${line('Watched', watched)}${line('Switched off by exceptions', off)}`;
+}
+
+function took(ms) {
+  if (ms < 1000) return ms < 1 ? '< 1 ms' : `${Math.round(ms)} ms`;
+  return ms < 10_000 ? `${formatNumber(Math.round(ms / 100) / 10)} s` : formatDuration(ms);
+}
+
+function certificate(check) {
+  const days = daysLeft(check);
+  if (days < 0) return iconLabel('critical', 'expired');
+  const text = `${days < 1 ? formatDuration(days * DAY_MS) : pluralize(Math.floor(days), 'day')} left`;
+  return days < SOON_DAYS ? iconLabel('warning', text) : text;
+}

@@ -1,0 +1,145 @@
+/**
+ * The table of nodes, worst first, which the views of all nodes and of one cluster share. Its search and order are in the URL.
+ * @module
+ */
+import { html, nothing } from '../lib/lit-html.js';
+import { SEVERITIES } from '../alert-list/alert-filter.js';
+import { capitalize, formatCount, formatDuration, pluralize } from '../format.js';
+import { iconLabel } from '../icons.js';
+import { labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
+import { live } from '../live-state.js';
+import { timeText } from '../planned-time.js';
+import { foldProblems } from '../alert-list/problems.js';
+import { linkTo, route, updateQuery } from '../router.js';
+import { serverNow } from '../server-clock.js';
+
+const COLUMNS = [['node', 'Node'], ['', 'State'], ['cpu', 'CPU'], ['memory', 'Memory'], ['disk', 'Fullest disk']];
+const RANKS = { unhealthy: 0, degraded: 1, healthy: 3 };
+/** Bars are marked from these shares on. Alerts have their own limits, in the rules. */
+const HIGH_PERCENT = 75;
+const FULL_PERCENT = 90;
+const NO_ALERTS = { count: 0, severity: SEVERITIES.length };
+const names = new Intl.Collator('en', { numeric: true });
+
+const byUsage = (resource) => (a, b) => (b.usage?.[`${resource}_percent`] ?? -1) - (a.usage?.[`${resource}_percent`] ?? -1);
+const ORDERS = {
+  __proto__: null,
+  '': (a, b) => a.rank - b.rank || a.severity - b.severity || (RANKS[a.status] ?? 2) - (RANKS[b.status] ?? 2) || b.peak - a.peak,
+  node: () => 0,
+  cpu: byUsage('cpu'),
+  memory: byUsage('memory'),
+  disk: byUsage('disk'),
+};
+
+/** The rows as last computed, as the page renders every second. */
+let computed = { nodes: null, key: '', rows: [] };
+
+/** The open alerts by node, and the version of the live state that they were counted in. */
+let counted = { version: null, alerts: null };
+
+/** The state of a node as `{word, text}`; the word names its icon. One with an open warning or critical alert is never called healthy. */
+export function stateOf(node) {
+  if (alertsOf(node).down && node.status !== 'healthy') return { word: 'unhealthy', text: 'Down' };
+  if (node.silent) return { word: 'unhealthy', text: 'No data' };
+  const severity = SEVERITIES[alertsOf(node).severity];
+  const word = node.status ?? 'unknown';
+  return word === 'healthy' && ['critical', 'warning'].includes(severity) ? { word: severity, text: 'Alerting' } : { word, text: capitalize(word) };
+}
+
+/** What follows the number of healthy nodes, which includes those that are alerting: ", 2 of them alerting"; empty if none is. */
+export function alertingText(nodes, cluster) {
+  const count = nodes.filter((node) => stateOf({ cluster, ...node }).text === 'Alerting').length;
+  return count ? `, ${formatCount(count)} of them alerting` : '';
+}
+
+/** The state of a node, with an icon. */
+export function nodeState(node) {
+  const { word, text } = stateOf(node);
+  return iconLabel(word, text);
+}
+
+/** The mark of a node whose outage a silence or a maintenance window covers. */
+export function silencedFlag({ silenced_until: until }) {
+  return until ? html`<span class="flag" title="Until ${timeText(until)}">silenced</span>` : nothing;
+}
+
+/** A share as a number and a bar; a dash if there is no current reading. */
+export function usageBar(percent, name = null) {
+  if (percent == null) return html`<span class="muted">–</span>`;
+  const level = percent >= FULL_PERCENT ? 'full' : percent >= HIGH_PERCENT ? 'high' : '';
+  return html`<span class="usage ${level}"><b>${Math.floor(percent)} %</b><svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
+    <rect width=${Math.max(0, Math.min(100, percent))} height="6"/></svg>${name ? html`<span class="small" title=${name}>${name}</span>` : nothing}</span>`;
+}
+
+/**
+ * The table.
+ * @param {object[]} nodes as the API has them
+ * @param {string} [cluster] that of all nodes, if they name none
+ */
+export function nodeTable(nodes, cluster) {
+  const sort = route.query.get('sort') in ORDERS ? route.query.get('sort') : '';
+  const rows = rowsOf(nodes, cluster, route.query.get('q') ?? '', sort);
+  if (!rows.length) return html`<p class="muted">${nodes.length ? 'No node matches.' : 'No nodes yet. A node appears with its first reading.'}</p>`;
+  const sortButton = ([key, text]) => html`<button class="sort" data-sort=${key} aria-pressed=${key === sort} @click=${() => updateQuery({ sort: key })}>${text}</button>`;
+  return html`<div class="phone-sort" role="group" aria-label="Sort by">${COLUMNS.map(sortButton)}</div>
+    <table class="inventory node-table responsive" aria-label="Nodes">
+    <thead><tr>${COLUMNS.map((column) => html`<th aria-sort=${column[0] !== sort ? nothing : sort === 'node' ? 'ascending' : 'descending'}>${sortButton(column)}</th>`)}
+      <th>Labels</th><th>Problems</th></tr></thead>
+    <tbody>${shownRows(rows).map(row)}</tbody></table>${moreButton(rows, 'node')}`;
+}
+
+function rowsOf(nodes, cluster, search, sort) {
+  const key = JSON.stringify([live.version, search, sort]);
+  if (computed.nodes !== nodes || computed.key !== key) {
+    const several = nodes.some((node) => node.cluster !== nodes[0].cluster && node.cluster !== 'tocsin' && nodes[0].cluster !== 'tocsin');
+    const rows = nodes.map((node) => rowOf({ cluster, ...node }, several))
+      .filter(matchesSearch(search, (node) => [node.node, node.cluster, stateOf(node).text, node.silenced_until ? 'silenced' : '']))
+      .sort((a, b) => ORDERS[sort](a, b) || names.compare(a.node, b.node));
+    computed = { nodes, key, rows };
+  }
+  return computed.rows;
+}
+
+/** In how many open problems a node has alerts, the index of their highest severity, and whether one says that it is down. */
+function alertsOf({ cluster, node }) {
+  if (counted.version !== live.version) counted = { version: live.version, alerts: alertsByNode() };
+  return counted.alerts.get(`${cluster}\n${node}`) ?? NO_ALERTS;
+}
+
+function alertsByNode() {
+  const alerts = new Map();
+  for (const { cause, consequences } of foldProblems([...live.alerts.values()])) {
+    for (const alert of [cause, ...consequences].filter(({ node, state }) => node && state !== 'pending')) {
+      const key = `${alert.cluster}\n${alert.node}`;
+      const { count, severity, down, lastCause } = alerts.get(key) ?? NO_ALERTS;
+      alerts.set(key, {
+        count: lastCause === cause ? count : count + 1,
+        severity: Math.min(severity, SEVERITIES.indexOf(alert.severity)),
+        down: down || alert.alert_type === 'node_failure',
+        lastCause: cause,
+      });
+    }
+  }
+  return alerts;
+}
+
+function rowOf(node, several) {
+  const { count, severity } = alertsOf(node);
+  const { cpu_percent: cpu, memory_percent: memory, disk_percent: disk } = node.usage ?? {};
+  const rank = Math.min(RANKS[node.status] ?? 2, severity === 0 ? RANKS.unhealthy : count ? RANKS.degraded : RANKS.healthy);
+  return { ...node, count, severity, rank, peak: Math.max(cpu ?? -1, memory ?? -1, disk ?? -1), namesCluster: several || node.cluster === 'tocsin' };
+}
+
+function row(node) {
+  const { usage = {} } = node;
+  const link = linkTo('node', node.node, { cluster: node.cluster });
+  const troubled = node.components.filter(({ status }) => status !== 'healthy');
+  const figure = (label, percent, name) => html`<td class="figure ${percent == null ? 'muted' : ''}" data-label=${label}>${usageBar(percent, name)}</td>`;
+  return html`<tr>
+    <td class="title"><a href=${link}><bdi>${node.node}</bdi></a>${node.namesCluster ? html` <span class="small">in ${node.cluster}</span>` : nothing}${silencedFlag(node)}
+      ${troubled.length ? html`<div class="small">${troubled.slice(0, 3).map(({ component, status }) => `${component} is ${status}`).join(', ')}${troubled.length > 3 ? ', …' : ''}</div>` : nothing}</td>
+    <td class="nowrap">${nodeState(node)}${node.silent && node.last_seen ? html` <span class="small">${formatDuration(serverNow() - Date.parse(node.last_seen))}</span>` : nothing}</td>
+    ${figure('CPU', usage.cpu_percent)}${figure('Memory', usage.memory_percent)}${figure('Disk', usage.disk_percent, usage.disk)}
+    <td class="label-cell">${labelChips(node.labels, (q) => updateQuery({ q }))}</td>
+    <td class=${node.count ? 'alert-cell' : 'muted'}>${node.count ? iconLabel(SEVERITIES[node.severity], pluralize(node.count, 'problem')) : nothing}</td></tr>`;
+}

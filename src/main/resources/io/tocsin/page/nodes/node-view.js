@@ -1,0 +1,125 @@
+/**
+ * One node: its state and labels, its alerts, charts and checks, and the buttons that silence or forget it.
+ * @module
+ */
+import { html, nothing } from '../lib/lit-html.js';
+import { rowText } from '../alert/alert-text.js';
+import { canRespond, post } from '../api.js';
+import { checkTable, loadChecks } from './check-table.js';
+import { clusterCharts } from './cluster-charts.js';
+import { capitalize, formatDuration, formatTime } from '../format.js';
+import { iconLabel, toneClass } from '../icons.js';
+import { incompleteNotice, labelChips } from './inventory.js';
+import { live } from '../live-state.js';
+import { nodeState, silencedFlag, stateOf, usageBar } from './node-table.js';
+import { cachedGet, invalidate } from '../query-cache.js';
+import { requestRender } from '../render.js';
+import { linkTo, navigate, route, updateQuery } from '../router.js';
+import { serverNow } from '../server-clock.js';
+import { suppressionFlag } from '../silences/silence-actions.js';
+import { dialogButtons, loadingText, property, showDialog } from '../ui.js';
+import { userName } from '../user-name.js';
+
+const REFRESH_MS = 10_000;
+const SHOWN_ALERTS = 20;
+
+/** Why the server has refused to forget a node: `{cluster, node, message}`. */
+let refusal = null;
+
+/** The view. */
+export function view() {
+  const cluster = route.query.get('cluster') ?? 'default';
+  const name = route.id;
+  const which = { cluster, node: name };
+  const response = cachedGet(`/api/v1/nodes?${new URLSearchParams(which)}`, REFRESH_MS);
+  const node = response.data?.nodes[0];
+  const metrics = route.query.has('metrics');
+  const { checks, notices } = loadChecks(which);
+  return html`<div class="stack">
+    <header class="panel pad view-header ${toneClass(node && stateOf(node).word)}">
+      <p class="breadcrumbs"><a href="#/nodes">Nodes</a> › <a href=${linkTo('cluster', cluster)}><bdi>${cluster}</bdi></a></p>
+      <div class="title-line"><h1><bdi>${name}</bdi></h1>${node ? [nodeState(node), silencedFlag(node)] : nothing}
+        <span>${labelChips(node?.labels, (q) => navigate('nodes', '', { q }))}</span></div>
+      ${node ? properties(node) : unknown(response)}
+      <div class="node-actions">${canRespond() ? html`<button class="button" data-act="plan-silence"
+          @click=${() => navigate('silences', '', live.clusters.size === 1 ? { node: name } : which)}>Silence…</button>` : nothing}
+        ${node && canRespond() ? html`<button class="button" data-act="forget" @click=${() => forget(which)}>Forget…</button>` : nothing}</div>
+      ${refusal?.cluster === cluster && refusal.node === name ? html`<p class="error" role="alert">${refusal.message}</p>` : nothing}
+    </header>
+    ${openAlerts(which)}
+    ${clusterCharts(cluster, name, undefined, ['resource_usage', 'throughput', 'latency'])}
+    <section class="panel pad"><h2>Checks</h2>${notices}${checks.length ? checkTable(checks, false) : html`<p class="muted">Nothing checks this node.</p>`}</section>
+    ${components(node?.components ?? [])}
+    ${pastAlerts(which)}
+    <p><button class="button" aria-expanded=${metrics} @click=${() => updateQuery({ metrics: metrics ? '' : 'yes' })}>Other metrics</button></p>
+    ${metrics ? clusterCharts(cluster, name, undefined, ['metric']) : nothing}
+  </div>`;
+}
+
+function unknown(response) {
+  if (!response.data) return html`<p class="muted">${loadingText(response)}</p>`;
+  return response.data.unavailable_clusters.length ? incompleteNotice(response.data, 'node')
+    : html`<p class="muted">This node sends no readings, or it was forgotten.</p>`;
+}
+
+function properties({ usage = {}, last_seen: lastSeen }) {
+  return html`<dl class="properties">
+    ${property('CPU', usageBar(usage.cpu_percent))}${property('Memory', usageBar(usage.memory_percent))}
+    ${property('Fullest disk', usageBar(usage.disk_percent, usage.disk))}
+    ${property('Last heard', lastSeen ? `${formatDuration(serverNow() - Date.parse(lastSeen))} ago` : 'never')}</dl>`;
+}
+
+function openAlerts({ cluster, node }) {
+  const alerts = [...live.alerts.values()].filter((alert) => alert.cluster === cluster && alert.node === node && alert.state !== 'pending')
+    .sort((a, b) => !!a.suppression - !!b.suppression || (b.severity === 'critical') - (a.severity === 'critical'));
+  const note = (alert) => `${alert.suppression ? suppressionFlag(alert) : alert.state}, since ${formatTime(alert.fired_at, serverNow())}`;
+  return alerts.length ? html`<section class="panel pad"><h2>Open alerts</h2>${alertList(alerts, note)}</section>` : nothing;
+}
+
+function pastAlerts(which) {
+  const response = cachedGet(`/api/v1/alerts?${new URLSearchParams({ ...which, state: 'resolved', limit: SHOWN_ALERTS + 1 })}`, REFRESH_MS);
+  const alerts = response.data?.alerts.filter((alert) => alert.fired_at);
+  const note = ({ fired_at: from, resolved_at: to }) => `${formatTime(from, serverNow())}, for ${formatDuration(Date.parse(to) - Date.parse(from))}`;
+  return html`<section class="panel pad"><h2>History</h2>
+    ${alerts?.length ? alertList(alerts, note) : html`<p class="muted">${alerts ? 'This node has no past alerts.' : loadingText(response)}</p>`}</section>`;
+}
+
+function alertList(alerts, note) {
+  return html`<ul class="node-alerts">${alerts.slice(0, SHOWN_ALERTS).map((alert) => html`<li class=${alert.suppression || alert.state !== 'firing' ? 'handled' : ''}>
+    ${iconLabel(alert.severity)}<a href=${linkTo('alert', alert.id)}>${rowText(alert).text}</a><span class="small">${note(alert)}</span></li>`)}</ul>
+    ${alerts.length > SHOWN_ALERTS ? html`<p class="small">Only the first ${SHOWN_ALERTS} are shown.</p>` : nothing}`;
+}
+
+/** Tocsin's own collectors are listed only while they have a problem. */
+function components(all) {
+  const shown = all.filter(({ component, status }) => status !== 'healthy' || !component.startsWith('collector:'));
+  return shown.length ? html`<section class="panel pad"><h2>Components</h2><ul class="node-alerts">${shown.map(({ component, status, fresh, detail, last_seen: at }) => html`<li>
+    ${iconLabel(status)}<span>${component} ${status === 'healthy' ? nothing : html`<span class="small">${detail}</span>`}</span>
+    <span class="small">${fresh ? '' : `last heard ${formatTime(at, serverNow())}`}</span></li>`)}</ul></section>` : nothing;
+}
+
+async function forget({ cluster, node }) {
+  const by = await userName();
+  const form = by && await showDialog('Forget this node?', html`
+    <p>Tocsin removes <bdi>${node}</bdi> with its readings, and resolves its alerts. A node that is still scraped or probed comes back, so remove it from the configuration first.</p>
+    <label class="field">Reason (optional)<input name="message" maxlength="200" autofocus></label>${dialogButtons('Forget')}`);
+  if (!form) return;
+  refusal = null;
+  try {
+    const message = form.get('message').trim();
+    await post(`/api/v1/clusters/${encodeURIComponent(cluster)}/nodes/${encodeURIComponent(node)}/forget`, { forgotten_by: by, ...(message ? { message } : {}) });
+    invalidate('/api/v1/nodes');
+    navigate('nodes');
+  } catch (error) {
+    refusal = { cluster, node, message: `${capitalize(error.message)}.` };
+  }
+  requestRender();
+}
+
+/** Keyboard shortcuts of this view. */
+export const shortcuts = { k: () => navigate('nodes') };
+
+/** The window title. */
+export function title() {
+  return route.id;
+}

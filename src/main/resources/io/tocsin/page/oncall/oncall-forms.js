@@ -1,0 +1,211 @@
+/**
+ * The forms that swap two shifts and add an override, and the requests that change who is on call. One form is open at a time.
+ * @module
+ */
+import { html, nothing } from '../lib/lit-html.js';
+import { del, post } from '../api.js';
+import { capitalize } from '../format.js';
+import { shiftText } from './oncall-calendar.js';
+import { ZONE, hourOfDay, readSpan, spanText, toField } from '../planned-time.js';
+import { invalidate } from '../query-cache.js';
+import { requestRender } from '../render.js';
+import { serverNow } from '../server-clock.js';
+import { userName } from '../user-name.js';
+
+/** The resource of rotas, overrides and swaps. */
+export const PATH = '/api/v1/oncall';
+const SHOW_RESULT_MS = 20_000;
+
+/** The open form: `{give, take}` with the keys of two shifts, or `{rota, person, now, start, end}`; null if there is none. */
+let form = null;
+/** Counts the forms that were opened, as a date field keeps what was typed into it. */
+let opened = 0;
+let opener = null;
+let sending = false;
+/** @type {{text: string, failed: boolean} | null} the result of the last action */
+let result = null;
+
+/** Whether a request is under way. */
+export function isSending() {
+  return sending;
+}
+
+/** The keys of the shifts that are chosen for a swap. */
+export function markedShifts() {
+  return [form?.give, form?.take];
+}
+
+function change(values) {
+  form = { ...form, ...values };
+  requestRender();
+}
+
+/** Moves the focus once the page is rendered. */
+function focus(find) {
+  requestRender();
+  requestAnimationFrame(() => find()?.focus());
+}
+
+function open(values, field) {
+  if (!form) opener = document.activeElement;
+  form = values;
+  result = null;
+  const count = ++opened;
+  focus(() => {
+    if (count !== opened) return null;
+    document.querySelectorAll('.oncall-form [type=datetime-local]').forEach((input) => { input.value = form[input.name]; });
+    document.querySelector('.oncall-form')?.scrollIntoView({ block: 'nearest' });
+    return document.querySelector(`.oncall-form [name=${field}]`);
+  });
+}
+
+/** Closes the open form; returns whether there was one. */
+export function closeForm() {
+  if (!form) return false;
+  form = null;
+  focus(() => (opener?.isConnected ? opener : document.querySelector('#main')));
+  return true;
+}
+
+const canSwap = (shift) => shift.person !== null && shift.until !== null;
+
+/** The shifts of other people in the same rota. */
+function partners(all, shift) {
+  return all.filter((one) => canSwap(one) && one.rota === shift?.rota && one.person !== shift.person);
+}
+
+/** The first partner after the shift, or the user's own next shift if it is somebody else's. */
+function usualPartner(all, shift, me) {
+  const coming = partners(all, shift).filter(({ from }) => from !== null);
+  return coming.find(({ person }) => person === me) ?? coming.find(({ from }) => from >= shift.until) ?? coming[0];
+}
+
+/** Opens the form to swap a shift, by default the user's next one; for a shift that cannot be swapped, the form for an override. */
+export function openSwap(all, me, shift = null) {
+  const possible = (one) => canSwap(one) && partners(all, one).length > 0;
+  if (shift && !possible(shift)) return openOverride(shift.rota, me, shift);
+  const coming = all.filter((one) => one.from !== null && possible(one));
+  const give = shift ?? coming.find(({ person }) => person === me) ?? coming[0];
+  return open({ give: give?.key ?? '', take: usualPartner(all, give, me)?.key ?? '' }, shift ? 'take' : 'give');
+}
+
+/** Opens the form for an override, with the dates of a shift if there is one. */
+export function openOverride(rota, person, shift = null) {
+  const evening = hourOfDay(new Date(hourOfDay(0, 18)) > serverNow() ? 0 : 1, 18);
+  open({ rota, person, now: !shift?.from, start: shift?.from ? toField(shift.from) : hourOfDay(1, 9), end: shift?.until ? toField(shift.until) : evening }, 'person');
+}
+
+/**
+ * The open form, and the result of the last action.
+ * @param {{shifts: Map<string, object[]>, people: string[], me: string}} known
+ */
+export function openForm(known) {
+  return html`${result ? html`<p class="panel pad oncall-result ${result.failed ? 'tone-crit' : ''}" tabindex="-1" role=${result.failed ? 'alert' : 'status'}>${result.text}</p>` : nothing}
+    ${form ? html`<section class="panel pad oncall-form" aria-labelledby="form-title">${'give' in form ? swapForm(known) : overrideForm(known)}</section>` : nothing}`;
+}
+
+function select(name, label, options, choose = (value) => change({ [name]: value })) {
+  const all = options.some(([value]) => value === form[name]) ? options : [['', 'Choose…'], ...options];
+  // the options move when time passes, so the choice is set after they are rendered
+  queueMicrotask(() => {
+    const element = document.querySelector(`.oncall-form select[name=${name}]`);
+    const value = all === options ? form?.[name] : '';
+    if (element && element.value !== value) element.value = value;
+  });
+  return html`<label class="field">${label}<select name=${name} required @change=${({ target }) => choose(target.value)}>
+    ${all.map(([value, text]) => html`<option value=${value}>${text}</option>`)}</select></label>`;
+}
+
+function buttons(action, text, ready, more = nothing) {
+  return html`<div class="choices"><button class="button primary" data-act=${action} ?disabled=${sending || !ready}>${text}</button>
+    ${more}<button class="button text" type="button" @click=${closeForm}>Cancel</button></div>`;
+}
+
+function swapForm({ shifts, me }) {
+  const all = [...shifts.values()].flat();
+  const give = all.find(({ key }) => key === form.give);
+  const others = partners(all, give);
+  const take = others.find(({ key }) => key === form.take);
+  const swappable = [...shifts.values()].filter((ofRota) => new Set(ofRota.filter(canSwap).map(({ person }) => person)).size > 1);
+  const submit = (event) => {
+    event.preventDefault();
+    if (take) swap(give, take);
+  };
+  return html`<h2 id="form-title">Swap shifts</h2><form class="plan" @submit=${submit}><div class="plan-fields">
+      ${select('give', 'Shift', swappable.flat().filter(canSwap).map((one) => [one.key, `${swappable.length > 1 ? `${one.rota}: ` : ''}${shiftText(one)}`]),
+    (key) => change({ give: key, take: usualPartner(all, all.find((one) => one.key === key), me)?.key ?? '' }))}
+      ${select('take', 'Swap it with', others.map((one) => [one.key, shiftText(one)]))}</div>
+    <div class="plan-summary"><div aria-live="polite">${take ? html`<h3>After the swap, in <bdi>${give.rota}</bdi></h3>
+        <p>${onCallText(take.person, give.from, give.until)}</p><p>${onCallText(give.person, take.from, take.until)}</p>`
+    : html`<p class="muted">${swappable.length ? 'Choose two shifts.' : 'No rota has shifts of two people.'}</p>`}</div>
+      ${buttons('swap', 'Swap', take, give ? html`<button class="button" type="button" data-act="override-shift"
+        @click=${() => openOverride(give.rota, give.person === me ? take?.person : me, give)}>Override instead</button>` : nothing)}</div></form>`;
+}
+
+function onCallText(person, from, until) {
+  return `${person} is on call from ${spanText(from, until)}.`;
+}
+
+function overrideForm({ shifts, people }) {
+  const span = readSpan(form.now ? null : form.start, form.end);
+  const ready = !span.problem && people.includes(form.person) && shifts.has(form.rota);
+  const time = (name, label) => html`<label class="field time">${label} (${ZONE})<input type="datetime-local" name=${name} required
+    value=${form[name]} @input=${({ target }) => change({ [name]: target.value })}></label>`;
+  const submit = (event) => {
+    event.preventDefault();
+    const { from, until, problem } = readSpan(form.now ? null : form.start, form.end);
+    if (!problem) override(form.rota, form.person, from, until);
+  };
+  return html`<h2 id="form-title">Add an override</h2><form class="plan" @submit=${submit}><div class="plan-fields">
+      <div class="choices">${select('person', 'Person', people.map((name) => [name, name]))}${select('rota', 'Rota', [...shifts.keys()].map((name) => [name, name]))}</div>
+      <label class="check-field"><input type="checkbox" name="now" .checked=${form.now} @change=${({ target }) => change({ now: target.checked })}> Start now</label>
+      <div class="choices">${form.now ? nothing : time('start', 'From')}${time('end', 'Until')}</div></div>
+    <div class="plan-summary"><p class="plan-span ${span.problem ? 'tone-crit' : ''}" aria-live="polite">${span.problem ?? (ready ? `${onCallText(form.person, span.from, span.until)} ${span.note ?? ''}` : 'Choose a person.')}</p>
+      ${buttons('take-over', 'Add override', ready)}</div></form>`;
+}
+
+/** The times of both shifts are sent, so the server refuses the swap if the rota is no longer as this page shows it. */
+function swap(give, take) {
+  const range = ({ from, until }) => ({ from: from ?? undefined, until });
+  return run(async (name) => {
+    const { takeovers } = await post(`${PATH}/swaps`, { rota: give.rota, person: give.person, with: take.person, give: range(give), take: range(take), created_by: name });
+    return `Swapped. ${takeovers.map((one) => onCallText(one.person, one.starts_at, one.ends_at)).join(' ')}`;
+  });
+}
+
+function override(rota, person, from, until) {
+  const iso = (time) => (time === null ? undefined : new Date(time).toISOString());
+  return run(async (name) => {
+    const taken = await post(`${PATH}/takeovers`, { rota, person, from: iso(from), until: iso(until), created_by: name });
+    return onCallText(taken.person, from === null ? null : taken.starts_at, taken.ends_at);
+  });
+}
+
+/** Ends an override, or both overrides of its swap. */
+export function end({ id, person }, wholeSwap) {
+  return run(async (name) => {
+    await del(`${PATH}/${wholeSwap ? 'swaps' : 'takeovers'}/${encodeURIComponent(id)}?${new URLSearchParams({ ended_by: name })}`);
+    return wholeSwap ? 'The swap is undone.' : `The override of ${person} has ended.`;
+  });
+}
+
+async function run(action) {
+  const name = await userName();
+  if (!name || sending) return;
+  sending = true;
+  requestRender();
+  try {
+    result = { failed: false, text: await action(name) };
+    form = null;
+  } catch (error) {
+    result = { failed: true, text: capitalize(error.message) };
+  }
+  const shown = result;
+  setTimeout(() => {
+    if (result === shown) result = null;
+    requestRender();
+  }, SHOW_RESULT_MS);
+  sending = false;
+  invalidate(PATH);
+  focus(() => document.querySelector('.oncall-result'));
+}
