@@ -100,7 +100,8 @@ final class PageFiles {
             contents.computeIfAbsent(file, any -> resource(path(file)));
         } else if (!contents.containsKey(servedName(file))) {
             String text = source(file);
-            String served = MODULE.matcher(text).replaceAll(module -> "$1'./" + servedName(imported(file, module)) + "'");
+            String served =
+                    MODULE.matcher(text).replaceAll(module -> "$1'./" + servedName(imported(file, module)) + "'");
             contents.put(servedName(file), served.getBytes(StandardCharsets.UTF_8));
             for (Matcher module = MODULE.matcher(text); module.find(); ) {
                 if (module.group(1).endsWith("(")) {

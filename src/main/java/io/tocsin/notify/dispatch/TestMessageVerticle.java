@@ -243,7 +243,10 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
         Symptom symptom = new Symptom(Severity.INFO, text, null, null, null, Map.of(), Duration.ZERO, null, List.of());
         Alert alert = new Alert(
                 NotificationText.TEST_ID + at.toEpochMilli(),
-                new AlertKey(Head.DEFAULT_CLUSTER, report ? NotificationText.REPORT_TYPE : notice ? NotificationText.NOTICE_TYPE : "test_message", settings.name()),
+                new AlertKey(
+                        Head.DEFAULT_CLUSTER,
+                        report ? NotificationText.REPORT_TYPE : notice ? NotificationText.NOTICE_TYPE : "test_message",
+                        settings.name()),
                 null,
                 Map.of(),
                 symptom,
