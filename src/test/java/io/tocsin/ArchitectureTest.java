@@ -68,6 +68,8 @@ class ArchitectureTest {
             "notify",
             "collect",
             "recover",
+            "scenario",
+            "replay",
             "monitor",
             "record",
             "evaluate",
@@ -121,6 +123,8 @@ class ArchitectureTest {
             collect    | io.vertx.. io.micrometer.. com.fasterxml.jackson.. oshi.. javax.naming.. com.google.protobuf.. io.netty.buffer io.netty.handler.codec io.netty.handler.codec.compression
             report     | io.vertx.core..
             recover    | io.vertx.. io.micrometer..
+            scenario   | io.vertx.core..
+            replay     | io.vertx.core.. io.micrometer..
             monitor    | io.vertx.core.. io.micrometer.. org.HdrHistogram..
             record     | io.vertx.core.. io.micrometer..
             evaluate   | org.kie.. org.drools..
@@ -184,10 +188,13 @@ class ArchitectureTest {
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            evaluate.rules  | evaluate.routes evaluate.exceptions        | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
-            evaluate.engine | evaluate.rules evaluate.exceptions         | org.kie.. org.drools..               | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
-            evaluate.why    | evaluate.rules evaluate.engine evaluate.exceptions | org.kie.api.. org.drools.model..     | explains a rule by its model
-            evaluate        | evaluate.routes evaluate.exceptions evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
+            evaluate.parse  | evaluate.exceptions                        | org.kie.api.. org.drools.drl.. org.kie.internal.builder.conf | reads the text of rules by its syntax tree; the parser takes its language level from that one internal package
+            evaluate.tables | evaluate.parse evaluate.routes evaluate.exceptions | org.kie.api..                  | reads tables, and writes the rules that their rows stand for
+            evaluate.checks | evaluate.parse evaluate.tables               | org.kie.api.. org.drools.drl..       | judges rules by their text
+            evaluate.rules  | evaluate.parse evaluate.tables evaluate.checks evaluate.routes evaluate.exceptions | org.kie.api.. org.drools.drl.. | loads a folder without compiling it
+            evaluate.engine | evaluate.parse evaluate.rules evaluate.exceptions         | org.kie.. org.drools..               | everything beyond the public API of Drools is here, so that an upgrade concerns one folder
+            evaluate.why    | evaluate.parse evaluate.rules evaluate.engine evaluate.exceptions | org.kie.api.. org.drools.model..     | explains a rule by its model
+            evaluate        | evaluate.routes evaluate.exceptions evaluate.parse evaluate.tables evaluate.rules evaluate.engine evaluate.why platform.binary | org.kie.api.. org.drools.model..    | runs sessions by the public API
             """)
     void evaluateIsLayered(String area, String ours, String drools, String reason) {
         List<String> allowed =
@@ -359,6 +366,8 @@ class ArchitectureTest {
                 "evaluate",
                 "record",
                 "monitor",
+                "scenario",
+                "replay",
                 "recover",
                 "collect",
                 "notify",

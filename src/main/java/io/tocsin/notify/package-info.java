@@ -1,7 +1,6 @@
 /**
- * Delivers notifications from the outbox to receivers: in order for each alert, within the receiver's rate, with retries, and with
- * a reason when one is given up. It knows no kind of receiver. Each kind has a package below this one, and {@code notify.part} runs
- * the kinds that it is given.
+ * What all kinds of receiver share: their interfaces, settings, wording and HTTP client. This package knows no kind. Each has a
+ * package below this one, {@code notify.part} runs the kinds that it is given, and {@code notify.dispatch} delivers to them.
  *
  * <p>This package may not import {@code api} or {@code config}. It delivers what was decided, so it may not import
  * {@code monitor.plan} either.
@@ -23,19 +22,12 @@
  * <h2>Where things are</h2>
  *
  * <ul>
- *   <li>{@link Receiver} is what a kind of receiver implements, and {@link io.tocsin.notify.dispatch.DispatchVerticle} sends what is due to one
- *       receiver.
- *   <li>{@link io.tocsin.notify.dispatch.DeliveryDecision} decides whether a failed delivery is repeated or given up, and {@link io.tocsin.notify.dispatch.Backoff} how
- *       long the next attempt waits.
- *   <li>{@link io.tocsin.notify.dispatch.DeliveryThrottle}, {@link io.tocsin.notify.dispatch.CircuitBreaker} and {@link io.tocsin.notify.dispatch.DailyQuota} limit the rate, the failures and the
- *       daily number of a receiver.
- *   <li>{@link io.tocsin.notify.dispatch.GroupDelivery} collects the alerts of a group for a webhook that gets them as from Alertmanager.
+ *   <li>{@link Receiver} is what a kind of receiver implements, and {@code notify/dispatch/} calls it.
  *   <li>{@link NotificationText} has the titles and lines that all receivers share, and the subject of a mail.
  *       {@link MessageLinks} has the links.
  *   <li>{@link Answer} lists the responses that people can give, with their captions.
  *   <li>{@link TargetsByLabel} puts a label into the target of a receiver.
  *   <li>{@link WebhookClient} has the time limits and statuses of all HTTP receivers.
- *   <li>{@link io.tocsin.notify.dispatch.TestMessageVerticle} sends test messages, and {@link io.tocsin.notify.dispatch.DispatchMeters} exports the metrics of deliveries.
  * </ul>
  */
 package io.tocsin.notify;

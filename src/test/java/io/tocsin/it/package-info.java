@@ -1,5 +1,5 @@
 /**
- * Acceptance tests: they run the jar in processes of its own and use it as users do. A few start the appliance in the
- * process of the test.
+ * The fixtures that integration tests share; the tests of each feature have a package below this one. They use Tocsin
+ * as users do, either from the jar ({@link ProcessAppliance}) or in the test's process ({@link LocalAppliance}).
  */
 package io.tocsin.it;

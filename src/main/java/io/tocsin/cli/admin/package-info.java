@@ -1,0 +1,6 @@
+/**
+ * The commands for administration: {@link UserCommand}, {@link TokenCommand}, {@link BackupCommand},
+ * {@link RestoreCommand}, {@link CompletionCommand} and {@link HelpCommand}. Of {@code api}, this package may import
+ * only the accounts and the settings.
+ */
+package io.tocsin.cli.admin;

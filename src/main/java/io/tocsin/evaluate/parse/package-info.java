@@ -1,0 +1,17 @@
+/**
+ * Finds the files of a rules folder, and parses and rewrites their DRL. Tables and checks build on this package, so it
+ * may import neither.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link RuleFolderListing} decides which files are read, and {@link UnreadFiles} warns about the others.
+ *   <li>{@link RuleFile} parses a file, and {@link RuleOutline} has the parts of a rule. {@link ConstraintReader} gives
+ *       each constraint a {@link ConstraintTree}, which windows, inputs and checks walk.
+ *   <li>{@link ForbiddenCode} lists what a rule may not call, and {@link Alternatives} tells users what to write
+ *       instead of a refused form. {@link RuleAttributes} checks attributes and annotations.
+ *   <li>{@link RuleFunctions} finds functions and constants.
+ *   <li>{@link DrlRewriter} rewrites aggregates, and {@link LimitMarks} compiles {@code limit(85)}.
+ * </ul>
+ */
+package io.tocsin.evaluate.parse;
