@@ -4,6 +4,7 @@ import io.tocsin.model.Limit;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -131,13 +132,15 @@ final class Retention {
 
     /** Deletes a slice; returns {@link #TIMED_OUT} if a smaller one may succeed, so that this one is not repeated. */
     private static int deleteInTime(Connection connection, Slice slice, int most) throws SQLException {
+        // a rollback of the whole transaction would undo its WriteCounter, as if the database had gone back
+        Savepoint before = connection.setSavepoint();
         try {
             return slice.delete(connection, most);
         } catch (SQLException fault) {
             if (most == 1 || !SqlErrors.timedOut(fault)) {
                 throw fault;
             }
-            connection.rollback();
+            connection.rollback(before);
             return TIMED_OUT;
         }
     }

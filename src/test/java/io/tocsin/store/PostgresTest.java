@@ -475,6 +475,7 @@ class PostgresTest {
                     "CREATE TRIGGER slow BEFORE DELETE ON used_link FOR EACH ROW EXECUTE FUNCTION slow()");
             // all at once would exceed the time limit of a statement
             assertThat(store.purge(T0)).isEqualTo(300);
+            assertThat(store.rewinds().problem()).isEmpty();
             assertThat(store.reachable()).isTrue();
         }
     }
