@@ -1,5 +1,6 @@
 package io.tocsin.collect.scrape;
 
+import io.tocsin.serve.BodyLimit;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -18,6 +19,9 @@ import java.util.function.Supplier;
 final class PageQueue {
     /** No further page begins while so much text is in progress. It is that of about a hundred node_exporters. */
     static final int BUSY_BYTES = 8 << 20;
+
+    /** No further page may wait while all bodies in memory take more. The rest is for posted alerts, pushes and other clusters. */
+    static final long FULL_BYTES = BodyLimit.MOST_HELD - BodyLimit.MOST_HELD / 8;
 
     private final Context context;
     private final Map<String, Backlog> byCluster = new HashMap<>();

@@ -207,11 +207,15 @@ final class TargetScraper {
                 sendAlone(check(CheckResult.PASS, null, scope.collector().now()));
             }
         } else if (!stopped) {
-            if (place.withdraw()) {
-                request.release();
-                skipPage("the latest scrape was skipped: Tocsin is overloaded");
-            }
+            skipWaitingPage();
             fetch();
+        }
+    }
+
+    private void skipWaitingPage() {
+        if (place.withdraw()) {
+            request.release();
+            skipPage("the latest scrape was skipped: Tocsin is overloaded");
         }
     }
 
@@ -242,6 +246,9 @@ final class TargetScraper {
                 place.offer(
                         fetched.result().textBytes(),
                         () -> process(Future.succeededFuture(fetched.result()), received));
+                if (scope.collector().bodyBytes().get() > PageQueue.FULL_BYTES) {
+                    skipWaitingPage();
+                }
             }
         });
     }

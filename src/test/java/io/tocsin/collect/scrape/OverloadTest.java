@@ -110,6 +110,20 @@ class OverloadTest {
     }
 
     @Test
+    void waitingPagesLeaveRoomForPostedAlerts() {
+        router.isSilent();
+        scrape("large");
+        clock.passing(STEP).until(() -> !nodesWithReadings().isEmpty());
+        router.collector.bodyBytes().set(PageQueue.FULL_BYTES);
+        scrape("large", "web-1");
+
+        clock.passing(STEP).until(() -> !checks("web-1").isEmpty());
+        await().during(Duration.ofMillis(500))
+                .until(() -> router.collector.bodyBytes().get() == PageQueue.FULL_BYTES);
+        assertThat(checks("web-1")).containsOnly(CheckResult.PASS);
+    }
+
+    @Test
     void checkOfARefusedPageIsSentAlone() {
         router.isBusy();
         scrape("web-1");
