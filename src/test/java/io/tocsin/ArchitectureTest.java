@@ -504,6 +504,7 @@ class ArchitectureTest {
                 Map.entry("ConstraintCheck", shown),
                 Map.entry("TraceStep", shown),
                 Map.entry("MemberView", shown),
+                Map.entry("Announcement", "the keys of the JSON that members of all releases exchange"),
                 Map.entry("ReceiverAnswer", "what a service says of an answer, each read by name"),
                 Map.entry("WhyNotRequest", "a copy of what a monitor knows, for another thread"),
                 Map.entry("LaneVerticle$Services", "is the part that keeps the constructors of a lane short"),

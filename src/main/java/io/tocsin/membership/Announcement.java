@@ -17,6 +17,7 @@ import java.util.Arrays;
  * @param state starting, ready, ailing or draining
  * @param shared whether other members can reach its store
  * @param since when the member started, by its own clock
+ * @param outvoted whether it has seen that members with other rules own the clusters; null if its release does not say so
  */
 record Announcement(
         String place,
@@ -26,7 +27,8 @@ record Announcement(
         String ruleHash,
         MemberState state,
         boolean shared,
-        Instant since) {
+        Instant since,
+        Boolean outvoted) {
     /** The longest text that is parsed, in characters. */
     static final int MAX_LENGTH = 4096;
 
@@ -39,8 +41,25 @@ record Announcement(
         }
     }
 
+    /** The first one of a member, which has not compared its rules yet. */
+    Announcement(
+            String place,
+            String node,
+            String name,
+            String version,
+            String ruleHash,
+            MemberState state,
+            boolean shared,
+            Instant since) {
+        this(place, node, name, version, ruleHash, state, shared, since, false);
+    }
+
     Announcement with(String ruleHash, MemberState state) {
-        return new Announcement(place, node, name, version, ruleHash, state, shared, since);
+        return new Announcement(place, node, name, version, ruleHash, state, shared, since, outvoted);
+    }
+
+    Announcement withOutvoted(boolean outvoted) {
+        return new Announcement(place, node, name, version, ruleHash, state, shared, since, outvoted);
     }
 
     String toJson() {
@@ -53,6 +72,7 @@ record Announcement(
                 .put("state", state.wire())
                 .put("shared", shared)
                 .put("since", since.toString())
+                .put("outvoted", outvoted)
                 .encode();
     }
 
@@ -82,7 +102,8 @@ record Announcement(
                     DepartedMembers.field(json, "rule_hash"),
                     state(DepartedMembers.field(json, "state")),
                     json.getBoolean("shared", false),
-                    Instant.parse(DepartedMembers.field(json, "since")));
+                    Instant.parse(DepartedMembers.field(json, "since")),
+                    json.getBoolean("outvoted"));
         } catch (DecodeException | ClassCastException | DateTimeException e) {
             throw new Unusable("shape");
         }

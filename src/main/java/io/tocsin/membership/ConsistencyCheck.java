@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Finds members that differ from the majority in rules, version, clock, name or store. In a tie the oldest member is
- * right. Only members that take part are checked and counted: a starting one may still be refused, a draining one is
- * about to go.
+ * right, unless its rules were {@linkplain Placement#leadingRules outvoted}. Only members that take part are checked and
+ * counted: a starting one may still be refused, a draining one is about to go.
  */
 final class ConsistencyCheck {
     /** A larger clock skew is reported, and the member then uses the cluster time instead of its own clock. */
@@ -27,10 +27,16 @@ final class ConsistencyCheck {
      * @param offsets by place, how far a clock is ahead of this member's; zero for this member itself
      */
     static List<MemberView> of(List<MemberView> oldestFirst, Map<String, Duration> offsets) {
+        return of(oldestFirst, offsets, Set.of());
+    }
+
+    /** The same if the members at some places are outvoted. */
+    static List<MemberView> of(List<MemberView> oldestFirst, Map<String, Duration> offsets, Set<String> outvoted) {
         List<MemberView> ready = oldestFirst.stream()
                 .filter(one -> one.state() == MemberState.READY)
                 .toList();
-        String rules = Placement.largestGroup(ready, MemberView::ruleHash);
+        String rules =
+                Placement.leadingRules(ready.stream().map(MemberView::candidate).toList(), outvoted);
         String version = Placement.largestGroup(ready, MemberView::version);
         Duration reference = medianOffset(oldestFirst, offsets);
         List<MemberView> checked = new ArrayList<>();

@@ -98,7 +98,7 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
     }
 
     /** Publishes another state of this member; completes once the others can read it. */
-    CompletableFuture<Void> announce(String ruleHash, MemberState state) {
+    synchronized CompletableFuture<Void> announce(String ruleHash, MemberState state) {
         announcement = announcement.with(ruleHash, state);
         updateSoon();
         return write();
@@ -207,7 +207,12 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
                     clock.instant());
             clocks.askUnknown(seen.members().stream().map(MemberView::place).collect(Collectors.toSet()));
             clocks.updateClusterTime(seen.members());
-            view = new View(ConsistencyCheck.of(seen.members(), clocks.offsets()), seen.foreign(), seen.departed());
+            view = new View(
+                    ConsistencyCheck.of(seen.members(), clocks.offsets(), seen.outvoted()),
+                    seen.foreign(),
+                    seen.departed(),
+                    seen.outvoted());
+            announceWhetherOutvoted();
             publishDeparted();
             listener.accept(view);
         } catch (HazelcastException | IllegalStateException unsettled) {
@@ -216,6 +221,17 @@ final class MemberAnnouncer implements MembershipListener, AutoCloseable {
         } catch (RuntimeException bug) {
             // an exception would cancel the schedule, and this member would go on with an outdated view
             log.error(LogFamily.FAILURE, "❌ the member table cannot be updated: {}", Text.clean(bug.toString()), bug);
+        }
+    }
+
+    private synchronized void announceWhetherOutvoted() {
+        boolean outvoted = view.members().stream()
+                .anyMatch(one -> one.place().equals(announcement.place())
+                        && one.differs().contains(MemberDifference.RULES));
+        if (announcement.state() == MemberState.READY && outvoted != announcement.outvoted()) {
+            announcement = announcement.withOutvoted(outvoted);
+            updateSoon();
+            write();
         }
     }
 

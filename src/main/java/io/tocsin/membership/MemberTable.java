@@ -38,14 +38,20 @@ final class MemberTable {
      * @param members processes with an announcement, the oldest first
      * @param foreign all other processes
      * @param departed members that left or were lost
+     * @param outvoted the places of the members that lose a tie between rules; see {@link Placement#leadingRules}
      */
-    record View(List<MemberView> members, List<MemberView> foreign, List<MemberView> departed) {
+    record View(List<MemberView> members, List<MemberView> foreign, List<MemberView> departed, Set<String> outvoted) {
         static final View EMPTY = new View(List.of(), List.of(), List.of());
 
         View {
             members = List.copyOf(members);
             foreign = List.copyOf(foreign);
             departed = List.copyOf(departed);
+            outvoted = Set.copyOf(outvoted);
+        }
+
+        View(List<MemberView> members, List<MemberView> foreign, List<MemberView> departed) {
+            this(members, foreign, departed, Set.of());
         }
 
         /** Members, then foreign processes, then departed members. */
@@ -93,7 +99,18 @@ final class MemberTable {
         announcements = current;
         departedMembers.addUnknown(others);
         departedMembers.forget(ours, now);
-        return new View(ours, foreign, departedMembers.all());
+        return new View(ours, foreign, departedMembers.all(), outvoted());
+    }
+
+    /** Empty beside a member whose release knows nothing of this, because all members must choose the same owners. */
+    private Set<String> outvoted() {
+        if (announcements.values().stream().anyMatch(one -> one.outvoted() == null)) {
+            return Set.of();
+        }
+        return announcements.values().stream()
+                .filter(Announcement::outvoted)
+                .map(Announcement::place)
+                .collect(Collectors.toSet());
     }
 
     /** The departed members as JSON for other members. */

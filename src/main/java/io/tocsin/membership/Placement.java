@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -43,9 +44,25 @@ final class Placement {
      * @param oldestFirst every member in the order of joining
      */
     static Placement of(List<Candidate> oldestFirst) {
+        return of(oldestFirst, Set.of());
+    }
+
+    /** The same if the members at some places are {@linkplain #leadingRules outvoted}. */
+    static Placement of(List<Candidate> oldestFirst, Set<String> outvoted) {
         List<Candidate> ready = withOneStore(in(MemberState.READY, oldestFirst));
         List<Candidate> best = ready.isEmpty() ? withOneStore(in(MemberState.AILING, oldestFirst)) : ready;
-        return new Placement(best, largestGroup(best, Candidate::ruleHash));
+        return new Placement(best, leadingRules(best, outvoted));
+    }
+
+    /**
+     * The hash of the most common rules; null without members. A tie goes to the oldest member that was not outvoted before it. If two
+     * of three members have new rules and one of the two restarts, the clusters thus do not return to the old rules meanwhile.
+     */
+    static String leadingRules(List<Candidate> oldestFirst, Set<String> outvoted) {
+        List<Candidate> ranked = oldestFirst.stream()
+                .sorted(Comparator.comparing(one -> outvoted.contains(one.place())))
+                .toList();
+        return largestGroup(ranked, Candidate::ruleHash);
     }
 
     private static List<Candidate> in(MemberState state, List<Candidate> members) {

@@ -82,7 +82,7 @@ final class SettledOwnership implements Ownership {
         minority = majority.minority() || majority.half(nanos.getAsLong()) && stepDown.othersLive(places.size());
         steppedDown = stepDown.update(minority, places.size(), nanos.getAsLong());
         Placement seen =
-                Placement.of(view.members().stream().map(MemberView::candidate).toList());
+                Placement.of(view.members().stream().map(MemberView::candidate).toList(), view.outvoted());
         if (seen.equals(current)) {
             pending = null;
         } else if (!seen.equals(pending)) {

@@ -7,6 +7,8 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +22,24 @@ class AnnouncementTest {
     @Test
     void announcementSurvivesARoundTrip() throws Exception {
         assertThat(Announcement.read(GOOD.toJson(), PLACE)).isEqualTo(GOOD);
+    }
+
+    @Test
+    void nobodyIsOutvotedBesideAnEarlierRelease() throws Exception {
+        JsonObject other = new JsonObject(GOOD.toJson()).put("place", "10.0.0.2:5701");
+        assertThat(outvotedBeside(other)).containsExactly(PLACE);
+        other.remove("outvoted");
+        assertThat(outvotedBeside(other)).isEmpty();
+    }
+
+    private static Set<String> outvotedBeside(JsonObject json) throws Exception {
+        Announcement other = Announcement.read(json.encode(), json.getString("place"));
+        Map<String, Announcement> byId = Map.of("a", GOOD.withOutvoted(true), "b", other);
+        List<MemberTable.Process> both =
+                List.of(new MemberTable.Process("a", PLACE), new MemberTable.Process("b", other.place()));
+        return new MemberTable(new ConfiguredMembers(List.of(), Runnable::run))
+                .update(both, process -> Optional.of(byId.get(process.id())), List.of(), Instant.EPOCH)
+                .outvoted();
     }
 
     @Test

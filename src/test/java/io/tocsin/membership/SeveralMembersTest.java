@@ -113,6 +113,33 @@ class SeveralMembersTest {
     }
 
     @Test
+    @Tag("fault")
+    void deployedRulesStayInForceWhileOneOfTheirTwoMembersIsAway() throws Exception {
+        List<Membership> three = three();
+        List<Membership> staying = three.subList(0, 2);
+        Membership oldest = three.get(0);
+        Membership updated = three.get(1);
+        Membership restarted = three.get(2);
+        of(updated.announce("new", MemberState.READY));
+        of(restarted.announce("new", MemberState.READY));
+        awaitOwners(three, updated.address(), restarted.address());
+
+        of(restarted.stop());
+        awaitOwners(staying, updated.address());
+        assertThat(seen(updated, oldest).differs()).contains(MemberDifference.RULES);
+
+        of(updated.announce("h", MemberState.READY));
+        awaitOwners(staying, oldest.address(), updated.address());
+        of(updated.announce("newer", MemberState.READY));
+        awaitOwners(staying, oldest.address());
+    }
+
+    private static void awaitOwners(List<Membership> seenBy, String... places) {
+        await().untilAsserted(() -> assertThat(seenBy)
+                .allSatisfy(member -> assertThat(owners(member)).containsOnly(places)));
+    }
+
+    @Test
     void stoppedMemberHasLeft() throws Exception {
         Membership first = ready(member(FreePorts.free(), List.of()));
         boolean left = false;
