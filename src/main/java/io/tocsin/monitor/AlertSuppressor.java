@@ -118,6 +118,13 @@ public final class AlertSuppressor {
         } else if (alert.suppression() != null) {
             suppress(key, cause, now);
         }
+        if (changed.life().tracking().history().flapsAndIsClear()) {
+            for (String id : new TreeSet<>(session.concluded().consequences(alert.id()))) {
+                if (session.concluded().inhibits(alert.id(), id)) {
+                    inhibitionChanged(id, cause, now);
+                }
+            }
+        }
     }
 
     /** Compares an alert with silences; for one about several nodes also its consequences, which it may hide no longer. */
@@ -242,9 +249,15 @@ public final class AlertSuppressor {
         Life target = alerts.life(targetId);
         return source != null
                 && target != null
-                && source.alert().stale()
                 && session.concluded().inhibits(sourceId, targetId)
-                && expiry.hasExpired(source, target, session.now());
+                && (isEndedFlag(source, target)
+                        || source.alert().stale() && expiry.hasExpired(source, target, session.now()));
+    }
+
+    /** Whether a source is open only because it flaps, and is too mild to have called anybody in place of its target. */
+    private static boolean isEndedFlag(Life source, Life target) {
+        return source.tracking().history().flapsAndIsClear()
+                && source.alert().severity().compareTo(target.alert().severity()) < 0;
     }
 
     /** Whether an alert is one of Prometheus, or a consequence of one by way of any others. */

@@ -8,6 +8,7 @@ import io.tocsin.collect.MappingSettings;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
+import io.tocsin.model.Suppression;
 import io.tocsin.monitor.MonitorFixture;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -57,6 +58,9 @@ class SuppressedPostsTest {
                 rule "down"
                 when $m : Metric(value == 0)
                 then insertLogical(Finding.of("down", $m).critical("down")); end
+                rule "flapping"
+                when $a : Alert()
+                then insertLogical(new FlapDetection($a.id(), 30, 25)); end
                 rule "route"
                 when $a : Alert()
                 then insertLogical(new Route($a.id(), "slack")); end
@@ -109,6 +113,28 @@ class SuppressedPostsTest {
         playUntil(1800);
 
         assertThat(firstNotified).containsEntry("Target", notifiedAt);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {610, 700})
+    void flagThatIsOpenOnlyBecauseItFlapsHidesNoPage(int firesAt) {
+        sends("one", "Target", "critical", firesAt, FOR_EVER);
+        for (int from = 0; from <= 600; from += 120) {
+            sends("one", "Night", "", from, from + 1);
+            playUntil(from + 30);
+            JsonObject end = JsonObject.of(
+                    "labels",
+                    JsonObject.of("alertname", "Night", "severity", "", "instance", "h1"),
+                    "status",
+                    "resolved");
+            fixture.put(
+                    second,
+                    payload.alerts(JsonArray.of(end).toBuffer(), at(second)).accepted());
+        }
+        playUntil(820);
+
+        assertThat(fixture.alert("Night").suppression().kind()).isEqualTo(Suppression.Kind.FLAPPING);
+        assertThat(firstNotified.get("Target")).isBetween(630, 820);
     }
 
     @Test
