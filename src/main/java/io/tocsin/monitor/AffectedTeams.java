@@ -398,7 +398,7 @@ final class AffectedTeams {
 
         /** Follows {@link SharedCauses}. A pause does not end while the problem of the cause is gone. */
         private void pauseOrResume() {
-            SharedCauses.Turn turn = shared.turn(alert, teams);
+            SharedCauses.Turn turn = shared.turn(cause, teams);
             if (paused == (turn == SharedCauses.Turn.NOBODY)
                     || paused && cause.tracking().isNormal()) {
                 return;

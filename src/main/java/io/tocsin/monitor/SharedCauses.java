@@ -7,6 +7,7 @@ import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
+import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.oncall.Recipients;
 import java.util.Collection;
@@ -55,16 +56,27 @@ final class SharedCauses {
      *
      * @param teams all teams of the cause, by key
      */
-    Turn turn(Alert cause, Map<String, AffectedTeam> teams) {
+    Turn turn(Life ofCause, Map<String, AffectedTeam> teams) {
+        Alert cause = ofCause.alert();
         if (!hasOnlyDefaultRouting(cause.id())) {
             return Turn.OWN_ROUTE;
         }
         if (teams.values().stream().anyMatch(team -> team.running() && !team.hasOwnAck() && isPaged(team, cause))) {
             return Turn.TEAM;
         }
-        boolean takenOver = teams.values().stream().anyMatch(team -> team.hasOwnAck() && isPaged(team, cause))
+        boolean takenOver = teams.values().stream().anyMatch(team -> hasTakenOver(team, ofCause))
                 && open.get().stream().noneMatch(life -> isCriticalConsequence(life, cause) && !hasTeam(life, teams));
         return takenOver ? Turn.NOBODY : Turn.OWN_ROUTE;
+    }
+
+    /** Somebody who has acknowledged a warning has not taken over the critical alert that it becomes afterwards. */
+    private boolean hasTakenOver(AffectedTeam team, Life cause) {
+        Schedule.Rise rise = cause.tracking().schedule().rise();
+        return team.hasOwnAck()
+                && isPaged(team, cause.alert())
+                && (rise == null
+                        || team.ack().at().isAfter(rise.at())
+                        || team.route().severity().compareTo(cause.alert().severity()) >= 0);
     }
 
     private boolean hasOnlyDefaultRouting(String causeId) {

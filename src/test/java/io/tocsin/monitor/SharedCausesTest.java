@@ -155,6 +155,25 @@ class SharedCausesTest extends SchedulesFixture {
     }
 
     @Test
+    void warningThatBecomesCriticalEscalatesAgain() {
+        put(2, "app", "shop-1", "shop", 0);
+        put(2, "server", "shop-1", "shop", 0);
+        put(2, "server", "db-1", "db", 0);
+        put(2, "switch", "sw1", "none", 0);
+        fixture.restart(at(3), with(TABLE + "team=mail,,ann,never\n"));
+        put(40, "switch", "sw2", "none", WARNING);
+        put(41, "server", "mail-1", "mail", WARNING);
+        ack(42, "switch", "ann", null, null);
+        sent(42);
+        assertThat(sent(60)).isEmpty();
+
+        put(60, "switch", "sw2", "none", CRITICAL);
+
+        assertThat(sent(75))
+                .contains("60 slack RAISED switch", "65 oncall ESCALATED switch", "75 manager ESCALATED switch");
+    }
+
+    @Test
     void causeThatGetsARowEscalatesByIt() {
         bothAcknowledge(2);
         fixture.restart(at(10), with(TABLE + "team=none,,web,boss after 30m\n"));
