@@ -90,7 +90,13 @@ final class CommandExecutor {
             return resolve(life, resolve, now);
         } else if (command instanceof Command.NextPerson next) {
             return unlessRefused(
-                    life, requested.escalate(life, name(next.by()), next.to() == null ? null : name(next.to()), now));
+                    life,
+                    requested.escalate(
+                            life,
+                            name(next.by()),
+                            next.to() == null ? null : name(next.to()),
+                            next.unlessTaken(),
+                            now));
         } else if (command instanceof Command.Withdraw withdraw) {
             Signal.Withdraw signal = new Signal.Withdraw(name(withdraw.by()), message(withdraw.message()));
             AnswerSource source = new AnswerSource(signal.by(), null, monitor.recipients(), now);

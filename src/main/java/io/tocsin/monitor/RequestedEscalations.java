@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,9 +71,10 @@ final class RequestedEscalations {
      * Carries a request out, for the affected team of the person, or else on the alert's own route.
      *
      * @param to the rota or person to notify; null for whoever is next
+     * @param unlessTaken whether it is refused if it would withdraw the acknowledgement of somebody else
      * @return why it is refused; null if it is done
      */
-    String escalate(Life life, String by, String to, Instant now) {
+    String escalate(Life life, String by, String to, boolean unlessTaken, Instant now) {
         Alert alert = life.alert();
         if (alert.state() == AlertState.PENDING
                 || alert.suppression() != null
@@ -82,8 +84,19 @@ final class RequestedEscalations {
         List<AffectedTeam> teams =
                 acknowledgements.teamsOf(life, by, new AnswerSource(by, null, recipients.get(), now), null);
         Set<Ack> acks = Acknowledgements.standing(alert, teams);
+        List<String> colleagues = acks.stream()
+                .map(Ack::by)
+                .filter(one -> !one.equals(by))
+                .sorted()
+                .toList();
+        if (unlessTaken && !colleagues.isEmpty()) {
+            return colleagues.get(0) + " has acknowledged the alert";
+        }
         List<Request> requests = new ArrayList<>();
-        teams.forEach(team -> requests.add(new Request(alert.id(), team.key(), by, acks, now)));
+        // the most severe first, as a lesser team may leave out the contact methods that wake the colleague
+        teams.stream()
+                .sorted(Comparator.comparing(team -> team.route().severity(), Comparator.reverseOrder()))
+                .forEach(team -> requests.add(new Request(alert.id(), team.key(), by, acks, now)));
         requests.removeIf(request -> request.progress() == null);
         if (teams.isEmpty() || requests.isEmpty() && to != null) {
             requests.add(new Request(alert.id(), null, by, acks, now));

@@ -5,10 +5,6 @@ import static io.tocsin.api.ApiFixture.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
-import io.tocsin.model.Ack;
-import io.tocsin.model.AlertBuilder;
-import io.tocsin.model.AlertKey;
-import io.tocsin.model.AlertState;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.notify.Answer;
 import io.tocsin.notify.Callback;
@@ -117,23 +113,7 @@ class CallbackRoutesTest {
         api.answerCommands(0, null);
         assertThat(send(byCall(Answer.ACK, "viewer"))).startsWith("the account viewer has the role viewer");
         send(byCall(Answer.NEXT_PERSON, "bob"));
-        assertThat(api.commands).containsExactly(new Command.NextPerson(ID, "bob"));
-    }
-
-    @Test
-    void keyInACallEndsOnlyThePersonsOwnAcknowledgement() throws Exception {
-        api.start();
-        api.answerCommands(0, null);
-        api.history.lives.put(
-                ID,
-                AlertBuilder.of(new AlertKey("main", "disk_usage", "n1"), api.now)
-                        .id(ID)
-                        .ack(new Ack(api.now, "ann", "", null, false))
-                        .state(AlertState.ACKNOWLEDGED)
-                        .life());
-        assertThat(send(byCall(Answer.NEXT_PERSON, "bob"))).isEqualTo("ann has acknowledged the alert");
-        send(byCall(Answer.NEXT_PERSON, "ann"));
-        assertThat(api.commands).containsExactly(new Command.NextPerson(ID, "ann"));
+        assertThat(api.commands).containsExactly(new Command.NextPerson(ID, "bob", null, true));
     }
 
     private static ReceiverAnswer byCall(Answer what, String person) {

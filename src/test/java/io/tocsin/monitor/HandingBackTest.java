@@ -6,12 +6,15 @@ import io.tocsin.bus.Failure;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Severity;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.oncall.service.OnCallJson;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +101,53 @@ class HandingBackTest extends SchedulesFixture {
     void withoutANameTheNextLevelOfTheRulesIsReached() {
         run(10, new Command.NextPerson(id, "ann"));
         assertThat(sent(10)).containsExactly("10 db ESCALATED disk", "10 oncall ESCALATED disk");
+    }
+
+    @Test
+    void keyInACallEndsOnlyThePersonsOwnAcknowledgement() {
+        assertThat(run(2, new Command.NextPerson(id, "bob", null, true)).reason())
+                .isEqualTo("ann has acknowledged the alert");
+        assertThat(sent(2)).isEmpty();
+
+        run(3, new Command.NextPerson(id, "ann", null, true));
+        assertThat(sent(3)).contains("3 oncall ESCALATED disk");
+    }
+
+    @Test
+    void keyInACallKeepsWhatAColleagueHasAcknowledgedForTheTeam() {
+        put(2, "switch", "sw1", "none", CRITICAL);
+        put(3, "server", "db-2", "db", CRITICAL);
+        String cause = ack(4, "switch", "bob", "db", null).alert().id();
+        sent(4);
+
+        assertThat(run(5, new Command.NextPerson(cause, "ann", null, true)).reason())
+                .isEqualTo("bob has acknowledged the alert");
+        assertThat(sent(60)).isEmpty();
+    }
+
+    @Test
+    void causeIsPassedOnAtTheSeverityOfThePersonsWorstConsequence() {
+        Map<String, List<Contact>> people = Map.of(
+                "ann",
+                PEOPLE.people().get("ann"),
+                "bob",
+                List.of(
+                        new Contact("bob-mail", Duration.ZERO),
+                        new Contact("bob-phone", Duration.ZERO, null, Severity.CRITICAL)));
+        fixture.configure(
+                new Recipients(
+                        Set.of("log", "db", "ann-phone", "bob-mail", "bob-phone"),
+                        new OnCallSettings(Map.of(), people, Map.of()),
+                        List.of()),
+                at(2));
+        put(2, "switch", "sw1", "none", CRITICAL);
+        put(3, "server", "solo-1", "solo", WARNING);
+        put(4, "server", "solo-2", "solo", CRITICAL);
+        String cause = ack(5, "switch", "ann", null, null).alert().id();
+
+        run(6, new Command.NextPerson(cause, "ann", "bob"));
+
+        assertThat(sent(6)).contains("6 bob-phone ESCALATED switch");
     }
 
     @Test

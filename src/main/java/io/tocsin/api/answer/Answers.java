@@ -19,7 +19,6 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -32,9 +31,6 @@ public final class Answers {
     /** What a person is told who has pressed Silence for a team that a cause only affects. */
     public static final String SILENCED_FOR_TEAM = "Acknowledged for your team for " + Text.duration(SILENCE)
             + ". The alert is not silenced, because it goes on for the others.";
-
-    /** A person on the phone does not wait longer for the store. */
-    private static final long LOOK_UP_MS = 1_000;
 
     private final Commands commands;
     private final SilenceRequests silences;
@@ -64,15 +60,13 @@ public final class Answers {
         }
         Command command = switch (answer) {
             case ACK -> acknowledgement(alertId, by);
-            case NEXT_PERSON -> new Command.NextPerson(alertId, by.name());
+            // only the page behind a link shows that a colleague has acknowledged meanwhile
+            case NEXT_PERSON ->
+                new Command.NextPerson(alertId, by.name(), null, !by.way().equals(Answer.Way.LINK));
             case UNACK -> new Command.Withdraw(alertId, by.name(), null);
             default -> new Command.Resolve(alertId, by.name(), by.receiver());
         };
-        Future<Void> allowed = answer == Answer.NEXT_PERSON && !by.way().equals(Answer.Way.LINK)
-                ? unlessTakenByAnother(alertId, by)
-                : Future.succeededFuture();
-        return allowed.compose(any -> commands.execute(command))
-                .onComplete(done -> audit(answer, alertId, by, done.cause()));
+        return commands.execute(command).onComplete(done -> audit(answer, alertId, by, done.cause()));
     }
 
     /** The same for a response by a link, which can have a duration. */
@@ -85,18 +79,6 @@ public final class Answers {
 
     private static Command.Acknowledge acknowledgement(String alertId, Responder by) {
         return new Command.Acknowledge(alertId, by.name(), "", null, by.receiver(), false, by.via());
-    }
-
-    /** Somebody who presses a key in a call cannot see that a colleague has acknowledged meanwhile, and must not undo that. */
-    private Future<Void> unlessTakenByAnother(String alertId, Responder by) {
-        return alerts.apply(alertId)
-                .timeout(LOOK_UP_MS, TimeUnit.MILLISECONDS)
-                .otherwise(Optional.empty())
-                .compose(found -> found.filter(Alert::open)
-                        .map(Alert::ack)
-                        .filter(ack -> !ack.by().equals(by.name()))
-                        .map(ack -> Refusals.<Void>failed(Failure.CONFLICT, ack.by() + " has acknowledged the alert"))
-                        .orElseGet(Future::succeededFuture));
     }
 
     /** Audits an answer that was not carried out, the same one at most once a minute. */

@@ -122,7 +122,8 @@ final class CommandRouter {
      */
     private static boolean metAcknowledgement(Command command, AsyncResult<JsonObject> reply) {
         if (reply.failed()) {
-            return command instanceof Command.NextPerson
+            return command instanceof Command.NextPerson next
+                    && !next.unlessTaken()
                     && String.valueOf(reply.cause().getMessage()).endsWith(" has acknowledged the alert");
         }
         if (command instanceof Command.Acknowledge asked && asked.setsDuration()) {

@@ -159,8 +159,14 @@ public sealed interface Command {
      * one; nothing changes then.
      *
      * @param to the rota or person to notify instead; null for whoever is next
+     * @param unlessTaken whether it is refused if somebody else has acknowledged, for everybody or for the person's team
      */
-    record NextPerson(String alertId, String by, String to) implements Command {
+    record NextPerson(String alertId, String by, String to, boolean unlessTaken) implements Command {
+        /** One that also ends the acknowledgement of a colleague. */
+        public NextPerson(String alertId, String by, String to) {
+            this(alertId, by, to, false);
+        }
+
         /** To whoever is next. */
         public NextPerson(String alertId, String by) {
             this(alertId, by, null);
@@ -169,9 +175,16 @@ public sealed interface Command {
         /** One that names someone is another command on the wire, so that an older member refuses it and does not wake another. */
         @Override
         public JsonObject json() {
-            return to == null
-                    ? encode("next_person", "alert_id", alertId, "requested_by", by)
-                    : encode("escalate_to", "alert_id", alertId, "requested_by", by, "to", to);
+            return encode(
+                    to == null ? "next_person" : "escalate_to",
+                    "alert_id",
+                    alertId,
+                    "requested_by",
+                    by,
+                    "to",
+                    to,
+                    "unless_taken",
+                    unlessTaken ? true : null);
         }
     }
 

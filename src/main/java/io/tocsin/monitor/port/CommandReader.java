@@ -43,8 +43,8 @@ public final class CommandReader {
             case "unack" -> new Command.Unacknowledge(alertId(), name("via"));
             case "withdraw_ack" -> new Command.Withdraw(alertId(), name("requested_by"), optional("message"));
             case "resolve" -> new Command.Resolve(alertId(), name("resolved_by"), text("answered_at"));
-            case "next_person" -> new Command.NextPerson(name("alert_id"), name("requested_by"));
-            case "escalate_to" -> new Command.NextPerson(name("alert_id"), name("requested_by"), name("to"));
+            case "next_person" -> nextPerson(null);
+            case "escalate_to" -> nextPerson(name("to"));
             case "forget" -> new Command.Forget(cluster, name("node"), name("forgotten_by"), optional("reason"));
             case "hands_off" ->
                 body.getValue("node") == null
@@ -85,6 +85,11 @@ public final class CommandReader {
                 auto,
                 via,
                 Boolean.TRUE.equals(body.getValue("sets_duration")));
+    }
+
+    private Command nextPerson(String to) {
+        return new Command.NextPerson(
+                name("alert_id"), name("requested_by"), to, Boolean.TRUE.equals(body.getValue("unless_taken")));
     }
 
     private Command recovered(String cluster) {
