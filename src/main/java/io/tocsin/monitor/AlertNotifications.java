@@ -43,6 +43,7 @@ final class AlertNotifications {
     private final IncidentTable incidents;
     private final SharedIncidents sharedIncidents;
     private final NotificationPipeline pipeline;
+    private OutputSettings outputs;
 
     AlertNotifications(
             AlertRegistry alerts,
@@ -58,6 +59,7 @@ final class AlertNotifications {
         this.paging = new PagingReview(recipients);
         this.reports = new MaintenanceReports(restored.unreported());
         this.recipients = recipients;
+        this.outputs = settings.outputs();
         this.incidentReceivers = new HashSet<>(settings.incidentReceivers());
         this.updatingReceivers = new HashSet<>(settings.updatingReceivers());
         this.incidents =
@@ -75,7 +77,7 @@ final class AlertNotifications {
     void plan(Instant now) {
         incidents.passOn(cause -> notified(cause, now), incidentReceivers, now);
         for (StepBuilder.ChangedAlert alert : alerts.step().alerts(alerts::life)) {
-            pipeline.run(alert, alerts.step(), life -> rememberNotified(alert, life), recipients.get(), now);
+            pipeline.run(alert, alerts.step(), life -> rememberNotified(alert, life), recipients.get(), outputs, now);
             paging.planned(alert.life, now);
         }
     }
@@ -130,6 +132,7 @@ final class AlertNotifications {
 
     /** Sets which receivers keep incidents and update messages, for the groups of alerts too. */
     void useReceivers(OutputSettings outputs) {
+        this.outputs = outputs;
         incidentReceivers.clear();
         incidentReceivers.addAll(outputs.incidentReceivers());
         updatingReceivers.clear();

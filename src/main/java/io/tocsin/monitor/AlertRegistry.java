@@ -614,6 +614,9 @@ public final class AlertRegistry {
             if (suppression != null && suppression.kind() == Suppression.Kind.MAINTENANCE) {
                 life = notifications.reportLater(life, suppressor.silenceAmong(suppressor.silences(), alert, now), now);
             }
+            if (!changed.discarded()) {
+                step.endsWithRoutes(alert.id(), routes(life));
+            }
             session.put(alert);
             ended.add(life, changed.discarded(), now);
         } else {

@@ -66,6 +66,7 @@ final class NotificationPipeline {
             StepBuilder step,
             Consumer<Life> store,
             Recipients recipients,
+            OutputSettings outputs,
             Instant now) {
         alert.namePeople(recipients, now);
         List<Transition> transitions = alert.transitions();
@@ -74,10 +75,10 @@ final class NotificationPipeline {
 
         // People: the receivers behind the own route and behind each affected team
         Set<String> routes = delays.routes(alert.life);
-        Notices notices = new Notices(alert.life, routes, recipients, now);
+        String id = alert.life.alert().id();
+        Notices notices = new Notices(alert.life, routes, step.lastRoutes(id, routes), recipients, now);
 
         // News: who is to hear what
-        String id = alert.life.alert().id();
         Set<String> stepNames =
                 step.stepNames(alert.life, routes, session.concluded().labelSetRows(id));
         new NotificationPlanner(notices, step.unplanned(transitions), stepNames)
@@ -91,7 +92,8 @@ final class NotificationPipeline {
         }
 
         // Timing: personal delays, quiet hours and reminders
-        Addressing.Addressed addressed = Addressing.address(notices, this::changesInPlace, affected::shownTo);
+        Addressing.Addressed addressed = Addressing.address(
+                notices, this::changesInPlace, one -> outputs.traitsOf(one).filter(), affected::shownTo);
         store.accept(addressed.life());
 
         // Grouping: one incident and one message for similar alerts

@@ -90,6 +90,9 @@ final class StepBuilder {
     /** The names in the steps of rows that have escalated each alert. */
     private final Map<String, Set<String>> stepNames = new HashMap<>();
 
+    /** By alert that has ended, the names that the rules routed it to until then. */
+    private final Map<String, Set<String>> lastRoutes = new HashMap<>();
+
     /** The alerts that rules have escalated. */
     private final Set<String> escalatedByRules = new HashSet<>();
 
@@ -186,6 +189,16 @@ final class StepBuilder {
             names.add(RowRouting.LOG);
         }
         return names;
+    }
+
+    /** Notes the routes of an alert that ends, before the rules withdraw them. */
+    void endsWithRoutes(String alertId, Set<String> routes) {
+        lastRoutes.put(alertId, Set.copyOf(routes));
+    }
+
+    /** The routes with which an alert has ended; the present ones if it has not. */
+    Set<String> lastRoutes(String alertId, Set<String> present) {
+        return lastRoutes.getOrDefault(alertId, present);
     }
 
     /** Notes what a team that a cause affects has to be told. */

@@ -15,6 +15,9 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
+import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.store.outbox.DeliveryTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -43,7 +46,11 @@ class BothRoutesTest extends SchedulesFixture {
 
     /** @param methods those of both people; {@code pager} keeps incidents */
     private void start(boolean behindSwitch, int bobFrom, String... methods) {
-        start(TABLE);
+        start(TABLE, behindSwitch, bobFrom, methods);
+    }
+
+    private void start(String table, boolean behindSwitch, int bobFrom, String... methods) {
+        start(table);
         Set<String> receivers = new HashSet<>(List.of("log", "net"));
         Map<String, List<Contact>> contacts = new HashMap<>();
         Map<String, PersonSettings> people = new HashMap<>();
@@ -64,7 +71,19 @@ class BothRoutesTest extends SchedulesFixture {
         Recipients recipients =
                 new Recipients(receivers, new OnCallSettings(Map.of(), contacts, rotas, people), List.of(cover));
         fixture.configure(recipients, 0);
-        fixture.keepIncidents(0, "ann-pager", "bob-pager");
+        DeliveryTraits ntfy = new DeliveryTraits(ChangeFilter.PUSH, true, true);
+        DeliveryTraits pushover = new DeliveryTraits(ChangeFilter.ALARMS, true, true);
+        Map<String, DeliveryTraits> traits =
+                Map.of("ann-ntfy", ntfy, "bob-ntfy", ntfy, "ann-pushover", pushover, "bob-pushover", pushover);
+        fixture.reconfigure(
+                0,
+                recipients,
+                new OutputSettings(
+                        Map.of(),
+                        Set.of("ann-pushover", "bob-pushover"),
+                        Set.of("ann-pager", "bob-pager"),
+                        Map.of(),
+                        traits));
         if (behindSwitch) {
             put(0, "switch", "sw1", "net", CRITICAL);
         }
@@ -175,6 +194,31 @@ class BothRoutesTest extends SchedulesFixture {
                 .filteredOn(one -> one.receiver().equals("ann/sms"))
                 .extracting(Notification::stateDetail)
                 .containsExactly("ann is no longer on call");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resolutionAfterAShiftIsNotPushedByAWebhookButCancelsWhatRepeats(boolean behindSwitch) {
+        start(behindSwitch, 5, "ntfy every 10m", "pushover");
+        server(1, CRITICAL);
+        due(15);
+        recover(20);
+        assertThat(fixture.notifications)
+                .filteredOn(DeliveryPlan::onlyCancels)
+                .extracting(Notification::receiver)
+                .containsExactly("ann-pushover");
+        assertThat(due(30))
+                .containsExactly("20 ann-pushover RESOLVED", "20 bob-ntfy RESOLVED", "20 bob-pushover RESOLVED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void receiverThatTheRouteNamesItselfGetsTheResolutionAfterAShift(boolean behindSwitch) {
+        start(TABLE.replace("duty", "duty ann-ntfy"), behindSwitch, 5, "ntfy", "sms");
+        server(1, CRITICAL);
+        due(15);
+        recover(20);
+        assertThat(due(30)).containsExactly("20 ann-ntfy RESOLVED");
     }
 
     private void silence(int minute, String by, int until) {

@@ -8,8 +8,8 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Tracking;
-import io.tocsin.model.WayKind;
 import io.tocsin.monitor.plan.Notice.Occasion;
+import io.tocsin.store.outbox.ChangeFilter;
 import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -41,7 +42,8 @@ import java.util.function.Predicate;
  *
  * Quiet hours hold back nothing that is critical for its audience. After them, a person's contact methods follow each other with their
  * delays. A method with an interval is reminded that long after each notification that asks for an answer. A call, SMS
- * or push about a resolution is skipped if its person has handed the shift over by the time it is due.
+ * or push about a resolution is skipped if its person has handed the shift over by the time it is due. A receiver whose messages
+ * repeat still gets that resolution, but only to cancel them.
  */
 public final class Addressing {
     private Addressing() {}
@@ -60,10 +62,14 @@ public final class Addressing {
      * Addresses the notices of one alert.
      *
      * @param inPlace whether a receiver keeps incidents or updates its messages
+     * @param kinds gives the kind of a receiver
      * @param shown gives a cause as the messages of an affected team show it
      */
     public static Addressed address(
-            Notices notices, Predicate<String> inPlace, BiFunction<Alert, AffectedTeam, Alert> shown) {
+            Notices notices,
+            Predicate<String> inPlace,
+            Function<String, ChangeFilter> kinds,
+            BiFunction<Alert, AffectedTeam, Alert> shown) {
         Life life = notices.life;
         List<Notification> notifications = new ArrayList<>();
         Map<String, Instant> reminders = new HashMap<>(notices.reminders());
@@ -75,8 +81,8 @@ public final class Addressing {
             boolean first = !notice.withdraws() && !life.tracking().heard().contains(receiver);
             Instant due = due(notice, first, inPlace.test(receiver), notices.now);
             String note = notices.recipients.receivers().contains(receiver) ? null : DeliveryPlan.RECEIVER_ABSENT;
-            boolean offDuty = isEndByPhone(notice) && notices.audiences.hasHandedOver(receiver, due);
-            Notice decided = offDuty ? notice.skipped(WayKind.person(receiver) + " is no longer on call") : notice;
+            boolean ends = notice.news().kind() == ChangeKind.RESOLVED && notice.skipped() == null;
+            Notice decided = ends ? resolution(notice, kinds.apply(receiver), notices, due) : notice;
             notifications.add(notification(alert, decided, first, notices.now, due, note));
             Duration interval = interval(notice);
             if (interval != null) {
@@ -94,10 +100,15 @@ public final class Addressing {
         return notification(alert, notice, first, now, now, null);
     }
 
-    private static boolean isEndByPhone(Notice notice) {
-        return notice.news().kind() == ChangeKind.RESOLVED
-                && notice.skipped() == null
-                && WayKind.isWay(notice.receiver());
+    /** Keeps a resolution from the phone of somebody whose shift is over when it is due. */
+    private static Notice resolution(Notice end, ChangeFilter kind, Notices notices, Instant due) {
+        String receiver = end.receiver();
+        if (!kind.goesToPhone() || !notices.audiences.hasHandedOver(receiver, notices.lastRoutes, due)) {
+            return end;
+        }
+        return kind == ChangeFilter.ALARMS
+                ? end.saying(DeliveryPlan.ONLY_CANCELS)
+                : end.skipped(notices.recipients.personOf(receiver).orElseThrow() + " is no longer on call");
     }
 
     private static Instant due(Notice notice, boolean first, boolean inPlace, Instant now) {

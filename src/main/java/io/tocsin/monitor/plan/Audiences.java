@@ -100,22 +100,27 @@ public final class Audiences {
                         .orElse(own);
     }
 
-    /** Whether the alert has gone to the person of a receiver only through rotas, in which others are on call at an instant. */
-    boolean hasHandedOver(String receiver, Instant at) {
+    /**
+     * Whether the alert has gone to the person of a receiver only through rotas, in which others are on call at an instant.
+     *
+     * @param lastRoutes the names that the rules last routed it to, since they no longer route an alert that is over
+     */
+    boolean hasHandedOver(String receiver, Set<String> lastRoutes, Instant at) {
         String person = recipients.personOf(receiver).orElse(null);
         List<String> told =
                 life.tracking().heard().stream().filter(recipients::isOnCall).toList();
         return person != null
                 && told.stream().anyMatch(recipients.schedules()::containsKey)
-                && !isNamed(receiver)
+                && !isNamed(receiver, lastRoutes)
                 && told.stream().noneMatch(name -> answersFor(person, name, at));
     }
 
-    /** The rules no longer route an alert that is over, but its schedule still has the names of its rows. */
-    private boolean isNamed(String receiver) {
-        return of(receiver).names().contains(receiver)
-                || life.tracking().schedule().rows().stream()
-                        .anyMatch(row -> row.names().contains(receiver));
+    /** Whether a route leads to a receiver whoever is on call. */
+    private boolean isNamed(String receiver, Set<String> lastRoutes) {
+        Set<String> names = new HashSet<>(lastRoutes);
+        names.addAll(own.names());
+        teams.forEach(team -> names.addAll(team.names()));
+        return recipients.withoutPeople(life.alert(), names).contains(receiver);
     }
 
     /** Somebody who was notified as the next person or as a stand-in has no shift that could end. */

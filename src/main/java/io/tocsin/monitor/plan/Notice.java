@@ -75,8 +75,13 @@ record Notice(String receiver, Audience audience, News news, Occasion occasion, 
 
     /** The same with a further clause in its detail. */
     Notice adding(String clause) {
-        News longer = new News(news.kind, news.reason, news.detail + "; " + clause, news.ack);
-        return new Notice(receiver, audience, longer, occasion, from, skipped);
+        return saying(news.detail + "; " + clause);
+    }
+
+    /** The same with another detail. */
+    Notice saying(String detail) {
+        News other = new News(news.kind, news.reason, detail, news.ack);
+        return new Notice(receiver, audience, other, occasion, from, skipped);
     }
 
     /** Whether it only takes back an earlier notification that still waits. */

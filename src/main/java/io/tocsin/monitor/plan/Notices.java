@@ -24,6 +24,9 @@ public final class Notices {
     /** The names that the rules route it to. */
     final Set<String> routes;
 
+    /** The same, or for an alert that has ended, those that they routed it to until then. */
+    final Set<String> lastRoutes;
+
     final Audiences audiences;
     final Recipients recipients;
     final Instant now;
@@ -41,6 +44,16 @@ public final class Notices {
      * @param recipients the receivers behind names; any other name is an address that is only displayed
      */
     public Notices(Life life, Set<String> routes, Recipients recipients, Instant now) {
+        this(life, routes, routes, recipients, now);
+    }
+
+    /**
+     * The same for an alert that may have ended in the step.
+     *
+     * @param lastRoutes the names that the rules last routed it to while it was open
+     */
+    public Notices(Life life, Set<String> routes, Set<String> lastRoutes, Recipients recipients, Instant now) {
+        this.lastRoutes = lastRoutes;
         this.life = life;
         this.routes = routes;
         this.recipients = recipients;

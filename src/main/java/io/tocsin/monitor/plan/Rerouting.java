@@ -8,6 +8,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Tracking;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.store.outbox.ChangeFilter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,7 +86,8 @@ public final class Rerouting {
         }
         Notices notices = new Notices(knownTo(life, known), names, recipients, now);
         new NotificationPlanner(notices, List.of(), null).plan(Set.of(), Set.of(), Set.of());
-        Addressing.Addressed plan = Addressing.address(notices, any -> false, (cause, team) -> cause);
+        Addressing.Addressed plan =
+                Addressing.address(notices, any -> false, any -> ChangeFilter.MESSAGES, (cause, team) -> cause);
         heard.addAll(plan.life().tracking().heard());
         reminders.putAll(plan.life().tracking().reminders());
         plan.notifications().forEach(one -> starts.add(one.as(ChangeKind.FIRED, startDetail())));

@@ -43,7 +43,8 @@ public final class SilenceNotices {
         for (String receiver : receivers) {
             Audience audience = notices.audiences.of(receiver);
             // by the morning the silence may be over
-            if (!audience.isQuiet(receiver) && !notices.audiences.hasHandedOver(receiver, notices.now)) {
+            if (!audience.isQuiet(receiver)
+                    && !notices.audiences.hasHandedOver(receiver, notices.lastRoutes, notices.now)) {
                 notices.add(new Notice(receiver, audience, news, Notice.Occasion.SILENCE));
             }
         }

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
  * @param fields texts that the configuration must add, with the reason
  * @param note what an accepted message does not prove, for the history; null if it has arrived then
  * @param moved how it tells that a field has another value now; null if it never does
+ * @param push whether its messages are push notifications on a phone
  * @param emergency how it repeats the message about a critical alert; null if it does not
  * @param limits how many messages it accepts
  */
@@ -45,6 +46,7 @@ record Preset(
         Map<String, String> fields,
         String note,
         Moved moved,
+        boolean push,
         Emergency emergency,
         Limits limits) {
     /**

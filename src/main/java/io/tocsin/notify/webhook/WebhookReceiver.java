@@ -18,6 +18,7 @@ import io.tocsin.notify.template.MessageTemplate;
 import io.tocsin.notify.template.TextFormat;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webhook.MessageWriter.Message;
+import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -150,11 +151,21 @@ final class WebhookReceiver implements Receiver {
 
     private Future<DeliveryResult> send(List<Notification> all, Map<String, Object> fields, String id) {
         boolean plain = all.stream().anyMatch(WebhookReceiver::plain);
-        boolean wanted = settings.wording().sendResolved()
-                || all.stream().anyMatch(one -> one.alert().open());
+        DeliveryResult unsent = withoutMessage(all);
         Function<UnaryOperator<Message>, Future<DeliveryResult>> send =
-                finish -> wanted ? send(fields, plain, id, finish) : Future.succeededFuture(END_NOT_WANTED);
+                finish -> unsent == null ? send(fields, plain, id, finish) : Future.succeededFuture(unsent);
         return emergency == null ? send.apply(UnaryOperator.identity()) : emergency.deliver(all, send);
+    }
+
+    /** The result for ends that only cancel what repeats; null if the notifications need a message. */
+    private DeliveryResult withoutMessage(List<Notification> all) {
+        if (all.stream().allMatch(DeliveryPlan::onlyCancels)) {
+            return new DeliveryResult.Skip(DeliveryPlan.ONLY_CANCELS);
+        }
+        return settings.wording().sendResolved()
+                        || all.stream().anyMatch(one -> one.alert().open())
+                ? null
+                : END_NOT_WANTED;
     }
 
     /** Sends a body that no template has written, and that has no plain form. The headers are those of the first notification. */

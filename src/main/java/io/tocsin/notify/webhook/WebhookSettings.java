@@ -329,6 +329,9 @@ public record WebhookSettings(
         if (keepsIncidents()) {
             return ChangeFilter.OPSGENIE;
         }
-        return updatesInPlace() ? ChangeFilter.ALARMS : ChangeFilter.MESSAGES;
+        if (updatesInPlace()) {
+            return ChangeFilter.ALARMS;
+        }
+        return Preset.of(preset).push() ? ChangeFilter.PUSH : ChangeFilter.MESSAGES;
     }
 }

@@ -20,7 +20,7 @@ public enum ChangeFilter implements Wire {
     MESSAGES,
     /** Like {@link #MESSAGES} without further consequences, each of which would ring. */
     ALARMS,
-    /** Like {@link #MESSAGES} without further consequences, each of which an iPhone would show as a banner. */
+    /** Web Push, ntfy and Gotify are like {@link #MESSAGES} without further consequences, each of which would be a banner. */
     PUSH,
     /** Like {@link #MESSAGES} without acknowledgements, which Alertmanager's format does not have. */
     GROUPS,
@@ -55,6 +55,11 @@ public enum ChangeFilter implements Wire {
             case PAGERDUTY, PAGERDUTY_WITH_ANSWERS, OPSGENIE -> incident(one, unknown);
         };
         return Optional.ofNullable(reason);
+    }
+
+    /** Whether each message of this kind of receiver is a call, an SMS or a push. */
+    public boolean goesToPhone() {
+        return this == ALARMS || this == PUSH || this == SMS || this == CALLS;
     }
 
     /** Whether a notification asks the person for an answer. */

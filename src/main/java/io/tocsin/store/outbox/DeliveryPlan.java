@@ -53,6 +53,9 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
     /** A notification that is older has waited. */
     public static final Duration LATE = Duration.ofSeconds(5);
 
+    /** The detail of an end that {@link #onlyCancels}. Stored. */
+    public static final String ONLY_CANCELS = "the shift has ended, so only a message that still repeats is cancelled";
+
     static final DeliveryPlan UP_TO_DATE = new DeliveryPlan(null, 0, List.of());
 
     /**
@@ -169,6 +172,11 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
         boolean callsAboutContact = n.alert().symptom().context().containsKey(HealthCheck.CONTACT)
                 && WayKind.of(n.receiver()).equals(Optional.of(WayKind.CALL));
         return callsAboutContact ? Optional.of("nobody is called about a contact method that fails") : Optional.empty();
+    }
+
+    /** Whether an end has no message of its own, and is delivered only to stop an earlier one that repeats. */
+    public static boolean onlyCancels(Notification n) {
+        return n.change() == ChangeKind.RESOLVED && ONLY_CANCELS.equals(n.detail());
     }
 
     /** Whether a notification ends an alert at a removed receiver, while the alert goes on; see {@code Rerouting}. */

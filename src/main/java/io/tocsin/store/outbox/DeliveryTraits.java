@@ -4,7 +4,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.WayKind;
 
 /**
- * What a simulation has to know of a receiver to tell which notifications it would get.
+ * What a monitor or a simulation has to know of a receiver to tell which notifications it would get.
  *
  * @param filter the changes that its kind needs
  * @param digests whether one message can stand for several alerts, so that {@link OutageMessage} applies
@@ -33,6 +33,7 @@ public record DeliveryTraits(ChangeFilter filter, boolean digests, boolean sendR
     /** Whether the receiver sends a notification that is due, unless the message about a related alert stands for it. */
     public boolean needs(Notification one) {
         return DeliveryPlan.skips(one, sendResolved).isEmpty()
+                && !DeliveryPlan.onlyCancels(one)
                 && filter.skips(one, "").isEmpty()
                 && (filter != ChangeFilter.CALLS || ChangeFilter.asks(one));
     }

@@ -1,6 +1,7 @@
 # Gotify, https://gotify.net/docs/msgextras: plain text loads no pictures; the app sounds from priority 4 and pops up from 8
 content_type: application/json
 format: plain
+push: true
 fields:
   token: write the token of an application, or its file as token_file
 headers:

@@ -1,6 +1,7 @@
 # ntfy, https://docs.ntfy.sh/publish/: the body is the text, at most 4,096 bytes; everything else is in headers
 content_type: text/plain; charset=utf-8
 format: plain
+push: true
 headers:
   Title: "{{title}}"
   Priority: "{{#critical}}{{^acknowledged_by}}5{{/acknowledged_by}}{{/critical}}{{#warning}}{{^acknowledged_by}}4{{/acknowledged_by}}{{/warning}}"

@@ -1,6 +1,7 @@
 # Pushover, https://pushover.net/api: a title has up to 250 characters, a message 1,024; EmergencyPriority.java adds the priority
 content_type: application/x-www-form-urlencoded
 format: plain
+push: true
 fields:
   token: write the API token of an application from https://pushover.net/apps/build, or its file as token_file
   user: write the key of a user or a group

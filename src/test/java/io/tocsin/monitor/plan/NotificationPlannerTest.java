@@ -28,6 +28,7 @@ import io.tocsin.model.Transition;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.store.outbox.ChangeFilter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,7 @@ class NotificationPlannerTest {
             Life life, List<Transition> transitions, Set<String> routes, Recipients recipients, Set<String> updating) {
         Notices notices = new Notices(life, routes, recipients, NOW);
         new NotificationPlanner(notices, transitions, null).plan(NONE, updating, NONE);
-        return Addressing.address(notices, updating::contains, (cause, team) -> cause);
+        return Addressing.address(notices, updating::contains, any -> ChangeFilter.MESSAGES, (cause, team) -> cause);
     }
 
     private static List<String> notified(Life life, Set<String> routes, ChangeKind... kinds) {

@@ -24,6 +24,7 @@ import io.tocsin.notify.Receiver;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.TestReceivers;
+import io.tocsin.store.outbox.DeliveryPlan;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -132,6 +133,32 @@ class PushoverTest {
         deliver(change("n1", ChangeKind.RESOLVED));
         assertThat(pushover.ringing()).isEmpty();
         assertThat(pushover.received()).hasSize(1);
+    }
+
+    @Test
+    void endAfterAShiftStopsTheRingingWithoutAMessage() throws Exception {
+        deliver(change("n1", ChangeKind.FIRED));
+        assertThat(pushover.ringing()).hasSize(1);
+        deliver(change("n1", ChangeKind.RESOLVED).as(ChangeKind.RESOLVED, DeliveryPlan.ONLY_CANCELS));
+        assertThat(pushover.ringing()).isEmpty();
+        assertThat(pushover.received()).hasSize(1);
+    }
+
+    @Test
+    void pushServicesCountAsPhonesAndChatsDoNot() throws Exception {
+        Path file = Files.writeString(folder.resolve("tocsin.yaml"), """
+                receivers:
+                  pushover: {type: webhook, preset: pushover, url: "%1$s", fields: {token: %2$s, user: %3$s}}
+                  gotify: {type: webhook, preset: gotify, url: "%1$s", fields: {token: %2$s}}
+                  ntfy: {type: webhook, preset: ntfy, url: "%1$s"}
+                  chat: {type: webhook, preset: mattermost, url: "%1$s"}
+                """.formatted(pushover.url(), token, user));
+        assertThat(ConfigLoader.load(file, Map.of(), Map.of(), Overrides.NONE)
+                        .settings()
+                        .receivers())
+                .filteredOn(one -> one.deliveryTraits().filter().goesToPhone())
+                .extracting(one -> one.name())
+                .containsExactlyInAnyOrder("pushover", "gotify", "ntfy");
     }
 
     private static Notification change(String node, ChangeKind change) {
