@@ -112,7 +112,7 @@ final class Acknowledgements {
     /** False only for someone who is on the route of an affected team, and not on the alert's own. */
     private boolean mayBeForAll(Acknowledgement ack, History answered) {
         int given = ack.span().from();
-        return manual.isOn(manual.standing(answered, given).possibleRoutes(), ack.receiver())
+        return mayBeOnRoute(ack, answered, given)
                 || manual.withConsequences(answered, given).stream()
                         .filter(other -> other.isCritical(given) && isConsequence(other, given))
                         .noneMatch(other ->
@@ -124,7 +124,15 @@ final class Acknowledgements {
     }
 
     private boolean isOnRouteSince(Acknowledgement ack, History alert, int at) {
-        return manual.moments(ack.span().from(), at).stream()
-                .anyMatch(moment -> manual.isOn(manual.standing(alert, moment).possibleRoutes(), ack.receiver()));
+        return manual.moments(ack.span().from(), at).stream().anyMatch(moment -> mayBeOnRoute(ack, alert, moment));
+    }
+
+    /** Somebody who covers a shift is on the routes of that rota meanwhile. */
+    private boolean mayBeOnRoute(Acknowledgement ack, History alert, int at) {
+        Set<Route> routes = manual.standing(alert, at).possibleRoutes();
+        return manual.isOn(routes, ack.receiver())
+                || routes.stream()
+                        .flatMap(route -> route.names().stream())
+                        .anyMatch(name -> manual.leadsTo(name, ack.receiver(), at));
     }
 }

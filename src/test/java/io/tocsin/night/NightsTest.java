@@ -43,6 +43,24 @@ class NightsTest {
         simulate(SHIPPED, seed -> Preferences.night(seed == FIRST ? 5143 : 6682), 2);
     }
 
+    /** In this night, somebody who was passed over can be reached again, and the shift ends while a call still waits. */
+    @Test
+    void personWhoWasPassedOverIsNotCalledAfterTheShift() throws Exception {
+        simulate(SHIPPED, any -> PhoneTroubles.night(18558), 1);
+    }
+
+    /** In this night, somebody of an affected team acknowledges while covering a shift on the cause's own route. */
+    @Test
+    void personWhoCoversAShiftAcknowledgesForThatRoute() throws Exception {
+        simulate(SHIPPED, any -> Preferences.night(16968), 1);
+    }
+
+    /** In this night, the step of a warning falls into quiet hours, and must not postpone the reminders of a critical team. */
+    @Test
+    void criticalTeamIsRemindedInQuietHoursBesideALesserOne() throws Exception {
+        simulate(SHIPPED, any -> Preferences.night(19487), 1);
+    }
+
     /** In this night, a silence on a node is tried for a cause and a consequence of which neither has a node. */
     @Test
     void silenceOnANodeIsTriedForAlertsWithoutOne() throws Exception {

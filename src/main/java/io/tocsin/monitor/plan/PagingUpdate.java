@@ -9,7 +9,6 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Paging;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.store.outbox.DeliveryPlan;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,27 +51,33 @@ public final class PagingUpdate {
         for (Audience audience : notices.audiences.waiting()) {
             for (String name : audience.names()) {
                 String person = recipients.isOnCall(name) ? recipients.person(name, audience.severity(), now) : null;
-                passedOver.addAll(recipients.unreachable(name, now));
+                List<String> unreachable = recipients.unreachable(name, now);
+                passedOver.addAll(unreachable);
                 if (person == null || !recipients.reaches(person)) {
-                    recipients.unreachable(name, now).stream()
-                            .findFirst()
-                            .ifPresent(one -> people.putIfAbsent(name, one));
-                    continue;
+                    unreachable.stream().findFirst().ifPresent(one -> people.putIfAbsent(name, one));
+                } else if (audience.named(person).receivers().stream().anyMatch(due::containsKey)) {
+                    people.put(name, person);
+                    waits(audience, person, due, now).forEach(waiting::putIfAbsent);
                 }
-                for (String receiver : audience.named(person).receivers()) {
-                    Instant at = due.get(receiver);
-                    if (at != null) {
-                        people.put(name, person);
-                    }
-                    if (at != null && at.isAfter(now)) {
-                        Duration delay = audience.delay(receiver);
-                        waiting.putIfAbsent(receiver, new Paging.Wait(person, at.minus(delay), at));
-                    }
-                }
+                // those who are passed over are tried too
+                unreachable.forEach(one -> waits(audience, one, due, now).forEach(waiting::putIfAbsent));
             }
         }
         Paging after = new Paging(people, waiting, old.reported(), passedOver, relieved(life, planned));
         return after.equals(old) ? life : new Life(alert, life.tracking().with(after), life.because());
+    }
+
+    /** By receiver, those of a person's notifications that are due later. */
+    private static Map<String, Paging.Wait> waits(
+            Audience audience, String person, Map<String, Instant> due, Instant now) {
+        Map<String, Paging.Wait> waits = new HashMap<>();
+        for (String receiver : audience.named(person).receivers()) {
+            Instant at = due.get(receiver);
+            if (at != null && at.isAfter(now)) {
+                waits.put(receiver, new Paging.Wait(person, at.minus(audience.delay(receiver)), at));
+            }
+        }
+        return waits;
     }
 
     private static Set<String> relieved(Life life, List<Notification> planned) {

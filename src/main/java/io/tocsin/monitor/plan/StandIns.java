@@ -98,6 +98,7 @@ public final class StandIns {
             // what waits is still sent, as it may reach someone after all
             return;
         }
+        withdrawFromPassedOver();
         boolean missed = recipients.misses(before, severity);
         if (before.equals(present)) {
             withdraw(before, before + " is not notified of this in that way");
@@ -120,6 +121,14 @@ public final class StandIns {
                     back ? present + " can be reached again" : reason(before, present),
                     now);
         }
+    }
+
+    /** Somebody who was passed over has a stand-in already, so what waits beyond the shift goes to nobody else. */
+    private void withdrawFromPassedOver() {
+        Paging paging = life.tracking().paging();
+        paging.passedOver().stream()
+                .filter(person -> !paging.people().containsValue(person))
+                .forEach(person -> withdraw(person, "somebody else was notified in place of " + person));
     }
 
     /** Withdraws what waits for a person and is no longer addressed; returns when the first of it was due, or null if there is none. */
