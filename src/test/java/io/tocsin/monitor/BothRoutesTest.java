@@ -221,6 +221,17 @@ class BothRoutesTest extends SchedulesFixture {
         assertThat(due(30)).containsExactly("20 ann-ntfy RESOLVED");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void remindersGoOnWhenAProblemReturns(boolean behindSwitch) {
+        start(behindSwitch, NEVER, "call every 10m");
+        server(1, CRITICAL);
+        server(3, 0);
+        due(14);
+        server(15, CRITICAL);
+        assertThat(due(30)).containsExactly("15 ann/call FIRED", "25 ann/call FIRED");
+    }
+
     private void silence(int minute, String by, int until) {
         List<LabelMatcher> both = List.of(LabelMatcher.parse("alertname=~switch|server"));
         Silence silence = new Silence("s", both, instant(0), instant(until), by, "new cable", instant(minute));
