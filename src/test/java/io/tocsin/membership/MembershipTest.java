@@ -298,7 +298,10 @@ class MembershipTest {
 
     private Membership at(String host) {
         return new Membership(
-                new HazelcastSettings(true, "tocsin", host, 1, List.of()), self(), new VertxOptions(), registry);
+                new HazelcastSettings(true, "tocsin", host, FreePorts.free(), List.of()),
+                self(),
+                new VertxOptions(),
+                registry);
     }
 
     private Membership members(int port, List<String> list) {
