@@ -26,15 +26,35 @@ final class Acknowledgements {
                 continue;
             }
             for (History answered : answered(ack)) {
-                if (answered == alert && mayBeForAll(ack, answered)
-                        || answered.isOpen(at)
-                                && manual.mayCause(answered, alert)
-                                && (mayBeForAll(ack, answered) || isOnRouteSince(ack, alert, at))) {
+                if (inWhoseName(ack, answered).stream().anyMatch(one -> mayCover(one, answered, alert, at))) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    private boolean mayCover(Acknowledgement ack, History answered, History alert, int at) {
+        return answered == alert && mayBeForAll(ack, answered)
+                || answered.isOpen(at)
+                        && manual.mayCause(answered, alert)
+                        && (mayBeForAll(ack, answered) || isOnRouteSince(ack, alert, at));
+    }
+
+    /** An acknowledgement, and the same by each colleague from whom the alert has been passed to its person. */
+    private List<Acknowledgement> inWhoseName(Acknowledgement ack, History answered) {
+        List<Acknowledgement> all = new ArrayList<>(List.of(ack));
+        List<Transcript.PassedOn> passes = manual.transcript.passedOn;
+        for (int i = passes.size() - 1; i >= 0; i--) {
+            Transcript.PassedOn pass = passes.get(i);
+            if (pass.at() <= ack.span().from()
+                    && (pass.alert() == answered || manual.mayCause(answered, pass.alert()))
+                    && all.stream()
+                            .anyMatch(one -> Installation.person(one.receiver()).equals(pass.to()))) {
+                all.add(new Acknowledgement(new Span(pass.at(), ack.span().until()), ack.alert(), pass.by()));
+            }
+        }
+        return all;
     }
 
     /** Whether somebody has certainly stopped the calls that an alert makes for itself, or for a consequence. */

@@ -61,6 +61,12 @@ class NightsTest {
         simulate(SHIPPED, any -> Preferences.night(19487), 1);
     }
 
+    /** In this night, the own route passes a cause to somebody of an affected team, who then acknowledges for everybody. */
+    @Test
+    void colleagueAcknowledgesForThoseWhoPassedTheAlertOn() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(1701), 1);
+    }
+
     /** In this night, a silence on a node is tried for a cause and a consequence of which neither has a node. */
     @Test
     void silenceOnANodeIsTriedForAlertsWithoutOne() throws Exception {
