@@ -20,6 +20,24 @@ final class Acknowledgements {
 
     /** Whether somebody may have stopped the calls for an alert, by answering it or its cause. */
     boolean mayCover(History alert, int at) {
+        return mayBeAnswered(alert, at) || mayBePaused(alert, at);
+    }
+
+    /** A cause with the default routing pauses while the teams of all its critical consequences have acknowledged. */
+    private boolean mayBePaused(History cause, int at) {
+        return manual.transcript.acknowledgements.stream()
+                        .anyMatch(
+                                ack -> ack.span().contains(at) && answered(ack).contains(cause))
+                && manual.standing(cause, at).routes().stream()
+                        .allMatch(route -> route.receivers().contains("slack"))
+                && manual.withConsequences(cause, at).stream()
+                        .filter(other -> other != cause && other.isCritical(at) && isConsequence(other, at))
+                        .filter(other -> manual.standing(other, at).routes().stream()
+                                .anyMatch(route -> !route.names().isEmpty()))
+                        .allMatch(other -> mayBeAnswered(other, at));
+    }
+
+    private boolean mayBeAnswered(History alert, int at) {
         for (Acknowledgement ack : manual.transcript.acknowledgements) {
             // one that is withdrawn in the same second still has the steps count anew
             if (!ack.span().contains(at) && ack.span().from() != at) {

@@ -67,6 +67,12 @@ class NightsTest {
         simulate(SHIPPED, any -> HandBacks.night(1701), 1);
     }
 
+    /** In this night, the only affected team acknowledges a lost quorum that no row routes. */
+    @Test
+    void causeThatBelongsToNobodyPauses() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(1871), 1);
+    }
+
     /** In this night, a silence on a node is tried for a cause and a consequence of which neither has a node. */
     @Test
     void silenceOnANodeIsTriedForAlertsWithoutOne() throws Exception {
