@@ -265,7 +265,7 @@ class ArchitectureTest {
     /** Packages of which only some types may be used. */
     @ParameterizedTest(name = "{0} sees of {1} only {2}")
     @CsvSource(delimiter = '|', textBlock = """
-            notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore MessageLog SentMessage DocumentKind DocumentStore SharedDocuments DeliveryPlan OutageMessage History Store StoreException | it delivers what was decided and records how it went
+            notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore MessageLog SentMessage DocumentKind DocumentStore SharedDocuments DeliveryPlan ChangeFilter DeliveryTraits OutageMessage History Store StoreException | it delivers what was decided and records how it went
             notify | monitor.plan |                                      | it plans no notification
             api    | store | History Diagnostics AlertStatistics StoreException AuditLog Note NoteStore RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
             api    | silence | MatcherSet                                   | it filters alerts as silences do
