@@ -2,6 +2,7 @@ package io.tocsin.store;
 
 import io.tocsin.bus.LogFamily;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Text;
 import io.tocsin.store.outbox.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -131,7 +132,15 @@ public final class Rewinds {
         steps.add(outcomes::writeAgain);
         // last, as all members write these rows and wait for one another from here on
         steps.addAll(records);
-        runAllOrNone(connection, steps);
+        List<String> refusals = new ArrayList<>();
+        runExceptRefused(connection, steps, refusals);
+        if (!refusals.isEmpty()) {
+            LOG.error(LogFamily.FAILURE, "❌ a lost write cannot be stored again: {}", refusals.get(0));
+            report(
+                    stored,
+                    ", and has refused " + Text.counted(refusals.size(), "write")
+                            + " that this member repeated. The log says why. Check the silences, overrides and open incidents");
+        }
         // before the commit, whose answer may get lost
         leases.heldClusters().forEach(this::requestState);
         noticed = new Noticed(noticed.problem, nanos.getAsLong());
@@ -139,8 +148,12 @@ public final class Rewinds {
         connection.commit();
     }
 
-    /** A write that the database refuses for good must not block all later ones. */
-    private static void runAllOrNone(Connection connection, List<WriteRequest.Step<?>> steps) throws SQLException {
+    /**
+     * Runs the steps in their order, without those that the database refuses for good, whose errors it adds to {@code refusals}. It
+     * finds them by bisection, because a savepoint for each of thousands of steps would slow PostgreSQL down.
+     */
+    private static void runExceptRefused(Connection connection, List<WriteRequest.Step<?>> steps, List<String> refusals)
+            throws SQLException {
         Savepoint before = connection.setSavepoint();
         try {
             for (WriteRequest.Step<?> step : steps) {
@@ -151,11 +164,15 @@ public final class Rewinds {
                 throw fault;
             }
             connection.rollback(before);
-            LOG.error(
-                    LogFamily.FAILURE,
-                    "❌ the lost history and silences cannot be stored again: {}",
-                    SqlErrors.text(fault));
+            if (steps.size() == 1) {
+                refusals.add(SqlErrors.text(fault));
+            } else {
+                int half = steps.size() / 2;
+                runExceptRefused(connection, steps.subList(0, half), refusals);
+                runExceptRefused(connection, steps.subList(half, steps.size()), refusals);
+            }
         }
+        connection.releaseSavepoint(before);
     }
 
     private void report(WriteCounter.Stored stored, String advice) {

@@ -249,6 +249,28 @@ class RewindsTest {
     }
 
     @Test
+    void refusedWriteIsReportedAndTheOthersAreStoredAgain() throws IOException {
+        SqlStore store = member("one");
+        long epoch = store.claim("main").epoch();
+        beginLag();
+        for (String node : List.of("n1", "n2", "n3")) {
+            done(store.commit(paging(epoch, life("main", node, 1, 1, AlertState.FIRING))));
+        }
+        Silence silence = new Silence("s", List.of(LabelMatcher.parse("node=n9")), T0, at(60), "ann", "disks", T0);
+        done(store.silences().save(silence));
+        PostgresServer.execute("ALTER TABLE alert ADD CHECK (subject <> 'n2') NOT VALID", database);
+
+        goBack();
+        write(store);
+
+        SqlStore other = member("other");
+        done(other.outbox().acquire("pager"));
+        assertThat(send(other)).extracting(n -> n.alert().subject()).containsExactlyInAnyOrder("n1", "n3");
+        assertThat(other.silences().all()).containsExactly(silence);
+        assertThat(store.rewinds().problem().orElseThrow()).contains("has refused 1 write ");
+    }
+
+    @Test
     void lossWhileDownIsReportedOnceAndNothingElseIs() throws IOException {
         SqlStore store = member("one");
         beginLag();
