@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param notification the notification
  * @param attempt the attempt; null if none was made
  * @param state the notification's new state
- * @param detail why it failed or was skipped; null otherwise
+ * @param detail why it failed, was skipped or may not have arrived; null otherwise
  * @param nextAttemptAt when to try again, for pending ones; null otherwise
  */
 record DeliveryDecision(
@@ -97,6 +97,9 @@ record DeliveryDecision(
             first = notification.attempts().get(i).at();
         }
         if (next.isAfter(first.plus(GIVE_UP_AFTER))) {
+            if (PartialFailure.is(retry)) {
+                return unconfirmed(notification, retry, message);
+            }
             if (retry.progress().containsKey(Notification.Attempt.PARTLY_DELIVERED)) {
                 // as with an address that refuses for good: a failed notification would be sent to the others again
                 return new DeliveryDecision(
@@ -108,6 +111,15 @@ record DeliveryDecision(
         }
         return new DeliveryDecision(
                 notification, message.attempt("retry", retry.progress()), NotificationState.PENDING, null, next);
+    }
+
+    /** It counts as sent, so that the services that work do not get it again, but its history says that none may have. */
+    private static DeliveryDecision unconfirmed(
+            Notification notification, DeliveryResult.Retry retry, SentMessage message) {
+        String why = "given up, and may have reached nobody, as some or all services failed: " + message.text;
+        SentMessage explained = new SentMessage(message.begun, message.ended, why, message.pause);
+        return new DeliveryDecision(
+                notification, explained.attempt("sent", retry.progress()), NotificationState.SENT, why, null);
     }
 
     /** Whether a notification was given up and is tried again. */

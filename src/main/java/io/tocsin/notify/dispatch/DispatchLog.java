@@ -103,7 +103,7 @@ final class DispatchLog {
         if (!failed.isEmpty()) {
             failed(failed, result);
         } else if (PartialFailure.is(result)) {
-            failedInPart(decisions);
+            failedInPart(decisions, DeliveryDecision.SentMessage.text(result, decisions.size()));
         } else if (first.state() == NotificationState.SENT) {
             sent(decisions);
             // what has reached only some addresses counts as sent in the end
@@ -139,8 +139,7 @@ final class DispatchLog {
     }
 
     /** The receiver counts as failing once a retry has not helped, and until all its services accept a message. */
-    private void failedInPart(List<DeliveryDecision> decisions) {
-        String why = decisions.get(0).attempt().detail();
+    private void failedInPart(List<DeliveryDecision> decisions, String why) {
         LOG.warn(
                 LogFamily.FAILURE,
                 "⚠️ receiver {}: {} has not reached all its services: {}",

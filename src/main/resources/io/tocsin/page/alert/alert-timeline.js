@@ -65,7 +65,7 @@ export function whoKnows(alert, notifications) {
   const receivers = new Map();
   for (const each of notifications) {
     const before = receivers.get(each.receiver);
-    if (before?.state !== 'sent' && (each.state !== 'skipped' || !before)) receivers.set(each.receiver, each);
+    if (!before || (shownState(before) !== 'sent' && each.state !== 'skipped')) receivers.set(each.receiver, each);
   }
   const line = (word, text) => html`<li class=${toneClass(word)}>${icon(word)}<span>${text}</span></li>`;
   const time = (at) => html` <span class="small">${formatTime(at, serverNow())}</span>`;
@@ -75,7 +75,7 @@ export function whoKnows(alert, notifications) {
     ${[alert, ...alert.incident?.team_acks ?? []].filter((ack) => ack.acknowledged_by).map((ack) => line('acknowledged', html`<b>${
     ack.acknowledged_by}</b> has acknowledged it${forTeam(ack)}${time(ack.acknowledged_at)}
       ${ack.ack_message ? html`<br>${ack.ack_message}` : nothing}`))}
-    ${[...receivers.values()].map((each) => (each.state === 'sent'
+    ${[...receivers.values()].map((each) => (shownState(each) === 'sent'
     ? line('sent', html`<b>${each.receiver}</b> was notified${time(each.attempts.at(-1)?.at ?? each.created_at)}`) : delivery(each)))}
     ${suppressed ? line('skipped', html`${receivers.size ? 'No further notifications' : 'Not notified'}: ${hasCause(alert) ? html`<a href=${linkTo('alert', alert.suppression.id)}>${suppressed}</a>` : suppressed}`)
     : receivers.size ? nothing : line('skipped', 'No receiver was notified')}
@@ -133,8 +133,14 @@ function withoutName({ detail, by }) {
   return by && detail?.startsWith(by) ? detail.slice(by.length).replace(/^: /, '') : detail;
 }
 
+/** A notification that is stored as sent has a detail only if it was given up after a gateway had reported failures. */
+function shownState(notification) {
+  return notification.state === 'sent' && notification.state_detail ? 'failed' : notification.state;
+}
+
 function delivery(notification) {
-  const { state, attempts } = notification;
+  const { attempts } = notification;
+  const state = shownState(notification);
   const last = attempts.at(-1);
   const took = last ? Date.parse(last.at) + last.took_ms - Date.parse(notification.created_at) : 0;
   const reason = notification.state_detail ?? (state === 'sent' ? null : last?.detail);

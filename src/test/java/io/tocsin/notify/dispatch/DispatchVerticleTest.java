@@ -164,6 +164,9 @@ class DispatchVerticleTest {
             vertx.eventBus().publish(Address.OUTBOX + "apprise", "");
         }
         assertThat(outbox.get(1).state()).isEqualTo(NotificationState.SENT);
+        assertThat(outbox.get(1).stateDetail())
+                .contains("may have reached nobody", "HTTP 424")
+                .isEqualTo(outbox.get(1).attempts().get(2).detail());
         assertThat(health).containsOnly(new ReceiverHealth("apprise", false, "HTTP 424", null));
     }
 
