@@ -47,6 +47,9 @@ public record HealthCheck(
     /** The name in {@code details} under which a check says that a name did not resolve, see {@link #unresolved}. */
     public static final String UNRESOLVED = "name_unresolved";
 
+    /** The name in {@code details} under which the check of a scrape says that its pages go unread, see {@link #pagesSkipped}. */
+    public static final String PAGES_SKIPPED = "pages_skipped";
+
     /** The label with the exporter that has probed a node from outside, as blackbox_exporter does. Its metrics have it too. */
     public static final String PROBED_BY = "probed_by";
 
@@ -100,6 +103,11 @@ public record HealthCheck(
         return result != CheckResult.PASS
                 && Boolean.TRUE.equals(details.get(UNRESOLVED))
                 && !details.containsKey("proxy");
+    }
+
+    /** Whether its target answers, but an overloaded Tocsin has skipped so many of its pages that their readings expire. */
+    public boolean pagesSkipped() {
+        return Boolean.TRUE.equals(details.get(PAGES_SKIPPED));
     }
 
     /** What it reaches its node through, as {@code exporter blackbox:9115} or {@code proxy squid:3128}; null if directly. */

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.CheckResult;
 import io.tocsin.model.Head;
+import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.SystemState;
@@ -128,6 +130,30 @@ class AbsentRowsTest extends SharedRulesFixture {
         try (RuleSet other = RuleSet.of(Map.of("t.csv", TABLE.replaceFirst(".*vault.*\n", "")))) {
             fixture.monitor().reload(other, MonitorFixture.at(2001));
             assertThat(fixture.monitor().openAlerts()).isEmpty();
+        }
+    }
+
+    @Test
+    void skippedPagesNeitherRaiseNorResolveAnAlert() {
+        for (int second = 0; second <= 420; second += 60) {
+            send(second, "db-1", "jobs_total", Map.of("queue", "mail"));
+        }
+        String bulk = firing().get(0).id();
+        scrapes(480, 1500, true);
+        scrapes(1560, 1800, false);
+        assertThat(firing())
+                .filteredOn(alert -> alert.node().equals("db-1"))
+                .extracting(Alert::id)
+                .containsExactly(bulk);
+
+        scrapes(1860, 1920, false);
+        assertThat(firing()).extracting(Alert::message).contains("db-1 counts no mail");
+    }
+
+    private void scrapes(int from, int to, boolean skipped) {
+        Map<String, Object> details = Map.of(HealthCheck.PAGES_SKIPPED, skipped);
+        for (int second = from; second <= to; second += 60) {
+            fixture.put(second, new HealthCheck(head("db-1", second), "app", CheckResult.PASS, 1.0, details, null));
         }
     }
 

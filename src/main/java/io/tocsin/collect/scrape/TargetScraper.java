@@ -79,6 +79,9 @@ final class TargetScraper {
     /** Why the last page that was read counted as failed; null if it did not. A skipped page is taken to be like it. */
     private String pageError;
 
+    /** When the last page was received whose readings were evaluated. */
+    private Instant lastEvaluated = Instant.MIN;
+
     // what people are shown of the last scrape
     private Instant lastScrape;
     private double tookMs;
@@ -256,7 +259,7 @@ final class TargetScraper {
     private Future<Void> process(Future<ScrapeRequest.Answer> fetched, Instant received) {
         stage = Stage.PROCESSING;
         return fetched.compose(answer -> parse(answer, received))
-                .transform(this::report)
+                .transform(done -> report(done, received))
                 .onComplete(any -> {
                     stage = Stage.IDLE;
                     request.release();
@@ -283,7 +286,7 @@ final class TargetScraper {
         return new Scraped(batch.telemetry(), parsed);
     }
 
-    private Future<Void> report(AsyncResult<Scraped> done) {
+    private Future<Void> report(AsyncResult<Scraped> done, Instant received) {
         if (stopped) {
             return Future.succeededFuture();
         }
@@ -310,7 +313,11 @@ final class TargetScraper {
         if (error == null) {
             coverage.scraped(done.result().telemetry());
         }
-        return take(done.succeeded() ? done.result().telemetry() : List.of(), parsed, check(result, failed, now));
+        return take(
+                done.succeeded() ? done.result().telemetry() : List.of(),
+                parsed,
+                check(result, failed, now),
+                done.succeeded() ? received : lastEvaluated);
     }
 
     /** Gives up a page unread. The target has answered, so neither its check nor its node may count as silent. */
@@ -322,15 +329,32 @@ final class TargetScraper {
         return take(
                 List.of(),
                 new ParsedScrape(),
-                check(result, null, scope.collector().now()));
+                check(result, null, scope.collector().now()),
+                lastEvaluated);
     }
 
     /** Sends a check without a page, as a sign of life. The intake counts it if it is refused. */
     private void sendAlone(HealthCheck check) {
         if (!stopped) {
             checkSeries.add(check.key());
-            scope.intake().take(any -> new Decoded(List.of(check), List.of()), false);
+            HealthCheck marked = markedIfBehind(check, lastEvaluated);
+            scope.intake().take(any -> new Decoded(List.of(marked), List.of()), false);
         }
+    }
+
+    /**
+     * Sets {@link HealthCheck#pagesSkipped} if the readings of a target that answers would expire before its next check. A single
+     * skipped page does not set it, so that a metric which is really missing is still reported under a mild overload.
+     */
+    private HealthCheck markedIfBehind(HealthCheck check, Instant readingsAt) {
+        Instant behindFrom = readingsAt.plus(job.every().multipliedBy(5).dividedBy(2));
+        if (check.result() != CheckResult.PASS || check.receivedAt().isBefore(behindFrom)) {
+            return check;
+        }
+        Map<String, Object> details = new LinkedHashMap<>(check.details());
+        details.put(HealthCheck.PAGES_SKIPPED, true);
+        return new HealthCheck(
+                check.head(), check.checkName(), check.result(), check.durationMs(), details, check.error());
     }
 
     private void notEvaluated(Throwable cause, HealthCheck check, boolean hadReadings) {
@@ -341,11 +365,11 @@ final class TargetScraper {
         }
     }
 
-    private Future<Void> take(List<Telemetry> scraped, ParsedScrape page, HealthCheck check) {
+    private Future<Void> take(List<Telemetry> scraped, ParsedScrape page, HealthCheck check, Instant readingsAt) {
         List<Telemetry> telemetry = new ArrayList<>(scraped);
         List<Telemetry> ends = pages.finish(page, check.receivedAt(), ttl);
         telemetry.addAll(ends);
-        telemetry.add(check);
+        telemetry.add(markedIfBehind(check, readingsAt));
         checkSeries.add(check.key());
         List<String> former = checkSeries.stream()
                 .filter(series -> !series.equals(check.key()))
@@ -354,6 +378,7 @@ final class TargetScraper {
         return scope.intake()
                 .take(any -> new Decoded(telemetry, List.of()), false)
                 .onSuccess(taken -> former.forEach(checkSeries::remove))
+                .onSuccess(taken -> lastEvaluated = readingsAt.isAfter(lastEvaluated) ? readingsAt : lastEvaluated)
                 .onFailure(cause -> pages.undelivered(ends))
                 .onFailure(cause -> notEvaluated(cause, check, !scraped.isEmpty()))
                 .mapEmpty();

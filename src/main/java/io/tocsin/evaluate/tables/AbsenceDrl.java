@@ -14,7 +14,8 @@ final class AbsenceDrl {
             "a row expects its metric from the node that it names",
             "a row expects its metric from a known node",
             "a row expects its metric from the node of its alert",
-            "the metric that a row expects is missing");
+            "the metric that a row expects is missing",
+            "the alert of a missing metric stays while pages are skipped");
 
     private static final String RULES = """
             rule "%1$s"
@@ -45,6 +46,16 @@ final class AbsenceDrl {
             when
                 $e : ExpectedMetric($n : node)
                 not Reading(metric != null, fresh, node == $n, $e.isMetBy(this))
+                not HealthCheck(pagesSkipped, fresh, node == $n)
+            then
+                insertLogical($e.finding());
+            end
+            rule "%5$s"
+            when
+                $e : ExpectedMetric($n : node)
+                exists HealthCheck(pagesSkipped, fresh, node == $n)
+                exists Alert(state != AlertState.PENDING, node == $n, $e.isReportedBy(this))
+                not Reading(metric != null, fresh, node == $n, $e.isMetBy(this))
             then
                 insertLogical($e.finding());
             end
@@ -56,6 +67,7 @@ final class AbsenceDrl {
             when
                 $r : Source(check == null%s, $n : node)
                 not %s, node == $n, fresh)
+                not HealthCheck(pagesSkipped, fresh, node == $n)
             then
                 insertLogical(Finding.of("%s", $n).subject($r.name() + %s)
                     .%s(%s)

@@ -1,6 +1,7 @@
 package io.tocsin.evaluate.tables;
 
 import io.tocsin.evaluate.parse.WindowSpec;
+import io.tocsin.model.Alert;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.Finding;
 import io.tocsin.model.LabelMatcher;
@@ -85,6 +86,13 @@ public final class ExpectedMetric {
         return !(reading instanceof MetricAlert)
                 && names.contains(reading.metric())
                 && row.labels().fit().test(name -> WindowSpec.label(reading, name));
+    }
+
+    /** Whether an alert says that this metric is missing, with at least the severity of its row. */
+    public boolean isReportedBy(Alert alert) {
+        return alert.alertType().equals(row.alertType())
+                && alert.subject().equals(finding().subject())
+                && alert.severity().compareTo(row.severity()) >= 0;
     }
 
     /** The finding that the metric is missing. No reading is behind it, so it neither turns stale nor ends with a series. */

@@ -81,6 +81,13 @@ class OverloadTest {
                 .toList();
     }
 
+    private boolean pagesSkipped(String node) {
+        return router.all(HealthCheck.class).stream()
+                .filter(check -> check.node().equals(node))
+                .map(HealthCheck::pagesSkipped)
+                .reduce(false, (earlier, later) -> later);
+    }
+
     private List<String> nodesWithReadings() {
         return router.all(Metric.class).stream().map(Metric::node).toList();
     }
@@ -99,6 +106,8 @@ class OverloadTest {
         assertThat(problems).containsOnlyKeys("scraping");
         assertThat(problems.get("scraping")).startsWith("Tocsin is overloaded");
 
+        clock.passing(STEP).until(() -> pagesSkipped("web-1") && pagesSkipped("large"));
+
         status = 500;
         clock.passing(STEP).until(() -> checks("web-1").contains(CheckResult.FAIL));
 
@@ -106,7 +115,8 @@ class OverloadTest {
         scrape("web-1");
         router.works();
         router.evaluatesWhatWaits();
-        clock.passing(STEP).until(() -> nodesWithReadings().contains("web-1") && problems.isEmpty());
+        clock.passing(STEP)
+                .until(() -> nodesWithReadings().contains("web-1") && problems.isEmpty() && !pagesSkipped("web-1"));
     }
 
     @Test
