@@ -398,7 +398,8 @@ final class AffectedTeams {
 
         /** Follows {@link SharedCauses}. A pause does not end while the problem of the cause is gone. */
         private void pauseOrResume() {
-            SharedCauses.Turn turn = shared.turn(cause, teams);
+            SharedCauses.Turn turn = shared.turn(cause, teams, now);
+            next = Deadlines.earliest(next, shared.nextPage(alert, teams, now));
             if (paused == (turn == SharedCauses.Turn.NOBODY)
                     || paused && cause.tracking().isNormal()) {
                 return;

@@ -9,12 +9,15 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
+import io.tocsin.monitor.plan.Audience;
 import io.tocsin.oncall.Recipients;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides whether the teams that a cause affects have taken it over, so that its own escalation pauses. That is only for a cause
@@ -56,12 +59,12 @@ final class SharedCauses {
      *
      * @param teams all teams of the cause, by key
      */
-    Turn turn(Life ofCause, Map<String, AffectedTeam> teams) {
+    Turn turn(Life ofCause, Map<String, AffectedTeam> teams, Instant now) {
         Alert cause = ofCause.alert();
         if (!hasOnlyDefaultRouting(cause.id())) {
             return Turn.OWN_ROUTE;
         }
-        if (teams.values().stream().anyMatch(team -> team.running() && !team.hasOwnAck() && isPaged(team, cause))) {
+        if (unansweredPages(cause, teams, now).anyMatch(at -> !at.isAfter(now))) {
             return Turn.TEAM;
         }
         boolean takenOver = teams.values().stream().anyMatch(team -> hasTakenOver(team, ofCause))
@@ -69,14 +72,33 @@ final class SharedCauses {
         return takenOver ? Turn.NOBODY : Turn.OWN_ROUTE;
     }
 
+    /** When quiet hours next release the page of a team, which may change the {@link #turn}; null if they hold none back. */
+    Instant nextPage(Alert cause, Map<String, AffectedTeam> teams, Instant now) {
+        return unansweredPages(cause, teams, now)
+                .filter(now::isBefore)
+                .min(Instant::compareTo)
+                .orElse(null);
+    }
+
+    /** From when each team that has yet to acknowledge counts as paged. */
+    private Stream<Instant> unansweredPages(Alert cause, Map<String, AffectedTeam> teams, Instant now) {
+        return teams.values().stream()
+                .filter(team -> team.running() && !team.hasOwnAck())
+                .flatMap(team -> isAsSevere(team, cause)
+                        ? Stream.of(now)
+                        : Audience.peopleReachedFrom(cause, team, recipients.get(), now).stream());
+    }
+
+    private static boolean isAsSevere(AffectedTeam team, Alert cause) {
+        return team.route().severity().compareTo(cause.severity()) >= 0;
+    }
+
     /** Somebody who has acknowledged a warning has not taken over the critical alert that it becomes afterwards. */
     private boolean hasTakenOver(AffectedTeam team, Life cause) {
         Schedule.Rise rise = cause.tracking().schedule().rise();
         return team.hasOwnAck()
-                && isPaged(team, cause.alert())
-                && (rise == null
-                        || team.ack().at().isAfter(rise.at())
-                        || team.route().severity().compareTo(cause.alert().severity()) >= 0);
+                && isExpectedToRespond(team, cause.alert())
+                && (rise == null || team.ack().at().isAfter(rise.at()) || isAsSevere(team, cause.alert()));
     }
 
     private boolean hasOnlyDefaultRouting(String causeId) {
@@ -94,9 +116,8 @@ final class SharedCauses {
     }
 
     /** Nobody is expected to respond to a lesser consequence that only goes to a channel. */
-    private boolean isPaged(AffectedTeam team, Alert cause) {
-        return team.route().severity().compareTo(cause.severity()) >= 0
-                || team.route().receivers().stream().anyMatch(recipients.get()::isOnCall);
+    private boolean isExpectedToRespond(AffectedTeam team, Alert cause) {
+        return isAsSevere(team, cause) || team.route().receivers().stream().anyMatch(recipients.get()::isOnCall);
     }
 
     private boolean isCriticalConsequence(Life life, Alert cause) {

@@ -69,6 +69,9 @@ abstract class SchedulesFixture extends SharedRulesFixture {
                 rule "the server is the cause" @notify_affected
                 when $c : Alert(alertType == "server", $n : node) $a : Alert(alertType == "app", node == $n)
                 then insertLogical(new Consequence($a.id(), $c.id())); end
+                rule "a loose switch flaps"
+                when $a : Alert(node == "loose", state != AlertState.PENDING)
+                then insertLogical(new FlapDetection($a.id(), 30, 25)); end
                 rule "a move inhibits everything"
                 when $c : Alert(alertType == "move", $in : cluster) $a : Alert(alertType == "server", cluster == $in)
                 then insertLogical(new Consequence($a.id(), $c.id())); end

@@ -6,9 +6,22 @@ import io.tocsin.bus.AlertJson;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.oncall.PersonSettings;
+import io.tocsin.oncall.PersonSettings.QuietHours;
+import io.tocsin.oncall.Recipients;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A switch that no row names takes servers of two teams with it. */
 class SharedCausesTest extends SchedulesFixture {
@@ -171,6 +184,61 @@ class SharedCausesTest extends SchedulesFixture {
 
         assertThat(sent(75))
                 .contains("60 slack RAISED switch", "65 oncall ESCALATED switch", "75 manager ESCALATED switch");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newOutageOfAFlappingCauseEndsTheAcknowledgementsOfItsTeams(boolean alsoForEverybody) {
+        put(2, "app", "shop-1", "shop", 0);
+        putServers(2, 0);
+        put(2, "switch", "sw1", "none", 0);
+        for (int minute = 40; minute < 50; minute++) {
+            put(minute - 0.5, "switch", "loose", "none", 0);
+            put(minute, "switch", "loose", "none", CRITICAL);
+        }
+        putServers(49, CRITICAL);
+        bothAcknowledge(49.1);
+        if (alsoForEverybody) {
+            ack(49.2, "switch", "stranger", null, null);
+        }
+        put(49.5, "switch", "loose", "none", 0);
+        put(50, "switch", "loose", "none", CRITICAL);
+        putServers(50.5, 0);
+        put(50.5, "switch", "loose", "none", 0);
+        sent(57);
+        assertThat(fixture.alert("switch").escalationPaused()).isTrue();
+
+        put(57, "switch", "loose", "none", CRITICAL);
+        putServers(57, CRITICAL);
+
+        assertThat(fixture.alert("switch").teamAcks().given()).isEmpty();
+        assertThat(sent(57)).map(one -> one.split(" ")[1]).containsOnlyOnce("ann-phone", "bob-phone", "slack");
+        assertThat(sent(77)).contains("62 oncall ESCALATED switch", "77 ann-phone ESCALATED switch");
+    }
+
+    private void putServers(double minute, double value) {
+        put(minute, "server", "shop-1", "shop", value);
+        put(minute, "server", "db-1", "db", value);
+    }
+
+    @Test
+    void warningNeedsNoAcknowledgementWhileQuietHoursHoldItBack() {
+        Map<String, List<Contact>> people = new HashMap<>(PEOPLE.people());
+        people.put("eve", List.of(new Contact("eve-phone", Duration.ZERO)));
+        QuietHours night = new QuietHours(LocalTime.of(22, 0), LocalTime.of(2, 0), ZoneOffset.UTC);
+        PersonSettings eve = new PersonSettings(null, people.get("eve"), night, ZoneOffset.UTC, Set.of());
+        Set<String> receivers =
+                Set.of("log", "slack", "oncall", "manager", "shop", "db", "ann-phone", "bob-phone", "eve-phone");
+        fixture.restart(at(2), with(TABLE + "team=mail,,eve,never\n"));
+        fixture.configure(
+                new Recipients(
+                        receivers, new OnCallSettings(Map.of(), people, Map.of(), Map.of("eve", eve)), List.of()),
+                120);
+        put(2, "server", "mail-1", "mail", WARNING);
+        bothAcknowledge(3);
+
+        assertThat(sent(119)).isEmpty();
+        assertThat(sent(125)).contains("120 slack ACK_EXPIRED switch", "125 oncall ESCALATED switch");
     }
 
     @Test

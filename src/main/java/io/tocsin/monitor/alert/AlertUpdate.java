@@ -158,6 +158,19 @@ final class AlertUpdate {
         }
     }
 
+    /** The acknowledgements that affected teams had given for themselves before this change. */
+    TeamAcks teamAcks() {
+        return before.alert().teamAcks();
+    }
+
+    /** Lets those acknowledgements expire now. The teams are notified and resume later in the step, as after any expiry. */
+    void expireTeamAcks() {
+        List<AffectedTeam> teams = affected.stream()
+                .map(team -> team.hasOwnAck() ? team.acknowledged(team.ack().until(now), team.ackedFrom()) : team)
+                .toList();
+        setAffected(teams, before.alert().escalationPaused());
+    }
+
     /** Has the next level and the next step of each row count from now. */
     void resumeEscalation() {
         levelSince = now;

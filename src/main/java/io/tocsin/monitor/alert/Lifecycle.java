@@ -312,11 +312,16 @@ public final class Lifecycle {
         Duration recovered =
                 update.history.recoveredFor(now, update.symptom.quietFor().minus(state.shortestHold()));
         update.recordState(null, severity);
-        if (recovered != null && update.ack != null) {
-            // the acknowledgement was given for the flapping, and this is another outage
-            String ended = "the acknowledgement by " + update.ack.by() + " has ended: readings were normal for "
+        if (recovered != null
+                && (update.ack != null || !update.teamAcks().given().isEmpty())) {
+            // the acknowledgements were given for the flapping, and this is another outage
+            String by = update.ack != null ? update.ack.by() : update.teamAcks().people();
+            String ended = "the acknowledgement by " + by + " has ended: readings were normal for "
                     + Text.duration(Duration.ofSeconds(recovered.toSeconds()));
-            endAck(update, cause, ended);
+            if (update.ack != null) {
+                endAck(update, cause, ended);
+            }
+            update.expireTeamAcks();
             update.setHistory(update.history.steady());
             update.transition(ChangeKind.FIRED, cause, update.symptom.message() + " (" + ended + ")");
             return severity;

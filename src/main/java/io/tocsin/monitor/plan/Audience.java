@@ -12,6 +12,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -44,6 +46,21 @@ public final class Audience {
         this.team = team;
         this.recipients = recipients;
         this.now = now;
+    }
+
+    /**
+     * From when quiet hours let the present level of a team through to one of its people, which may be in the past.
+     *
+     * @return empty if the team has no person who takes alerts of its severity
+     */
+    public static Optional<Instant> peopleReachedFrom(
+            Alert cause, AffectedTeam team, Recipients recipients, Instant now) {
+        Audience routed =
+                new Audience(cause, team.route().receivers(), team.route().severity(), team, recipients, now);
+        Instant since = team.levelSince();
+        return routed.people().receivers().stream()
+                .map(receiver -> Objects.requireNonNullElse(routed.morning(receiver, since), since))
+                .min(Instant::compareTo);
     }
 
     /** The same route and severity with other names, such as those of one step. */
