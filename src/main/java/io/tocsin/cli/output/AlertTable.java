@@ -91,7 +91,7 @@ public final class AlertTable {
 
     /** The place, and the labels behind it if there are any. */
     private static String[] subjectParts(JsonNode alert) {
-        return Json.text(alert, "subject").split("\\{(?=[^=]+=)", 2);
+        return Json.text(alert, "subject").split("\\{(?=[^={]++=)", 2);
     }
 
     /** What the alert says now and, if that differs, when it fired. */
