@@ -88,12 +88,12 @@ class ReplayedDeliveriesTest {
     @Test
     void replayDeliversWhatTheServicesHaveReceived() {
         String answered = fire("db");
-        respond("ack", answered);
-        respond("resolve", answered);
+        acknowledge(answered);
+        recover("db", answered);
         String sleptThrough = fire("queue");
         time.skipping(Duration.ofSeconds(125))
                 .until(() -> !hooks.at("/ann-siren").isEmpty());
-        respond("resolve", sleptThrough);
+        recover("queue", sleptThrough);
         tocsin.stop();
 
         JsonObject replay = new JsonObject(replay("-o", "json"));
@@ -119,26 +119,35 @@ class ReplayedDeliveriesTest {
         assertThat(replay()).containsPattern("ann-siren +2\n").doesNotContain("ann/call");
     }
 
-    private String fire(String component) {
+    private void report(String component, String status) {
         tocsin.http()
-                .telemetry(JsonObject.of(
-                        "type",
-                        "component_health",
-                        "node",
-                        component + "-1",
-                        "component",
-                        component,
-                        "status",
-                        "unhealthy"));
+                .telemetry(new JsonObject()
+                        .put("type", "component_health")
+                        .put("node", component + "-1")
+                        .put("component", component)
+                        .put("status", status));
+    }
+
+    private String fire(String component) {
+        report(component, "unhealthy");
         await().until(() -> received("ann-chat").contains(component + " fired"));
         String id = tocsin.http().alerts("&alert_type=" + component).get(0).getString("id");
         await().until(() -> pending(id).allMatch(List.of("ann-siren", "ann/call")::contains));
         return id;
     }
 
-    private void respond(String command, String id) {
-        PackagedJar.Result result = tocsin.run(command, id, "--by", "ann", "-m", "on it");
+    private void acknowledge(String id) {
+        PackagedJar.Result result = tocsin.run("ack", id, "--by", "ann");
         assertThat(result.code()).as(result.all()).isZero();
+        awaitDeliveries(id);
+    }
+
+    private void recover(String component, String id) {
+        report(component, "healthy");
+        awaitDeliveries(id);
+    }
+
+    private void awaitDeliveries(String id) {
         time.skipping(Duration.ofSeconds(3))
                 .untilAsserted(() -> assertThat(pending(id)).isEmpty());
     }
