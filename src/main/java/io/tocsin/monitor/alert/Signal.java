@@ -109,10 +109,18 @@ public sealed interface Signal {
      * @param lasts from now on; null for no limit
      */
     record ChangeAck(String by, String message, Duration lasts) implements Signal {
-        /** The acknowledgement after the change. */
+        /** A program repeats a request whose response it has missed within this time. */
+        private static final Duration RETRIED_WITHIN = Duration.ofMinutes(1);
+
+        /** The acknowledgement after the change; the same one if this only repeats the request that gave it. */
         public Ack applyTo(Ack ack, Instant now) {
             String note = message.isEmpty() ? ack.message() : message;
-            return new Ack(ack.at(), ack.by(), note, lasts == null ? null : now.plus(lasts), ack.auto(), ack.via());
+            boolean isRetry = lasts != null
+                    && by.equals(ack.by())
+                    && ack.at().plus(lasts).equals(ack.expiresAt())
+                    && now.isBefore(ack.at().plus(RETRIED_WITHIN));
+            Instant end = isRetry ? ack.expiresAt() : lasts == null ? null : now.plus(lasts);
+            return new Ack(ack.at(), ack.by(), note, end, ack.auto(), ack.via());
         }
 
         /** One line for the history. */
