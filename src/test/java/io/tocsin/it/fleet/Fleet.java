@@ -214,7 +214,7 @@ public final class Fleet implements AutoCloseable {
                 "folder", folder, "smtp", mail.port(), "shop", shop.port(), "blog", blog, "queries", queries.url()));
         slack.forEach((name, fake) -> values.put(name, fake.url()));
         ntfy.forEach((name, fake) -> values.put(name, fake.url()));
-        String text = Browser.script("fleet.yaml");
+        String text = Browser.script("/io/tocsin/it/fleet/fleet.yaml");
         for (Map.Entry<String, Object> value : values.entrySet()) {
             text = text.replace("<" + value.getKey() + ">", value.getValue().toString());
         }

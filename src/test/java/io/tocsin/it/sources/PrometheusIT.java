@@ -184,6 +184,8 @@ class PrometheusIT {
         for (String type : List.of("QueueIsLong", "Always")) {
             await().until(() -> "firing".equals(alert(type).getString("state")));
         }
+        // after the restart in another test, it is stale until its next repetition
+        await().until(() -> !alert("QueueIsLong").getBoolean("stale"));
         JsonObject alert = alert("QueueIsLong");
         assertThat(alert.getString("severity")).isEqualTo("critical");
         assertThat(alert.getString("node")).isEqualTo("shop-1");
