@@ -140,6 +140,16 @@ class FlappingTest extends SharedRulesFixture {
         assertThat(alert().state()).isEqualTo(state);
     }
 
+    @ParameterizedTest
+    @CsvSource({"20, 820, ACK_EXPIRED", "60, 880, FIRED"})
+    void endOfAnAcknowledgementIsNotifiedOnceWhileTheProblemIsThere(int lasts, int notifiedAt, String change) {
+        flap(0, 800);
+        fixture.acknowledge(800, alert().id(), lasts + "s");
+        flap(800, 1200);
+        assertThat(changes()).endsWith("ACKNOWLEDGED", change);
+        assertThat(sent().get(sent().size() - 1).createdAt()).isEqualTo(MonitorFixture.at(notifiedAt));
+    }
+
     @Test
     void higherSeverityThanBeforeIsNotifiedAtOnce() {
         flap(0, 800);

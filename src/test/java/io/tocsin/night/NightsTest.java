@@ -79,6 +79,24 @@ class NightsTest {
         simulate(SHIPPED, any -> PhoneTroubles.night(1733), 1);
     }
 
+    /** In this night, the acknowledgement of a flapping node is withdrawn, and the node then dies for good. */
+    @Test
+    void flappingAlertIsHandedBack() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(3153), 1);
+    }
+
+    /** In this night, a team passes a cause that is acknowledged for everybody to somebody on its own route. */
+    @Test
+    void colleagueOnTheOwnRouteIsCalledForATeam() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(7902), 1);
+    }
+
+    /** In this night, an override withdraws a call that waits, and ends while the alert is still unacknowledged. */
+    @Test
+    void personWhoIsBackOnCallIsRemindedByAllMethods() throws Exception {
+        simulate(SHIPPED, any -> Preferences.night(8297), 1);
+    }
+
     @Test
     void handingBackKeepsThemToo() throws Exception {
         simulate(SHIPPED, HandBacks::night, Math.max(1, NIGHTS / 2));

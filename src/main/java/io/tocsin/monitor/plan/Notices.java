@@ -2,6 +2,7 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
+import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.Collection;
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * Who is to hear what of one alert in one step. Planners add to it in turn, and {@link Addressing} reads it. A receiver gets one
- * {@link Notice} a step at most, and the first one stands.
+ * {@link Notice} a step at most, and as a rule the first one stands.
  */
 public final class Notices {
     /** The alert after the changes of the step, with the receivers that knew it before. */
@@ -64,9 +65,10 @@ public final class Notices {
         this.paging = life.tracking().paging();
     }
 
-    /** Adds a notice, unless its receiver has one. */
+    /** Adds a notice, unless its receiver has one. A colleague's request replaces any other, which may wait for a delay or the morning. */
     void add(Notice notice) {
-        if (!byReceiver.containsKey(notice.receiver())) {
+        Notice earlier = byReceiver.get(notice.receiver());
+        if (earlier == null || notice.occasion() == Occasion.REQUEST && earlier.occasion() != Occasion.REQUEST) {
             put(notice);
         }
     }
@@ -94,6 +96,12 @@ public final class Notices {
     boolean asksForAnswer(String receiver) {
         Notice notice = byReceiver.get(receiver);
         return notice != null && notice.asksForAnswer();
+    }
+
+    /** Whether the notice of a receiver is a reminder. */
+    boolean reminds(String receiver) {
+        Notice notice = byReceiver.get(receiver);
+        return notice != null && notice.occasion() == Occasion.REMINDER;
     }
 
     Collection<Notice> all() {

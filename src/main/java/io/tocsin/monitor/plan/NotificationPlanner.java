@@ -27,7 +27,7 @@ import java.util.TreeSet;
  *
  * <p>While an alert is suppressed, receivers that know it are notified of its acknowledgement and its end. Other
  * notifications are skipped: they are in the history with the reason, and receivers do not count as notified. Of an alert
- * that flaps, receivers are notified of the change with which it begins to flap.
+ * that flaps, receivers are notified of the change with which it begins to flap, and of the end of an acknowledgement.
  */
 public final class NotificationPlanner {
 
@@ -82,13 +82,14 @@ public final class NotificationPlanner {
         this.recipients = notices.recipients;
         this.now = notices.now;
         Suppression suppression = life.alert().suppression();
-        this.beginsToFlap = suppression != null
-                && suppression.kind() == Suppression.Kind.FLAPPING
-                && transitions.stream().anyMatch(one -> one.at().equals(suppression.since()));
-        this.skippedBy = needsNoAction() || beginsToFlap ? null : suppression;
+        boolean flapping = suppression != null && suppression.kind() == Suppression.Kind.FLAPPING;
+        boolean ackEnds = transitions.stream().anyMatch(one -> one.kind() == ChangeKind.ACK_EXPIRED);
+        this.beginsToFlap =
+                flapping && transitions.stream().anyMatch(one -> one.at().equals(suppression.since()));
+        this.skippedBy = needsNoAction() || beginsToFlap || flapping && ackEnds ? null : suppression;
         this.own = notices.audiences.own();
         boolean flaps = skippedBy != null
-                && skippedBy.kind() == Suppression.Kind.FLAPPING
+                && flapping
                 && life.alert().state() == AlertState.FIRING
                 && !life.tracking().isNormal();
         this.newWhileFlapping = flaps ? newlyRouted() : Set.of();

@@ -27,11 +27,12 @@ import java.util.TreeSet;
  *       receivers of the same route are told why.
  *   <li>If a notification waits for a person who is no longer on call, it is withdrawn, and the person who is on call is notified
  *       when it would have been due.
+ *   <li>If a reminder goes to a person who is back on call, the other contact methods follow, as they may have been withdrawn.
  *   <li>If a contact method has failed, the person's later ones do not wait for it.
  *   <li>If the alert has become critical for a person who has it as a warning of a team, nothing is held back any longer.
  * </ul>
  *
- * A hand-over changes nothing for an alert of which no notification waits.
+ * A hand-over changes nothing for an alert of which no notification or reminder waits.
  */
 public final class StandIns {
     private final Notices notices;
@@ -108,8 +109,11 @@ public final class StandIns {
             moveUp(audience, before);
         } else if (!missed) {
             Instant due = withdraw(before, before + " is no longer on call");
+            String detail = present + " is on call now, in place of " + before;
             if (due != null) {
-                standIn(audience, name, kind(audience), present + " is on call now, in place of " + before, due);
+                standIn(audience, name, kind(audience), detail, due);
+            } else if (audience.named(present).receivers().stream().anyMatch(notices::reminds)) {
+                standIn(audience, name, ChangeKind.FIRED, detail, now);
             }
         } else if (!life.tracking().isNormal()) {
             withdraw(before, before + " cannot be reached");

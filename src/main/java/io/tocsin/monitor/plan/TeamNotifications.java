@@ -80,8 +80,7 @@ public final class TeamNotifications {
         if (!alert.open()) {
             return;
         }
-        Suppression suppression = alert.suppression();
-        if (suppression == null || suppression.kind() == Suppression.Kind.FLAPPING) {
+        if (mayNotify()) {
             Reason released = transitions.stream()
                     .map(Transition::reason)
                     .filter(Reason::heldBack)
@@ -104,6 +103,11 @@ public final class TeamNotifications {
             }
         }
         tell(changes);
+    }
+
+    /** Flapping holds back the changes of the cause, but not those of its teams. */
+    private boolean mayNotify() {
+        return alert.suppression() == null || alert.suppression().kind() == Suppression.Kind.FLAPPING;
     }
 
     /**
@@ -215,7 +219,7 @@ public final class TeamNotifications {
             Set<String> receivers = receiversOnlyOf(audience);
             notices.stopReminders(receivers::contains);
             add(audience, receivers, new News(change.kind, null, change.detail, team.ack()), Occasion.CHANGE);
-        } else if (change.kind != ChangeKind.FIRED && team.waitsForAnswer() && alert.suppression() == null) {
+        } else if (change.kind != ChangeKind.FIRED && team.waitsForAnswer() && mayNotify()) {
             boolean step = change.kind == ChangeKind.ESCALATED;
             Audience called = step ? audience.named(change.names) : audience;
             Set<String> receivers = new TreeSet<>(called.receivers());
@@ -242,7 +246,7 @@ public final class TeamNotifications {
             Ack ack = new Ack(notices.now, alert.teamAcks().people(), change.detail, null, false);
             News news = new News(change.kind, null, change.detail, ack);
             receivers.forEach(one -> notices.add(new Notice(one, notices.audiences.of(one), news, Occasion.CHANGE)));
-        } else if (alert.suppression() == null) {
+        } else if (mayNotify()) {
             Set<String> called = awaited(alert.severity());
             called.addAll(route.named(change.names).receivers());
             Set<String> inSteps =
