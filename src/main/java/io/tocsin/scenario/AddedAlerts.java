@@ -24,23 +24,36 @@ import java.util.regex.Pattern;
  */
 final class AddedAlerts {
     private final RuleSet rules;
+    private final String scenario;
 
-    AddedAlerts(RuleSet rules) {
+    /** The types that shipped rules raise; null if the scenario is the user's own, or no rule is. */
+    private final Set<String> shippedTypes;
+
+    /**
+     * May parse the shipped rules, so call it before the time limit of a case begins.
+     *
+     * @param scenario the path of its file
+     */
+    AddedAlerts(RuleSet rules, String scenario) {
         this.rules = rules;
+        this.scenario = scenario;
+        this.shippedTypes =
+                isShipped(scenario) && rules.texts().keySet().stream().anyMatch(this::isEdited)
+                        ? ShippedTypes.ALL
+                        : null;
     }
 
     /**
-     * Whether a scenario ignores an alert. Blocks.
+     * Whether the scenario ignores an alert. Blocks.
      *
-     * @param scenario the path of its file
      * @param because the findings behind the alert
      */
-    boolean isAddedTo(String scenario, Alert alert, List<Because> because) {
-        return !because.isEmpty()
+    boolean isAdded(Alert alert, List<Because> because) {
+        return shippedTypes != null
+                && !shippedTypes.contains(alert.alertType())
+                && !because.isEmpty()
                 && because.stream().allMatch(one -> isEdited(one.rule().file()))
-                && isShipped(scenario)
-                && !names(scenario, alert.alertType())
-                && !ShippedTypes.ALL.contains(alert.alertType());
+                && !names(scenario, alert.alertType());
     }
 
     private boolean isEdited(String ruleFile) {
@@ -64,7 +77,7 @@ final class AddedAlerts {
         }
     }
 
-    /** Read when the first alert of a case appears. */
+    /** Read for the first case. */
     private static final class Shipped {
         static final List<String> SCENARIOS = ScenarioFile.shipped();
         static final Map<String, String> TEXTS = ruleFiles();
@@ -84,7 +97,7 @@ final class AddedAlerts {
         }
     }
 
-    /** Parsed only if a user's rule does raise an alert in a shipped scenario. */
+    /** Parsed only if a shipped scenario runs with a user's rules. */
     private static final class ShippedTypes {
         static final Set<String> ALL = new RuleFiles(Shipped.TEXTS).alertTypes();
     }

@@ -102,9 +102,8 @@ public final class ScenarioRunner {
     private CaseResult run(
             String file, Scenario.Case one, WorkTracker tracker, AtomicReference<Scenario.TimedAction> current) {
         long began = System.nanoTime();
-        AddedAlerts added = new AddedAlerts(rules);
-        ObservedChanges observed =
-                new ObservedChanges(one.start().at(), (alert, because) -> added.isAddedTo(file, alert, because));
+        AddedAlerts added = new AddedAlerts(rules, file);
+        ObservedChanges observed = new ObservedChanges(one.start().at(), added::isAdded);
         List<ExpectationMismatch> mismatches = new ArrayList<>();
         Map<String, Long> fired;
         try (ScenarioSimulator simulator = new ScenarioSimulator(
