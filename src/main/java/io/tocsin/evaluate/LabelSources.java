@@ -187,7 +187,8 @@ final class LabelSources {
             if (shared == null) {
                 shared = new HashMap<>(one.reading.labels());
             } else {
-                shared.entrySet().retainAll(one.reading.labels().entrySet());
+                Map<String, String> labels = one.reading.labels();
+                shared.entrySet().removeIf(label -> !label.getValue().equals(labels.get(label.getKey())));
             }
         }
         return shared == null ? Map.of() : ofNode(shared);

@@ -31,6 +31,9 @@ public final class NodeLabelTable {
     /** How long the examination of other nodes may wait, milliseconds. */
     private static final long LONGEST_WAIT_MS = 10_000;
 
+    /** After examining more series than this for each millisecond of that wait, it lasts longer, so that a lane keeps up. */
+    private static final int SERIES_PER_MS = 10;
+
     private static final String CHECK_IN = "checkin ";
 
     /** Stands for all sources of a silent node that a version without this table has stored. */
@@ -232,7 +235,11 @@ public final class NodeLabelTable {
     List<String> update(long now) {
         if (now >= waitingUntil && !waiting.isEmpty()) {
             due.addAll(waiting);
-            waitingUntil = now + LONGEST_WAIT_MS;
+            long series = waiting.stream()
+                    .map(node -> states.apply(node.name))
+                    .mapToLong(state -> state == null ? 0 : state.series)
+                    .sum();
+            waitingUntil = now + Math.max(LONGEST_WAIT_MS, series / SERIES_PER_MS);
         }
         if (!due.isEmpty()) {
             due.forEach(node -> examine(node, now));
