@@ -153,8 +153,14 @@ final class Acknowledgements {
         return mayBeOnRoute(ack, answered, given)
                 || manual.withConsequences(answered, given).stream()
                         .filter(other -> other.isCritical(given) && isConsequence(other, given))
-                        .noneMatch(other ->
-                                manual.isOn(manual.standing(other, given).routes(), ack.receiver()));
+                        .noneMatch(other -> manual.isOn(teamRoutes(answered, other, given), ack.receiver()));
+    }
+
+    /** The second of the shipped levels does not count before a team can have reached the first. */
+    private Set<Route> teamRoutes(History cause, History consequence, int at) {
+        return at < Math.max(cause.firedAt, consequence.firedAt) + 5 * Span.MINUTE
+                ? knownRoutes(consequence, at)
+                : manual.standing(consequence, at).routes();
     }
 
     private static boolean isConsequence(History alert, int at) {

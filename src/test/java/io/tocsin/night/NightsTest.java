@@ -97,6 +97,12 @@ class NightsTest {
         simulate(SHIPPED, any -> Preferences.night(8297), 1);
     }
 
+    /** In this night, the manager acknowledges a lost quorum that a row has taken over, two levels ahead of an affected team. */
+    @Test
+    void personOfADistantLevelAcknowledgesForEverybody() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(37502), 1);
+    }
+
     @Test
     void handingBackKeepsThemToo() throws Exception {
         simulate(SHIPPED, HandBacks::night, Math.max(1, NIGHTS / 2));
