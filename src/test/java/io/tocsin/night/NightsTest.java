@@ -103,6 +103,12 @@ class NightsTest {
         simulate(SHIPPED, any -> HandBacks.night(37502), 1);
     }
 
+    /** In this night, a node moves to another team in the second in which its switch is reported. */
+    @Test
+    void criticalAlertPassesQuietHoursJustBeforeItsLabelsChange() throws Exception {
+        simulate(SHIPPED, any -> Preferences.night(43046), 1);
+    }
+
     @Test
     void handingBackKeepsThemToo() throws Exception {
         simulate(SHIPPED, HandBacks::night, Math.max(1, NIGHTS / 2));

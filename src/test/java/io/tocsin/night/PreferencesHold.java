@@ -90,7 +90,8 @@ final class PreferencesHold implements Invariant {
         }
 
         private Set<String> namesSoFar(History alert, int until) {
-            return manual.moments(alert.firedAt, until).stream()
+            // a change of labels in the second in which it fired may have come afterwards
+            return manual.moments(alert.firedAt - 1, until).stream()
                     .flatMap(at -> manual.standing(alert, at).possibleRoutes().stream())
                     .flatMap(route -> route.names().stream())
                     .collect(Collectors.toSet());
