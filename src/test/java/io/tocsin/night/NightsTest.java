@@ -109,6 +109,12 @@ class NightsTest {
         simulate(SHIPPED, any -> Preferences.night(43046), 1);
     }
 
+    /** In this night, a cause that is a warning escalates in quiet hours to somebody who has a critical consequence. */
+    @Test
+    void criticalTeamIsRemindedInQuietHoursBesideALesserCause() throws Exception {
+        simulate(SHIPPED, any -> Preferences.night(54406), 1);
+    }
+
     @Test
     void handingBackKeepsThemToo() throws Exception {
         simulate(SHIPPED, HandBacks::night, Math.max(1, NIGHTS / 2));

@@ -7,6 +7,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Tracking;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.store.outbox.ChangeFilter;
@@ -85,7 +86,7 @@ public final class Addressing {
             Notice decided = ends ? resolution(notice, kinds.apply(receiver), notices, due) : notice;
             notifications.add(notification(alert, decided, first, notices.now, due, note));
             Duration interval = interval(notice);
-            if (interval != null) {
+            if (interval != null && !keepsReminder(notice, notices)) {
                 reminders.put(receiver, due.plus(interval));
             }
             if (notice.occasion().followsUp()) {
@@ -148,6 +149,16 @@ public final class Addressing {
         boolean counts = notice.asksForAnswer()
                 && (notice.news().kind() != ChangeKind.FELL || notice.audience().isQuiet(notice.receiver()));
         return counts ? notice.audience().intervals().get(notice.receiver()) : null;
+    }
+
+    /** A warning that waits for the morning does not postpone the reminder of a receiver for which the alert is also critical. */
+    private static boolean keepsReminder(Notice notice, Notices notices) {
+        String receiver = notice.receiver();
+        return notices.reminders().containsKey(receiver)
+                && notice.audience().isQuiet(receiver)
+                && notices.audiences.waiting().stream()
+                        .anyMatch(one -> one.severity() == Severity.CRITICAL
+                                && one.intervals().containsKey(receiver));
     }
 
     /** As {@link Notification#routed}. A receiver that may still have waited for the acknowledgement gets it only if it was notified. */
