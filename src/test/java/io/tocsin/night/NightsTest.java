@@ -115,6 +115,12 @@ class NightsTest {
         simulate(SHIPPED, any -> Preferences.night(54406), 1);
     }
 
+    /** In this night, a cause is handed back between two consequences of a team that has heard it is acknowledged. */
+    @Test
+    void teamThatMissedAHandBackIsCalledForItsNextConsequence() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(54513), 1);
+    }
+
     @Test
     void handingBackKeepsThemToo() throws Exception {
         simulate(SHIPPED, HandBacks::night, Math.max(1, NIGHTS / 2));

@@ -82,8 +82,11 @@ public final class PagingUpdate {
 
     private static Set<String> relieved(Life life, List<Notification> planned) {
         Set<String> relieved = new HashSet<>(life.tracking().paging().relieved());
+        // a team that has no consequences when the acknowledgement of the whole cause ends is not told of that
+        boolean counts = life.alert().state() == AlertState.FIRING
+                || !life.tracking().affected().isEmpty();
         for (Notification one : planned) {
-            if (one.change() == ChangeKind.ACKNOWLEDGED && life.alert().state() == AlertState.FIRING) {
+            if (one.change() == ChangeKind.ACKNOWLEDGED && counts) {
                 relieved.add(one.receiver());
             } else if (asksForAnswer(one) && one.change() != ChangeKind.FELL) {
                 relieved.remove(one.receiver());
