@@ -89,14 +89,17 @@ class ImportedReceiversTest {
         vertx.close().await();
     }
 
+    /** Sends in batches as Prometheus does, and again after a 503, with which a busy Tocsin asks for that. */
     private void post(JsonObject... alerts) {
-        assertThat(tocsin.http()
-                        .post(
-                                "/api/v2/alerts",
-                                "application/json",
-                                JsonArray.of((Object[]) alerts).encode())
-                        .status())
-                .isEqualTo(200);
+        for (int from = 0; from < alerts.length; from += 1000) {
+            String batch = new JsonArray(List.of(alerts).subList(from, Math.min(from + 1000, alerts.length))).encode();
+            int status = time.slowly(() -> await().until(
+                            () -> tocsin.http()
+                                    .post("/api/v2/alerts", "application/json", batch)
+                                    .status(),
+                            one -> one != 503));
+            assertThat(status).isEqualTo(200);
+        }
     }
 
     private static JsonObject ended(JsonObject alert) {
