@@ -25,6 +25,7 @@ public final class ClusterScan {
     private final Consumer<RecordingEntry> consumer;
     private final Runnable afterFrame;
     private Predicate<String> isRead = name -> true;
+    private Predicate<String> wantsNode = node -> true;
     private RecordingHeader header;
     private boolean lastFileComplete;
 
@@ -58,6 +59,15 @@ public final class ClusterScan {
         this.isRead = isRead;
     }
 
+    /**
+     * Leaves out the plain metrics of other nodes without decoding them. They are most of the recording of a large cluster.
+     *
+     * @param nodes whether the metrics of a node are wanted; it is given null for a metric without a node
+     */
+    public void onlyMetricsOf(Predicate<String> nodes) {
+        wantsNode = nodes;
+    }
+
     /** Reads files, oldest first, as far as needed. */
     public void read(List<Path> files) {
         for (int i = 0; i < files.size() && !done; i++) {
@@ -86,6 +96,7 @@ public final class ClusterScan {
     private void read(Path file) {
         try (RecordingFileReader reader = new RecordingFileReader(file)) {
             reader.skipUnread(isRead);
+            reader.onlyMetricsOf(wantsNode);
             begin(reader.header());
             for (List<RecordingEntry> entries = reader.next(); entries != null; entries = done ? null : reader.next()) {
                 for (int i = 0; i < entries.size() && !done; i++) {

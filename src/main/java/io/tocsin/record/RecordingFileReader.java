@@ -135,6 +135,11 @@ public final class RecordingFileReader implements AutoCloseable {
         entries.telemetry.skipUnread(isRead);
     }
 
+    /** As {@link ClusterScan#onlyMetricsOf}. Call it before {@link #next}. */
+    void onlyMetricsOf(Predicate<String> nodes) {
+        entries.telemetry.onlyMetricsOf(nodes);
+    }
+
     /** The entries of the next frame; null at the end. */
     public List<RecordingEntry> next() throws IOException {
         int size = complete ? -1 : readFrame(FrameFormat.ENTRIES);

@@ -52,6 +52,7 @@ final class TelemetryReader {
         /** Null if all its messages are wanted. */
         private final SkippedSeries.Unread unread;
 
+        private boolean ofOtherNode;
         private String key;
 
         private Series(MessageTemplate template, SkippedSeries.Unread unread) {
@@ -72,6 +73,8 @@ final class TelemetryReader {
     private Instant lastReceivedAt;
     /** Null if all messages are wanted. */
     private SkippedSeries skipped;
+
+    private Predicate<String> wantsNode = node -> true;
 
     TelemetryReader(BinaryReader in, StringTable strings) {
         this.in = in;
@@ -99,7 +102,12 @@ final class TelemetryReader {
         skipped = new SkippedSeries(isRead);
     }
 
-    /** The next message of a batch that was evaluated at this instant; null if it is {@linkplain #skipUnread skipped}. */
+    /** As {@link RecordingFileReader#onlyMetricsOf}. */
+    void onlyMetricsOf(Predicate<String> nodes) {
+        wantsNode = nodes;
+    }
+
+    /** The next message of a batch that was evaluated at this instant; null if it is not wanted. */
     Telemetry read(Instant batchAt) {
         long number = in.readVarint();
         if (number > series.size() || number < 0) {
@@ -107,13 +115,15 @@ final class TelemetryReader {
         }
         if (number == 0) {
             MessageTemplate template = MessageTemplate.read(in, strings);
-            series.add(new Series(template, skipped == null ? null : skipped.follow(template)));
+            Series added = new Series(template, skipped == null ? null : skipped.follow(template));
+            added.ofOtherNode = template.kind() == MessageKind.METRIC && !wantsNode.test(template.node());
+            series.add(added);
         }
         Series one = series.get(number == 0 ? series.size() - 1 : (int) number - 1);
         int flags = in.readByte();
         Instant receivedAt = readReceipt(flags, batchAt);
         Instant timestamp = readTimestamp(flags, receivedAt);
-        if (one.unread != null && one.unread.skips(receivedAt)) {
+        if (one.ofOtherNode || one.unread != null && one.unread.skips(receivedAt)) {
             skipMetric(flags);
             return null;
         }

@@ -92,6 +92,11 @@ final class AlertScope {
         return alert;
     }
 
+    /** False if it {@link #includes} nothing of a node, which may be null. */
+    boolean mayInclude(String node) {
+        return node == null || hasNode(node) || !metrics.isEmpty() || !kinds.isEmpty();
+    }
+
     boolean includes(Telemetry one) {
         if (one instanceof DebugTrace) {
             return false;

@@ -77,6 +77,7 @@ final class ExcerptCutter {
                 cutter.stop("reading the recording took too long");
             }
         });
+        cutter.scan.onlyMetricsOf(scope::mayInclude);
         // the state with which a file begins comes a moment after its first entry
         int first = RecordingFolder.covering(files, from.minusSeconds(5));
         cutter.scan.read(files.subList(Math.max(0, first), files.size()));

@@ -104,7 +104,9 @@ final class ExcerptKeeper {
                     alert.firedAt() != null && AlertScope.end(alert).isAfter(reach);
             Examined after =
                     isRecorded && !timeIsUp.getAsBoolean() ? examine(alert, before, now, reach, stopping) : before;
-            if (after != null) {
+            if (after != null && !isRecorded && after.paged && after.cutUntil == null) {
+                count("deleted before their turn", 1);
+            } else if (after != null) {
                 still.put(alert.id(), after);
             }
         }

@@ -176,6 +176,22 @@ class AlertReadingsTest {
     }
 
     @Test
+    void readingsThatAreDeletedBeforeTheirTurnAreCountedOnce() throws IOException {
+        LocalRecording member = member("one");
+        record(member, -200, 80, AlertReadingsTest::loads);
+        ExcerptKeeper keeper = new ExcerptKeeper(member, store, receiver -> false, registry);
+        keeper.pass(minute(80), () -> false);
+        record(member, 80, 240, AlertReadingsTest::loads);
+        deleteRecording(member, minute(200));
+
+        keeper.pass(minute(240), () -> false);
+        keeper.pass(minute(245), () -> false);
+
+        assertThat(member.kept().ids()).isEmpty();
+        assertThat(registry.get("tocsin_recording_alerts_not_kept_total").counter().count()).isEqualTo(1);
+    }
+
+    @Test
     void shortRecordingLosesNothingOfAnAlertThatIsStillOpen() throws IOException {
         LocalRecording member = member("one");
         record(member, 0, 80, AlertReadingsTest::loads);
