@@ -28,7 +28,7 @@ public final class NodeLabelTable {
     /** A node is examined at once if one in so many of its series has changed, which bounds the work for each change. */
     private static final int CHANGED_SHARE = 16;
 
-    /** How long the examination of other nodes may wait, milliseconds. */
+    /** How long the examination of other nodes may wait unless they have very many series, milliseconds. */
     private static final long LONGEST_WAIT_MS = 10_000;
 
     /** After examining more series than this for each millisecond of that wait, it lasts longer, so that a lane keeps up. */

@@ -188,7 +188,10 @@ class AlertReadingsTest {
         keeper.pass(minute(245), () -> false);
 
         assertThat(member.kept().ids()).isEmpty();
-        assertThat(registry.get("tocsin_recording_alerts_not_kept_total").counter().count()).isEqualTo(1);
+        assertThat(registry.get("tocsin_recording_alerts_not_kept_total")
+                        .counter()
+                        .count())
+                .isEqualTo(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.tocsin.model.Telemetry;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,7 @@ final class TargetCoverage {
     private final RuleCoverage watched;
     private final WorkerExecutor workers;
     private RuleCoverage.Result result;
-    private long seriesHash;
+    private List<String> series = List.of();
     private boolean running;
 
     /** @param watched null if no rules are known */
@@ -31,21 +32,31 @@ final class TargetCoverage {
 
     /** Takes what a successful scrape has given. The list must not change afterwards. */
     void scraped(List<Telemetry> telemetry) {
-        long hash = 0;
-        for (Telemetry one : telemetry) {
-            hash += one instanceof Reading reading ? reading.key().hashCode() : 0;
+        if (watched == null || running) {
+            return;
         }
-        if (watched == null || running || isKnown() && hash == seriesHash) {
+        List<String> keys = new ArrayList<>(telemetry.size());
+        for (Telemetry one : telemetry) {
+            if (one instanceof Reading reading) {
+                keys.add(reading.key());
+            }
+        }
+        // a series keeps its key object, so comparing the lists reads no text; the hashes allow for another order
+        if (isKnown() && (keys.equals(series) || hash(keys) == hash(series))) {
             return;
         }
         running = true;
-        seriesHash = hash;
+        series = keys;
         workers.executeBlocking(() -> watched.on(readings(telemetry)), false)
                 .onFailure(cause -> LOG.debug("cannot tell which rules read a target", cause))
                 .onComplete(done -> {
                     running = false;
                     result = done.result();
                 });
+    }
+
+    private static long hash(List<String> keys) {
+        return keys.stream().mapToLong(String::hashCode).sum();
     }
 
     private static List<Reading> readings(List<Telemetry> telemetry) {
