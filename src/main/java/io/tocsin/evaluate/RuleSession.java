@@ -64,7 +64,7 @@ public final class RuleSession implements AutoCloseable {
     private RuleSet rules;
     private KieSession session;
     private SessionPseudoClock clock;
-    private long round = 1;
+    private volatile long round = 1;
 
     /** Visits alerts that fired. */
     @FunctionalInterface
@@ -548,7 +548,7 @@ public final class RuleSession implements AutoCloseable {
         return RunningRules.of(session, conclusions.firing(), stack);
     }
 
-    /** The number of the present round; each {@link #fire} ends one. */
+    /** The number of the present round; each {@link #fire} ends one. Any thread may ask. */
     public long round() {
         return round;
     }

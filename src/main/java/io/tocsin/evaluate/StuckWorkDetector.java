@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
  * Detects work that exceeds its time limit, and the rule that causes it. A single stack trace proves little, since a
  * suspended process or a long batch may exceed the limit anywhere: a rule is blamed when two checks find the same work
  * in it.
+ *
+ * <p>The limit begins anew whenever all rules have returned, as work on a large cluster may fire them thousands of times. Time in
+ * which the thread waited for a CPU does not count.
  */
 public final class StuckWorkDetector {
     private static final int CHECKS_TO_BLAME = 2;
@@ -20,12 +24,22 @@ public final class StuckWorkDetector {
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(1);
 
     private final Duration limit;
+    private final ToDoubleFunction<Thread> cpuShare;
     private final Map<String, Integer> checksByRule = new HashMap<>();
     private WorkTracker.Work work;
     private int checksOutsideRules;
+    private long round;
+    private long checkedAtNanos;
+    private long chargedNanos;
 
     public StuckWorkDetector(Duration limit) {
+        this(limit, new CpuShare()::sinceLastCall);
+    }
+
+    /** @param cpuShare as {@link CpuShare#sinceLastCall} */
+    StuckWorkDetector(Duration limit, ToDoubleFunction<Thread> cpuShare) {
         this.limit = limit;
+        this.cpuShare = cpuShare;
     }
 
     /**
@@ -56,12 +70,12 @@ public final class StuckWorkDetector {
     /** Checks the current work. Returns null unless it is stuck; work outside of rules is reported once. */
     public Stuck check(WorkTracker tracker) {
         WorkTracker.Work current = tracker.current();
-        if (current != work) {
-            work = current;
-            checksByRule.clear();
-            checksOutsideRules = 0;
+        if (current == null) {
+            work = null;
+            return null;
         }
-        if (current == null || tracker.nanosSinceStart(current) < limit.toNanos()) {
+        charge(current, tracker.nanosSinceStart(current));
+        if (chargedNanos < limit.toNanos()) {
             return null;
         }
         StackTraceElement[] stack = current.stack();
@@ -78,6 +92,21 @@ public final class StuckWorkDetector {
             return new Stuck(current, blamed, frames(stack));
         }
         return null;
+    }
+
+    /** Adds the time since the last check to that of the present round. */
+    private void charge(WorkTracker.Work current, long nanosSinceStart) {
+        long passedNanos = nanosSinceStart - (current == work ? checkedAtNanos : 0);
+        long currentRound = current.round();
+        if (current != work || currentRound != round) {
+            work = current;
+            round = currentRound;
+            chargedNanos = 0;
+            checksByRule.clear();
+            checksOutsideRules = 0;
+        }
+        checkedAtNanos = nanosSinceStart;
+        chargedNanos += (long) (passedNanos * cpuShare.applyAsDouble(current.thread()));
     }
 
     /** Rules with equal code share it on the stack; the session knows which one is being matched or fired. */

@@ -52,6 +52,16 @@ public final class WorkTracker {
             return thread.getStackTrace();
         }
 
+        Thread thread() {
+            return thread;
+        }
+
+        /** A number that changes each time that all rules have returned. */
+        long round() {
+            RuleSession running = session;
+            return running == null ? 0 : running.round();
+        }
+
         /** The rule that is being matched or fired; null while facts are inserted, or if it is unknown. */
         String rule(StackTraceElement[] stack) {
             RuleSession running = session;

@@ -44,7 +44,8 @@ class StuckWorkDetectorTest {
 
     private final AtomicLong ticks = new AtomicLong();
     private final WorkTracker tracker = new WorkTracker(ticks::get);
-    private final StuckWorkDetector detector = new StuckWorkDetector(Duration.ofSeconds(10));
+    private double cpuShare = 1;
+    private final StuckWorkDetector detector = new StuckWorkDetector(Duration.ofSeconds(10), thread -> cpuShare);
 
     private void advance(double seconds) {
         ticks.addAndGet((long) (seconds * 1e9));
@@ -154,6 +155,28 @@ class StuckWorkDetectorTest {
             assertThat(detector.check(tracker)).as("it came back").isNull();
             StuckWorkDetector.Stuck stuck = stuck(rules, text -> List.of(SampleTelemetry.metric(text, "m", 1, 1)));
             assertThat(stuck.rules()).contains("slow");
+        }
+    }
+
+    @Test
+    void onlyCpuTimeSinceTheRulesLastReturnedCounts() throws Exception {
+        try (RuleSet rules = rules("$m : Metric()", "Finding.of(\"y\", $m).warning(\"y\")");
+                MonitorFixture fixture = new MonitorFixture(rules)) {
+            tracker.begin("default", rules);
+            tracker.setSession(fixture.monitor().session());
+            for (int second = 1; second <= 60; second++) {
+                fixture.monitor().session().fire();
+                advance(1);
+                assertThat(detector.check(tracker))
+                        .as("the rules keep returning")
+                        .isNull();
+            }
+            cpuShare = 0.25;
+            for (int second = 1; second <= 36; second++) {
+                advance(1);
+                assertThat(detector.check(tracker)).as("it is starved").isNull();
+            }
+            assertThat(detector.check(tracker)).isNotNull();
         }
     }
 
