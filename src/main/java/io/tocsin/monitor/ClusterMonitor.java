@@ -71,6 +71,9 @@ public final class ClusterMonitor implements AutoCloseable {
     /** Every source that reported is stored this often, even if nothing else about it changed. */
     private static final Duration STORE_SOURCES_EVERY = Duration.ofSeconds(60);
 
+    /** For so long after a pause, the monitor counts as short of time. A lane that stays behind repeats the pause sooner. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(10);
+
     private MonitorSettings settings;
     private final long epoch;
     private final Instant startedAt;
@@ -98,6 +101,7 @@ public final class ClusterMonitor implements AutoCloseable {
     private OutputSettings outputs;
     private Instant now;
     private Instant sourcesStoredAt;
+    private Instant catchesUpUntil = Instant.MIN;
     private List<Reading> refused = List.of();
     private boolean expiryEnabled = true;
     /** How far the clock of this member has jumped, in sum; negative for back. */
@@ -630,8 +634,12 @@ public final class ClusterMonitor implements AutoCloseable {
         return ended;
     }
 
+    /** While the monitor catches up, all that expires within a second does so at its end, so that the rules fire once for it. */
     private Instant nextExpiry() {
-        return expiryEnabled ? session.nextExpiry() : null;
+        Instant next = expiryEnabled ? session.nextExpiry() : null;
+        return next != null && next.getNano() > 0 && next.isBefore(catchesUpUntil)
+                ? Instant.ofEpochSecond(next.getEpochSecond() + 1)
+                : next;
     }
 
     /** When {@link #advance} has to be called next; null if nothing is due. */
@@ -667,6 +675,7 @@ public final class ClusterMonitor implements AutoCloseable {
      * several overdue escalations only the highest is announced.
      */
     void resumeAfterPause(Command.Pause pause, Instant at) {
+        catchesUpUntil = at.plus(CATCH_UP);
         Instant readingsFrom = at.plusMillis(pause.nextMs());
         session.sources().postponeSilence(Duration.ofMillis(pause.lostMs()), at);
         senders.listenFrom(readingsFrom);

@@ -36,6 +36,17 @@ class OwnClockTest extends SharedRulesFixture {
     }
 
     @Test
+    void readingsThatExpireDuringAPauseDoNotFireTheRulesEach() {
+        for (int node = 0; node < 100; node++) {
+            fixture.put(node / 100.0, memory("n" + node, node / 100.0, 10));
+        }
+        long before = fixture.monitor().session().round();
+        resume(70, 71);
+        assertThat(fixture.monitor().session().readings()).hasSize(100).noneMatch(reading -> reading.fresh());
+        assertThat(fixture.monitor().session().round() - before).isLessThan(20);
+    }
+
+    @Test
     void holdsAndReadingsGoOnIfTheClockWasSetBackBeforeARestart() {
         fixture.put(HOUR, memory("n1", HOUR, 90), component("n1", "store", HOUR, HealthStatus.UNHEALTHY));
         fixture.restart(10);

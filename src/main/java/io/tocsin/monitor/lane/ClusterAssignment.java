@@ -15,6 +15,9 @@ final class ClusterAssignment {
     /** Shorter than any shipped source may be silent: those report every 5 s. */
     static final Duration MIN_PAUSE = Duration.ofSeconds(5);
 
+    /** A confirmation takes about twice the lag, as the end of its commit waits in the same queue. */
+    private static final Duration MIN_LAG = MIN_PAUSE.dividedBy(2);
+
     /** How long an empty cluster stays open. Without it, a cluster that sends only traces would open for each of them. */
     private static final Duration KEEP_EMPTY = Duration.ofHours(1);
 
@@ -34,6 +37,9 @@ final class ClusterAssignment {
 
     /** The total length of short refusals that the monitors were not told of yet. */
     private Duration shortRefusals = Duration.ZERO;
+
+    /** When {@link #allowForLag} last told the monitors. */
+    private Instant lagAllowedAt = Instant.MIN;
 
     ClusterAssignment(int lane, LaneVerticle.Services services, ClusterMonitors monitors) {
         this.lane = lane;
@@ -79,8 +85,21 @@ final class ClusterAssignment {
         refusesSince = refuses ? refusesSince : null;
     }
 
+    /**
+     * Protects sources with a short time to live while the lane is behind, because many send nothing until their last batch is
+     * confirmed. A pause without length gives each source the default time to live, and does not add up however long the lag lasts.
+     * It also lets the monitors catch up, as they expire readings a second at a time after a pause.
+     */
+    void allowForLag(Instant now, Duration lag) {
+        if (lag.compareTo(MIN_LAG) >= 0 && refusesSince == null && now.isAfter(lagAllowedAt.plus(MIN_PAUSE))) {
+            lagAllowedAt = now;
+            executeForAll(new Command.Pause(Duration.ZERO), now);
+        }
+    }
+
     /** The lane's clock has jumped, which is no pause. */
     void clockJumped(Duration by) {
+        lagAllowedAt = Instant.MIN;
         lastActive = lastActive == null ? null : lastActive.plus(by);
         refusesSince = refusesSince == null ? null : refusesSince.plus(by);
     }

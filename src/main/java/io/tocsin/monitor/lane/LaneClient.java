@@ -60,10 +60,22 @@ public final class LaneClient {
      * the lane does not run.
      */
     public Future<Set<String>> evaluate(TelemetryBatch batch) {
-        return call(verticle -> verticle.evaluate(batch), false, TIMEOUT_MS)
+        return enqueue(batch)
                 .recover(failure -> Refusals.isUnserved(failure)
                         ? Future.succeededFuture(batch.clusters())
                         : Future.failedFuture(failure));
+    }
+
+    private synchronized Future<Set<String>> enqueue(TelemetryBatch batch) {
+        if (current == null) {
+            return Future.failedFuture(unavailable());
+        }
+        TelemetryBacklog.Entry entry = current.enqueue(batch);
+        return call(verticle -> verticle.evaluate(entry), false, TIMEOUT_MS).onFailure(any -> entry.remove());
+    }
+
+    private ReplyException unavailable() {
+        return refused == null ? stopped() : refuse(refused);
     }
 
     /** Executes a valid command; completes once it is committed, with the alert or another answer. */
@@ -85,7 +97,7 @@ public final class LaneClient {
         Call<T> call = new Call<>(work, waitsForThread);
         synchronized (this) {
             if (current == null && (refused == null || !waitsForThread)) {
-                return Future.failedFuture(refused == null ? stopped() : refuse(refused));
+                return Future.failedFuture(unavailable());
             }
             pending.add(call);
             if (current != null) {

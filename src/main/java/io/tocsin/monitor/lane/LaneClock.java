@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /**
  * The time of one lane. If the clock of the appliance jumps, this one follows when the lane says so, as all its monitors have
- * to follow at once. Other threads may read the time.
+ * to follow at once. It stays behind while telemetry waits in its {@link TelemetryBacklog}. Other threads may read the time.
  */
 final class LaneClock {
     /** For so long after a jump, telemetry may arrive that was stamped before it. */
@@ -18,6 +18,7 @@ final class LaneClock {
 
     private final Supplier<Instant> steady;
     private final Supplier<Duration> jumps;
+    private final TelemetryBacklog backlog;
     private volatile Duration followed;
     private Duration latestJump = Duration.ZERO;
     private Instant latestJumpAt = Instant.MIN;
@@ -31,10 +32,21 @@ final class LaneClock {
     LaneClock(Supplier<Instant> steady, Supplier<Duration> jumps) {
         this.steady = steady;
         this.jumps = jumps;
+        this.backlog = new TelemetryBacklog(steady);
         this.followed = jumps.get();
     }
 
+    TelemetryBacklog backlog() {
+        return backlog;
+    }
+
+    /** The time by which the lane's monitors run. */
     Instant now() {
+        return backlog.watermark().plus(followed);
+    }
+
+    /** The time that {@link #now} would be if the lane were not behind. */
+    Instant present() {
         return steady().plus(followed);
     }
 

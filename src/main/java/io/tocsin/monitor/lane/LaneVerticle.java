@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -232,38 +233,63 @@ public final class LaneVerticle extends VerticleBase {
         return clock.now();
     }
 
+    /** Notes telemetry that waits for {@link #evaluate} from now on. Any thread may call it. */
+    TelemetryBacklog.Entry enqueue(TelemetryBatch telemetry) {
+        return clock.backlog().add(telemetry);
+    }
+
     /** As {@link LaneClient#evaluate}, on the lane's thread. */
-    Future<Set<String>> evaluate(TelemetryBatch telemetry) {
+    Future<Set<String>> evaluate(TelemetryBacklog.Entry entry) {
+        return clock.backlog().evaluate(entry, this::evaluateTogether);
+    }
+
+    private List<Future<Set<String>>> evaluateTogether(List<TelemetryBatch> batches) {
+        TelemetryBatch telemetry = batches.size() == 1
+                ? batches.get(0)
+                : new TelemetryBatch(batches.stream()
+                        .flatMap(batch -> batch.messages().stream())
+                        .toList());
         Map<String, List<Telemetry>> byCluster;
         try {
             byCluster = telemetry.byCluster();
         } catch (RecordingException invalid) {
-            return Refusals.failed(Failure.INVALID, invalid.getMessage());
+            return List.of(Refusals.failed(Failure.INVALID, invalid.getMessage()));
         }
         if (refusesTelemetry()) {
             services.registry()
                     .counter("tocsin_intake_refused_total", "reason", "too much waits for the store")
                     .increment(telemetry.messages().size());
-            return Refusals.failed(Failure.BUSY, "lane " + lane + " waits for the store; try again in a second");
+            return Collections.nCopies(
+                    batches.size(),
+                    Refusals.failed(Failure.BUSY, "lane " + lane + " waits for the store; try again in a second"));
         }
         Instant now = now();
         assignment.detectPause(now, false);
+        assignment.allowForLag(now, clock.backlog().lag());
         long startNanos = System.nanoTime();
-        List<Future<?>> commits = new ArrayList<>(byCluster.size());
-        Set<String> notOwned = new HashSet<>();
-        byCluster.forEach((cluster, batch) ->
-                commits.add(evaluate(cluster, batch, telemetry, now).recover(failure -> {
-                    if (!NotOwnerException.isCause(failure)) {
-                        return Future.failedFuture(failure);
-                    }
-                    notOwned.add(cluster);
-                    return Future.succeededFuture();
-                })));
-        meters.evaluated(telemetry.messages(), now(), Duration.ofNanos(System.nanoTime() - startNanos));
+        Map<String, Future<Boolean>> commits = new HashMap<>();
+        byCluster.forEach((cluster, batch) -> commits.put(cluster, evaluate(cluster, batch, batches, now)));
+        meters.evaluated(telemetry.messages(), clock.present(), Duration.ofNanos(System.nanoTime() - startNanos));
         if (monitors.recorder().awaitsSnapshots()) {
             recordTick(now);
         }
-        return Future.all(commits)
+        return batches.stream()
+                .map(batch -> notOwned(batch == telemetry ? byCluster.keySet() : batch.clusters(), commits))
+                .toList();
+    }
+
+    /** Completes when the steps of some clusters are committed, with those of them that this member does not own. */
+    private static Future<Set<String>> notOwned(Set<String> clusters, Map<String, Future<Boolean>> commits) {
+        List<Future<?>> awaited = new ArrayList<>(clusters.size());
+        Set<String> notOwned = new HashSet<>();
+        clusters.forEach(cluster -> awaited.add(commits.get(cluster).recover(failure -> {
+            if (!NotOwnerException.isCause(failure)) {
+                return Future.failedFuture(failure);
+            }
+            notOwned.add(cluster);
+            return Future.succeededFuture();
+        })));
+        return Future.all(awaited)
                 .transform(all -> all.succeeded() ? Future.succeededFuture(notOwned) : notDone(all.cause()));
     }
 
@@ -271,12 +297,14 @@ public final class LaneVerticle extends VerticleBase {
         return monitors.uncommitted() > MAX_UNCOMMITTED || services.store().full();
     }
 
-    private Future<Boolean> evaluate(String cluster, List<Telemetry> batch, TelemetryBatch whole, Instant now) {
+    private Future<Boolean> evaluate(String cluster, List<Telemetry> batch, List<TelemetryBatch> origins, Instant now) {
         return monitors.run(cluster, monitor -> {
             List<Telemetry> received = clock.received(batch);
             monitors.recorder().put(cluster, received, now);
             monitor.put(received, now);
-            whole.refuse(received == batch ? monitor.refused() : originals(monitor.refused(), received, batch));
+            List<? extends Telemetry> refused =
+                    received == batch ? monitor.refused() : originals(monitor.refused(), received, batch);
+            origins.forEach(origin -> origin.refuse(refused));
             history.addPast(monitor);
             publisher.telemetry(batch);
         });
@@ -305,6 +333,7 @@ public final class LaneVerticle extends VerticleBase {
         }
         Instant now = now();
         assignment.detectPause(now, refusesTelemetry());
+        assignment.allowForLag(now, clock.backlog().lag());
         assignment.update(now);
         recordTick(now);
     }

@@ -7,6 +7,7 @@
  * <ul>
  *   <li>{@link LaneVerticle} is one lane, and {@link LaneSupervisor} replaces a thread that does not return from a
  *       rule.
+ *   <li>{@link TelemetryBacklog} holds the time of a lane back while telemetry waits for it.
  *   <li>{@link StepCommitter} commits a step and then publishes it.
  *   <li>{@link ClusterAssignment} claims and releases clusters as ownership changes, and {@link ClusterRestorer}
  *       restores their monitors.

@@ -41,6 +41,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -50,6 +51,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -360,6 +362,65 @@ class SlowStoreTest {
         assertThat(fired()).isEmpty();
         get(send(SampleTelemetry.metric("n1", "load", 80, 9), SampleTelemetry.metric("n2", "load", 80, 1)));
         assertThat(fired()).containsExactly("load n1");
+    }
+
+    /** Holds the lane while a node sends a reading each second, and other readings arrive at their times. */
+    private void fallBehind(int from, int to, Telemetry... others) throws Exception {
+        tickPermits.drainPermits();
+        await().until(tickPermits::hasQueuedThreads);
+        List<Future<?>> sent = new ArrayList<>();
+        for (int second = from; second <= to; second++) {
+            now = MonitorFixture.at(second);
+            sent.add(send(SampleTelemetry.memory("busy", second, 1)));
+            Stream.of(others).filter(one -> one.receivedAt().equals(now)).forEach(one -> sent.add(send(one)));
+            awaitRouter();
+        }
+        tickPermits.release(Integer.MAX_VALUE);
+        get(Future.all(sent));
+    }
+
+    @Test
+    void laneThatIsBehindDecidesWhatAFastOneWould() throws Exception {
+        get(send(SampleTelemetry.memory("dead", 0, 1), SampleTelemetry.metric("recovers", "load", 0, 9)));
+        fallBehind(1, 20);
+        fallBehind(21, 42, SampleTelemetry.metric("recovers", "load", 27, 1));
+        fallBehind(43, 64);
+        assertThat(fired()).containsExactly("node_silent dead");
+    }
+
+    @Test
+    void senderThatWaitsForASlowLaneIsNotSilent() throws Exception {
+        get(send(new Metric(SampleTelemetry.head("default", "n1", now, Duration.ofSeconds(10)), "load", 1)));
+        fallBehind(1, 20);
+        assertThat(fired()).isEmpty();
+    }
+
+    @Test
+    void lagInWhichTelemetryIsDroppedCountsAsAPause() throws Exception {
+        get(send(SampleTelemetry.memory("n1", 0, 1)));
+        fallBehind(1, 70);
+        assertThat(fired()).isEmpty();
+    }
+
+    @Test
+    void batchesThatHaveWaitedShareAStepAndKeepTheirOwnResults() throws Exception {
+        get(send());
+        damaged = "other";
+        tickPermits.drainPermits();
+        await().until(tickPermits::hasQueuedThreads);
+        Future<?> first = send(SampleTelemetry.memory("n2", 0, 95));
+        Future<?> failing = send(new Metric(SampleTelemetry.head("other", "n1", now, null), "load", 1));
+        Future<?> last = send(SampleTelemetry.memory("n3", 0, 95));
+        awaitRouter();
+        now = MonitorFixture.at(2);
+        holdCommits = true;
+        tickPermits.release(Integer.MAX_VALUE);
+
+        assertThatThrownBy(() -> get(failing)).hasMessageContaining("damaged");
+        assertThat(heldCommits).hasSize(1);
+        heldCommits.remove().complete(null);
+        get(Future.all(first, last));
+        assertThat(fired()).contains("memory_usage n2", "memory_usage n3");
     }
 
     @Test
