@@ -3,6 +3,7 @@ package io.tocsin.collect;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.BodyLimit;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -14,13 +15,24 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param clock the time, and the timers of collectors
  * @param registry counts what is collected, dropped and failed
  * @param bodyBytes the bytes of all bodies that are being read or decoded, at most {@link BodyLimit#MOST_HELD}
+ * @param overload counts what this process was too slow for
  */
 public record CollectorContext(
-        String cluster, String node, TimerClock clock, MeterRegistry registry, AtomicLong bodyBytes) {
+        String cluster,
+        String node,
+        TimerClock clock,
+        MeterRegistry registry,
+        AtomicLong bodyBytes,
+        OverloadAlert overload) {
 
     /** Without bodies yet. */
     public CollectorContext(String cluster, String node, TimerClock clock, MeterRegistry registry) {
-        this(cluster, node, clock, registry, new AtomicLong());
+        this(cluster, node, clock, registry, new AtomicLong(), new OverloadAlert());
+    }
+
+    /** Notes that Tocsin, and not the target, was too slow for a source with this interval. */
+    public void overloaded(Duration interval) {
+        overload.skipped(interval, clock.nanos());
     }
 
     /** The current time. */

@@ -19,7 +19,11 @@ public final class PollLoop {
     private final Duration every;
     private final Duration limit;
     private Runnable stopTimer;
-    private long startedAt;
+    private long tickedAt;
+
+    /** How long the present sample has run. A stall of this process counts as one interval at most. */
+    private Duration age;
+
     private boolean running;
     private boolean catchesUp;
     private boolean overdue;
@@ -68,7 +72,8 @@ public final class PollLoop {
             return;
         }
         running = true;
-        startedAt = collector.clock().nanos();
+        age = Duration.ZERO;
+        tickedAt = collector.clock().nanos();
         sample(round).onComplete(asked -> {
             running = false;
             if (stopTimer == null) {
@@ -98,7 +103,9 @@ public final class PollLoop {
                 .registry()
                 .counter("tocsin_collect_skipped_total", "source", reporter.source())
                 .increment();
-        Duration age = Duration.ofNanos(collector.clock().nanos() - startedAt);
+        long now = collector.clock().nanos();
+        age = age.plusNanos(Math.min(now - tickedAt, every.toNanos()));
+        tickedAt = now;
         if (age.compareTo(limit) > 0) {
             reporter.failed(
                     "stuck",

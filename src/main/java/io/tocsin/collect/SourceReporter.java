@@ -201,6 +201,9 @@ public final class SourceReporter {
                 .registry()
                 .counter("tocsin_collect_dropped_total", "source", source, "reason", reason)
                 .increment(messages);
+        if (reason.equals("timeout")) {
+            collector.overloaded(TIMEOUT);
+        }
         if (!dropping) {
             dropping = true;
             log.warn(

@@ -142,12 +142,14 @@ public final class Connector {
             String host, int port, Duration limit, Function<SocketAddress, Future<T>> dial, Consumer<T> close) {
         Promise<T> connected = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Future<List<InetAddress>> lookup = addresses(host);
-        long timer = vertx.setTimer(Math.max(1, limit.toMillis()), any -> {
-            String late = "no connection to " + host + " in time";
-            connected.tryFail(
-                    lookup.isComplete() ? new SocketTimeoutException(late) : new LookupTimeoutException(late));
+        Future<T> result = connected.future();
+        SteppedTimeout.start(vertx, limit, result, step -> {
+            if (step == SteppedTimeout.STEPS) {
+                String late = "no connection to " + host + " in time";
+                connected.tryFail(
+                        lookup.isComplete() ? new SocketTimeoutException(late) : new LookupTimeoutException(late));
+            }
         });
-        Future<T> result = connected.future().onComplete(any -> vertx.cancelTimer(timer));
         lookup.onFailure(connected::tryFail)
                 .onSuccess(found -> new AddressRace<>(vertx, found, port, limit, dial, close, connected).next());
         return result;

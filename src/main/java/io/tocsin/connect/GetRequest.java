@@ -22,13 +22,11 @@ import java.util.function.Function;
  * If it fails, or gives no response in a fifth of the timeout, the request is therefore hedged on a new connection, and the first
  * response wins. Only a connection that responded in a tenth of the timeout is kept, so a slow server is not asked twice each time.
  *
- * <p>The timeout passes in steps, each of which begins when the last one has run. A time in which this process got no CPU thus
- * costs the server one step at most. Confined to one context.
+ * <p>The timeout is a {@link SteppedTimeout}. Confined to one context.
  *
  * @param <T> what is read from the response
  */
 public final class GetRequest<T> {
-    private static final int STEPS = 10;
     private static final int HEDGE_AT_STEP = 2;
 
     /** Some servers send this status when they close an idle connection. */
@@ -37,11 +35,10 @@ public final class GetRequest<T> {
     private final Vertx vertx;
     private final HttpTarget target;
     private final Map<String, String> headers;
-    private final long stepMs;
+    private final Duration timeout;
     private final Function<HttpClientResponse, Future<T>> reader;
     private final Promise<T> result = Promise.promise();
     private final List<HttpConnection> connections = new ArrayList<>(2);
-    private long timer;
     private int steps;
     private boolean mayHedge;
     private boolean connected;
@@ -62,18 +59,15 @@ public final class GetRequest<T> {
         this.vertx = target.vertx();
         this.target = target;
         this.headers = headers;
-        this.stepMs = Math.max(1, (timeout.toMillis() + STEPS - 1) / STEPS);
+        this.timeout = timeout;
         this.reader = reader;
     }
 
     /** Sends it; call this once. Fails as the connection or the reader does, or with {@link TimeoutException}. */
     public Future<T> send() {
         attempt();
-        timer = vertx.setTimer(stepMs, any -> step());
-        return result.future().andThen(any -> {
-            vertx.cancelTimer(timer);
-            connections.forEach(HttpConnection::close);
-        });
+        SteppedTimeout.start(vertx, timeout, result.future(), this::step);
+        return result.future().andThen(any -> connections.forEach(HttpConnection::close));
     }
 
     /** Fails the request and closes its connections, unless it is over. */
@@ -91,13 +85,11 @@ public final class GetRequest<T> {
         return address;
     }
 
-    private void step() {
-        if (++steps == STEPS) {
+    private void step(int passed) {
+        steps = passed;
+        if (steps == SteppedTimeout.STEPS) {
             result.tryFail(new TimeoutException());
-            return;
-        }
-        timer = vertx.setTimer(stepMs, any -> step());
-        if (steps >= HEDGE_AT_STEP) {
+        } else if (steps >= HEDGE_AT_STEP) {
             hedge();
         }
     }

@@ -1,13 +1,11 @@
 package io.tocsin.collect.host;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.LogFamily;
 import io.tocsin.collect.CollectorContext;
 import io.tocsin.collect.PollLoop;
 import io.tocsin.collect.SourceReporter;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
-import io.tocsin.platform.clock.TimerClock;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
@@ -31,8 +29,8 @@ public final class HostVerticle extends VerticleBase {
     private Future<List<Telemetry>> last = Future.succeededFuture();
 
     /** Monitors this host according to the settings. */
-    public HostVerticle(HostSettings settings, TimerClock clock, MeterRegistry registry) {
-        this(settings, new CollectorContext(settings.cluster(), settings.node(), clock, registry), null);
+    public HostVerticle(HostSettings settings, CollectorContext collector) {
+        this(settings, collector, null);
     }
 
     /** With another way to read the host; null for the real one. */

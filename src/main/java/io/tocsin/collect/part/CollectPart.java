@@ -42,6 +42,7 @@ import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.OlderMembers;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,8 @@ import java.util.function.BiConsumer;
  * thread at a time.
  */
 public final class CollectPart implements AppliancePart<CollectSettings> {
+    private static final Duration OVERLOAD_CHECK_EVERY = Duration.ofSeconds(5);
+
     private final Vertx vertx;
     private final SourceKinds kinds;
     private final Services services;
@@ -75,6 +78,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     private ProxySettings proxies;
     private Connector connector;
     private Runnable stopRateLog = () -> {};
+    private Runnable stopOverloadCheck = () -> {};
 
     /**
      * What the sources use of the rest of the appliance.
@@ -222,9 +226,12 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         ownership.onChange(scraper::recheck);
         verticles.deploy(scraper);
         if (settings.host().enabled()) {
-            verticles.deploy(new HostVerticle(settings.host(), clock, registry));
+            verticles.deploy(new HostVerticle(settings.host(), context));
         }
         stopRateLog = clock.every(IntakeRateLog.EVERY, new IntakeRateLog(registry)::check);
+        stopOverloadCheck = clock.every(
+                OVERLOAD_CHECK_EVERY,
+                () -> services.problems().accept("load", context.overload().problem(clock.nanos())));
     }
 
     /** Puts the probes, scrape jobs, queries, check-ins and mappings of exporters of a reloaded configuration in force. Blocks. */
@@ -242,6 +249,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     @Override
     public void close() {
         stopRateLog.run();
+        stopOverloadCheck.run();
         verticles.close();
     }
 

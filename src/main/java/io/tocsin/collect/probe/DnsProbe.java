@@ -2,6 +2,7 @@ package io.tocsin.collect.probe;
 
 import io.tocsin.connect.ConnectError;
 import io.tocsin.connect.Connector;
+import io.tocsin.connect.SteppedTimeout;
 import io.vertx.core.Future;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Resolves a name as programs on this host do, including the hosts file. */
 final class DnsProbe implements Probe {
@@ -31,9 +31,7 @@ final class DnsProbe implements Probe {
 
     @Override
     public Future<ProbeResult> check() {
-        return connector
-                .addresses(target.name())
-                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        return SteppedTimeout.limit(connector.vertx(), timeout, connector.addresses(target.name()))
                 .map(this::evaluate)
                 .otherwise(this::lost);
     }

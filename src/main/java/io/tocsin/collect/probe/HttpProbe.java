@@ -6,6 +6,7 @@ import io.tocsin.connect.ConnectError;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.connect.SecretFilter;
+import io.tocsin.connect.SteppedTimeout;
 import io.tocsin.connect.TlsError;
 import io.tocsin.model.Connection;
 import io.vertx.core.Future;
@@ -131,13 +132,13 @@ final class HttpProbe implements Probe {
         if (target.proxy() != null) {
             details.put("proxy", target.proxy());
         }
-        return target.request(HttpMethod.GET, hop.onServer() ? headers : Map.of())
+        Future<Page> fetched = target.request(HttpMethod.GET, hop.onServer() ? headers : Map.of())
                 .onComplete(sent)
                 // the body is read in the same step as the head: a later step could find the response already over
                 .compose(request -> request.send()
                         .compose(response -> read(response, details)
-                                .map(body -> new Page(response.statusCode(), response.getHeader("Location"), body))))
-                .timeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+                                .map(body -> new Page(response.statusCode(), response.getHeader("Location"), body))));
+        return SteppedTimeout.limit(vertx, limit, fetched)
                 .andThen(done ->
                         sent.future().onSuccess(request -> request.connection().close()))
                 .compose(

@@ -135,7 +135,7 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     /**
-     * Reports jobs whose targets cannot be found, and that this member is overloaded.
+     * Reports jobs whose targets cannot be found.
      *
      * @param problems takes a subject such as {@code scrape job node} and its problem, or null if it has none; also repeatedly
      */
@@ -166,16 +166,16 @@ public final class ScrapeVerticle extends VerticleBase {
         // the limit only avoids warnings about blocked threads
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("tocsin-scrape", THREADS, 10, TimeUnit.MINUTES);
         TelemetryIntake intake = new TelemetryIntake(vertx, "scrape", collector, MOST_MESSAGES).start();
-        OverloadAlert overload = new OverloadAlert(collector.clock(), problem -> problems.accept("scraping", problem));
-        scope = new TargetScraper.Scope(
-                workers, collector, mapping, mapper, intake, watched, new PageQueue(context), overload);
+        scope = new TargetScraper.Scope(workers, collector, mapping, mapper, intake, watched, new PageQueue(context));
 
         sources = discoveryScope();
         mapper.onChange(() -> context.runOnContext(any -> scrapers.values().forEach(TargetScraper::forgetSeries)));
-        stopSearching = collector.clock().every(Duration.ZERO, TargetDiscovery.SEARCH_EVERY, () -> {
-            jobs.values().forEach(this::search);
-            overload.report();
-        });
+        stopSearching = collector
+                .clock()
+                .every(
+                        Duration.ZERO,
+                        TargetDiscovery.SEARCH_EVERY,
+                        () -> jobs.values().forEach(this::search));
     }
 
     private TargetDiscovery.Scope discoveryScope() {

@@ -104,8 +104,7 @@ final class TargetScraper {
             TelemetryIntake intake,
             RuleCoverage watched,
 
-            PageQueue queue,
-            OverloadAlert overload) {}
+            PageQueue queue) {}
 
     /** How far the current scrape is. */
     private enum Stage {
@@ -206,7 +205,7 @@ final class TargetScraper {
             countSkipped();
         } else if (stage == Stage.PROCESSING) {
             overloaded();
-            if (lastScrape != null && error == null) {
+            if (!checkSeries.isEmpty() && error == null) {
                 sendAlone(check(CheckResult.PASS, null, scope.collector().now()));
             }
         } else if (!stopped) {
@@ -347,7 +346,7 @@ final class TargetScraper {
      * skipped page does not set it, so that a metric which is really missing is still reported under a mild overload.
      */
     private HealthCheck markedIfBehind(HealthCheck check, Instant readingsAt) {
-        Instant behindFrom = readingsAt.plus(job.every().multipliedBy(5).dividedBy(2));
+        Instant behindFrom = readingsAt.plusMillis(job.every().toMillis() * 5 / 2);
         if (check.result() != CheckResult.PASS || check.receivedAt().isBefore(behindFrom)) {
             return check;
         }
@@ -360,7 +359,7 @@ final class TargetScraper {
     private void notEvaluated(Throwable cause, HealthCheck check, boolean hadReadings) {
         error = "scraped, but not evaluated: " + cause.getMessage();
         if (hadReadings) {
-            scope.overload().skipped(job.every());
+            scope.collector().overloaded(job.every());
             sendAlone(check);
         }
     }
@@ -439,7 +438,7 @@ final class TargetScraper {
 
     private void overloaded() {
         countSkipped();
-        scope.overload().skipped(job.every());
+        scope.collector().overloaded(job.every());
     }
 
     private void countSkipped() {

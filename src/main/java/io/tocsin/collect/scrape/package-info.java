@@ -5,7 +5,7 @@
  * <p>{@code TargetDiscovery} finds the targets, {@code TargetAddress} parses their addresses, and {@code ScrapeJob} decides which are
  * gone. {@code TargetScraper} keeps the interval and decides whether a target is up. {@code ScrapeRequest} has the HTTP request with
  * its headers and limits, and {@code ExpositionParser} parses the metrics. In between, pages wait in {@code PageQueue} while
- * evaluation is behind, and {@code OverloadAlert} reports it if that lasts.
+ * evaluation is behind.
  *
  * <p>To add a kind of discovery, such as {@code consul}:
  *

@@ -41,7 +41,7 @@ class HostVerticleTest {
     @Test
     void thisHostShowsItsProcessorMemoryAndDisks() {
         HostSettings settings = new HostSettings(true, Duration.ofSeconds(3), "main", "here");
-        vertx.deployVerticle(new HostVerticle(settings, clusterRouter.collector.clock(), clusterRouter.registry));
+        vertx.deployVerticle(new HostVerticle(settings, clusterRouter.collector));
 
         await().until(() -> of(ResourceType.CPU).size() > 1);
         assertThat(clusterRouter.all(ResourceUsage.class)).allSatisfy(usage -> {

@@ -22,8 +22,6 @@ import io.vertx.junit5.VertxExtension;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +35,6 @@ class OverloadTest {
     private static final Duration STEP = Duration.ofSeconds(3);
 
     private final ManualClock clock = new ManualClock(FakeClusterRouter.NOW);
-    private final Map<String, String> problems = new ConcurrentHashMap<>();
     private Vertx vertx;
     private FakeClusterRouter router;
     private ScrapeVerticle verticle;
@@ -62,9 +59,12 @@ class OverloadTest {
                 vertx, "test", ProxySettings.NONE, name -> new InetAddress[] {InetAddress.getLoopbackAddress()});
         MappingSettings mapping = MappingSettings.DEFAULT;
         verticle = new ScrapeVerticle(
-                        List.of(), Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector)
-                .reporting((subject, problem) -> problems.compute(subject, (any, before) -> problem));
+                List.of(), Kinds.DISCOVERIES, mapping, new MetricsMapper(mapping), router.collector, connector);
         vertx.deployVerticle(verticle).await();
+    }
+
+    private String problem() {
+        return router.collector.overload().problem(clock.nanos());
     }
 
     private void scrape(String... nodes) {
@@ -100,11 +100,10 @@ class OverloadTest {
         scrape("large", "web-1");
 
         clock.passing(STEP)
-                .until(() -> checks("web-1").size() > 3 && checks("large").size() > 3 && !problems.isEmpty());
+                .until(() -> checks("web-1").size() > 3 && checks("large").size() > 3 && problem() != null);
         assertThat(nodesWithReadings()).containsExactly("large");
         assertThat(router.all(HealthCheck.class)).allMatch(check -> check.result() == CheckResult.PASS);
-        assertThat(problems).containsOnlyKeys("scraping");
-        assertThat(problems.get("scraping")).startsWith("Tocsin is overloaded");
+        assertThat(problem()).startsWith("Tocsin is overloaded");
 
         clock.passing(STEP).until(() -> pagesSkipped("web-1") && pagesSkipped("large"));
 
@@ -116,7 +115,7 @@ class OverloadTest {
         router.works();
         router.evaluatesWhatWaits();
         clock.passing(STEP)
-                .until(() -> nodesWithReadings().contains("web-1") && problems.isEmpty() && !pagesSkipped("web-1"));
+                .until(() -> nodesWithReadings().contains("web-1") && problem() == null && !pagesSkipped("web-1"));
     }
 
     @Test
@@ -164,15 +163,34 @@ class OverloadTest {
     }
 
     @Test
+    void morePagesBeginWhileTheyAreEvaluatedAndFewerAfterATimeout() {
+        List<Promise<Void>> begun = new CopyOnWriteArrayList<>();
+        Context context = vertx.getOrCreateContext();
+        PageQueue queue = new PageQueue(context);
+        for (int page = 0; page < 10; page++) {
+            queue.place("main").offer(PageQueue.FIRST_BYTES, () -> {
+                Promise<Void> evaluated = Promise.promise();
+                begun.add(evaluated);
+                return evaluated.future();
+            });
+        }
+        assertThat(begun).hasSize(1);
+        begun.get(0).complete();
+        await().until(() -> begun.size() == 3);
+
+        begun.get(1).fail("timeout");
+        Future.future(done -> context.runOnContext(done::complete)).await();
+        assertThat(begun).hasSize(3);
+    }
+
+    @Test
     void shortHoldUpsRaiseNoAlert() {
-        OverloadAlert alert =
-                new OverloadAlert(clock, problem -> assertThat(problem).isNull());
         for (int second = 0; second < 600; second++) {
             if (second % 120 < 45) {
-                alert.skipped(EVERY);
+                router.collector.overloaded(EVERY);
             }
             clock.advance(Duration.ofSeconds(1));
-            alert.report();
+            assertThat(problem()).isNull();
         }
     }
 }
