@@ -52,14 +52,12 @@ final class OutageMessages {
 
     /** Sends one notification, or several as a digest, without those that another message stands for. */
     Future<DeliveryResult> send(List<Notification> notifications, Instant now) {
-        Map<String, Future<List<Map<String, String>>>> read = new HashMap<>();
-        if (receiver.digest() > 1) {
-            notifications.forEach(
-                    one -> OutageMessage.related(one).forEach(id -> read.computeIfAbsent(id, this::accepted)));
-        }
-        if (read.isEmpty()) {
+        if (receiver.digest() <= 1) {
             return deliver(notifications, now);
         }
+        Map<String, Future<List<Map<String, String>>>> read = new HashMap<>();
+        notifications.forEach(
+                one -> OutageMessage.related(one).forEach(id -> read.computeIfAbsent(id, this::accepted)));
         return Future.all(List.copyOf(read.values())).compose(all -> {
             OutageMessage message =
                     OutageMessage.of(notifications, id -> read.get(id).result(), updatesInPlace);

@@ -1,6 +1,7 @@
 package io.tocsin.store.outbox;
 
 import io.tocsin.model.Ack;
+import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
@@ -112,10 +113,16 @@ public enum ChangeFilter implements Wire {
         return one.routed() && !one.alert().acknowledged() ? null : unknown;
     }
 
+    /** Whether an alert has begun another incident after its first one went to a cause. Knowing the alert says nothing of that one. */
+    private static boolean hasNewIncident(Alert alert) {
+        return alert.incidentId().startsWith(alert.id() + ".");
+    }
+
     private boolean triggersAgain(Notification one) {
         return this == OPSGENIE
                 || one.first()
                 || one.answered()
+                || hasNewIncident(one.alert())
                 || one.reason() == Reason.CONSEQUENCES
                 || this == PAGERDUTY_WITH_ANSWERS && one.change() == ChangeKind.ESCALATED;
     }

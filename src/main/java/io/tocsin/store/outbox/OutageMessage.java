@@ -34,6 +34,9 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
      */
     private static final String ANEW = "anew ";
 
+    /** In the progress of a message: it needed a retry, so the end of a cause may have overtaken it. Stored in databases. */
+    private static final String RETRIED = "retried";
+
     /**
      * Decides about the notifications of one message.
      *
@@ -64,6 +67,9 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
             } else if (cause != null && DeliveryPlan.callsForAction(one.change())) {
                 marks.put(ANEW + one.alertId(), cause);
             }
+            if (!updatesInPlace && !one.attempts().isEmpty() && DeliveryPlan.callsForAction(one.change())) {
+                marks.put(RETRIED, "");
+            }
         }
         return new OutageMessage(needed, null, marks);
     }
@@ -80,7 +86,7 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
             ids.addAll(List.of(incident.continuedBy(), alert.id()));
         }
         if (endsSoonAfterItsCauseFired(one)) {
-            ids.add(alert.suppression().id());
+            ids.addAll(List.of(alert.suppression().id(), alert.id()));
         }
         return ids;
     }
@@ -114,6 +120,7 @@ public record OutageMessage(List<Notification> needed, String continues, Map<Str
                         && !accepted.wasNotifiedAnew(alert)
                 || !accepted.updatesInPlace
                         && endsSoonAfterItsCauseFired(one)
+                        && accepted.of(alert.id()).stream().noneMatch(sent -> sent.containsKey(RETRIED))
                         && !accepted.of(alert.suppression().id()).isEmpty();
     }
 

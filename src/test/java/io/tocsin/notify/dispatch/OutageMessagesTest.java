@@ -151,6 +151,18 @@ class OutageMessagesTest {
     }
 
     @Test
+    void consequenceWhoseRetryArrivesAfterTheEndOfItsCauseHasAnEndOfItsOwn() {
+        deployWebhook();
+        send(cause(1, ChangeKind.FIRED, false));
+        send(cause(2, ChangeKind.RESOLVED, false));
+        Notification late = early(1, ChangeKind.FIRED);
+        Notification.Attempt failed = new Notification.Attempt(SampleNotifications.T0, 0, "retry", "500");
+        send(late.after(List.of(failed), late.state(), null, clock.instant()));
+        send(endOfConsequence(Duration.ofSeconds(20)));
+        assertThat(shown(slack.messages())).containsExactly("cause", "end of cause", "early", "end of early");
+    }
+
+    @Test
     void oldAlertHasAnEndOfItsOwn() {
         deployWebhook();
         playOutage(false, Duration.ofHours(1));
