@@ -58,11 +58,25 @@ final class Acknowledgements {
             answered =
                     new Answered(new Decision.NothingToStore(alerts.life(alert.id())), ack, AffectedTeam.names(teams));
         }
-        Life cause = alerts.life(Incident.of(alert).continuedBy());
-        if (cause != null && alert.state() == AlertState.FIRING && alert.suppression() != null) {
+        Life cause = continuing(alert);
+        // somebody who has responded for a team is no stranger, whose response would hold for everybody
+        while (cause != null
+                && !teams.isEmpty()
+                && !alerts.affected().isOnOwnRoute(cause, source)
+                && teamsOf(cause, signal.by(), source, consequenceId).isEmpty()) {
+            cause = continuing(cause.alert());
+        }
+        if (cause != null) {
             give(cause, signal, source, consequenceId == null ? alert.id() : consequenceId, now);
         }
         return answered;
+    }
+
+    /** The cause that is acknowledged with an alert, as it has continued its messages; null if there is none. */
+    private Life continuing(Alert alert) {
+        return alert.state() == AlertState.FIRING && alert.suppression() != null
+                ? alerts.life(Incident.of(alert).continuedBy())
+                : null;
     }
 
     /** Changes the duration of the alert's acknowledgement, and of those of the person's teams. Without any, nothing happens. */

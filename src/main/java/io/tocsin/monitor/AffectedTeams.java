@@ -147,7 +147,7 @@ final class AffectedTeams {
      */
     List<AffectedTeam> answeringTeams(Life cause, AnswerSource source, String consequenceId) {
         List<AffectedTeam> all = cause.tracking().affected();
-        if (all.isEmpty() || source.isAmong(cause.alert(), ownNames(cause))) {
+        if (all.isEmpty() || isOnOwnRoute(cause, source)) {
             return List.of();
         }
         List<AffectedTeam> found = all.stream()
@@ -157,6 +157,11 @@ final class AffectedTeams {
         return found.isEmpty()
                 ? all.stream().filter(team -> team.key().equals(key)).toList()
                 : found;
+    }
+
+    /** Whether an answer comes from the own route of a cause. */
+    boolean isOnOwnRoute(Life cause, AnswerSource source) {
+        return source.isAmong(cause.alert(), ownNames(cause));
     }
 
     private Set<String> ownNames(Life cause) {
@@ -174,19 +179,29 @@ final class AffectedTeams {
         String detail = signal.detail();
         List<AffectedTeam> waiting =
                 teams.stream().filter(team -> !team.hasOwnAck()).toList();
-        if (waiting.isEmpty()) {
-            return teams.get(0).ack();
-        }
         Set<String> from = new HashSet<>(source.receivers());
         from.add(signal.by());
         Update update = new Update(cause, now);
-        for (AffectedTeam team : waiting) {
-            update.teams.put(team.key(), team.acknowledged(ack, from));
-            update.tell(team, ChangeKind.ACKNOWLEDGED, Set.of(), detail, null);
+        for (AffectedTeam team : teams) {
+            if (!team.hasOwnAck()) {
+                update.teams.put(team.key(), team.acknowledged(ack, from));
+                update.tell(team, ChangeKind.ACKNOWLEDGED, Set.of(), detail, null);
+            } else if (!outlasts(team.ack(), ack)) {
+                // the first one stands, and now covers the later consequences of this person's routes too
+                Set<String> both = new HashSet<>(team.ackedFrom());
+                both.addAll(from);
+                update.teams.put(team.key(), team.acknowledged(team.ack(), both));
+            }
         }
-        update.details.add("acknowledged only for " + names(waiting) + " by " + detail);
+        if (!waiting.isEmpty()) {
+            update.details.add("acknowledged only for " + names(waiting) + " by " + detail);
+        }
         update.store(Cause.COMMAND);
-        return ack;
+        return waiting.isEmpty() ? teams.get(0).ack() : ack;
+    }
+
+    private static boolean outlasts(Ack one, Ack other) {
+        return other.expiresAt() != null && !one.hasExpired(other.expiresAt());
     }
 
     /** Gives another duration to those of some acknowledgements that teams of a cause have. */
@@ -213,10 +228,10 @@ final class AffectedTeams {
             return;
         }
         for (AffectedTeam team : covered) {
-            if (cause.tracking().isNormal()) {
+            if (update.isOverFor(team)) {
                 update.teams.put(team.key(), team.acknowledged(team.ack().until(now), team.ackedFrom()));
             } else {
-                update.teams.put(team.key(), team.resumed(now));
+                update.teams.put(team.key(), update.resumed(team));
                 update.tell(team, ChangeKind.ACK_EXPIRED, Set.of(), signal.detail(team.ack()), null);
             }
         }
@@ -362,7 +377,7 @@ final class AffectedTeams {
                 AffectedTeam team =
                         before == null ? AffectedTeam.begin(members.key, route, now) : before.as(members.key, route);
                 if (!runs) {
-                    team = withEarlierAck(withSharedRows(team), stored);
+                    team = withEarlierAck(withSharedRows(team, team.schedule().rows()), stored);
                     begun.add(team);
                 }
                 if (before == null) {
@@ -400,8 +415,7 @@ final class AffectedTeams {
         private void pauseOrResume() {
             SharedCauses.Turn turn = shared.turn(cause, teams, now);
             next = Deadlines.earliest(next, shared.nextPage(alert, teams, now));
-            if (paused == (turn == SharedCauses.Turn.NOBODY)
-                    || paused && cause.tracking().isNormal()) {
+            if (paused == (turn == SharedCauses.Turn.NOBODY) || paused && isOverForOwnRoute()) {
                 return;
             }
             paused = !paused;
@@ -424,6 +438,13 @@ final class AffectedTeams {
                     .teamChanged(
                             alert.id(),
                             new TeamNotifications.Change(TeamNotifications.OWN_ROUTE, kind, called, detail, null));
+        }
+
+        /** As {@link #isOverFor}, with the critical consequences that have no team. */
+        private boolean isOverForOwnRoute() {
+            return cause.tracking().history().flapsAndIsClear()
+                    ? !shared.lacksATeam(alert, teams)
+                    : cause.tracking().isNormal();
         }
 
         private AffectedTeam.TeamRoute route(ConsequenceIndex.Team members, Alert sample, AffectedTeam stored) {
@@ -453,8 +474,10 @@ final class AffectedTeams {
                     && team.level() > team.schedule().ladder().behind();
             Set<String> first = members.firstEscalation;
             Alert sample = alerts.life(members.consequences.first()).alert();
+            boolean cannotWait =
+                    members.escalatesAtOnce && !cause.tracking().escalatedTo().containsAll(first);
             return !alert.acknowledged()
-                    && (begun || !ownLadder.containsAll(first) || !leadAlike(first, alert, sample));
+                    && (begun || cannotWait || !ownLadder.containsAll(first) || !leadAlike(first, alert, sample));
         }
 
         private List<RowTarget> rows(String consequenceId) {
@@ -485,11 +508,15 @@ final class AffectedTeams {
                     .orElse(null);
         }
 
-        /** A row keeps its schedule: a team joins those of its rows that run for other consequences, unless it is more severe. */
-        private AffectedTeam withSharedRows(AffectedTeam team) {
+        /**
+         * A row keeps its schedule: a team joins those of its rows that run for other consequences, unless it is more severe.
+         *
+         * @param kept the rows that go on at the team's own pace
+         */
+        private AffectedTeam withSharedRows(AffectedTeam team, List<Schedule.Row> kept) {
             Set<String> lacking = new HashSet<>();
             rows(team.route().consequenceId()).forEach(row -> lacking.add(row.key()));
-            team.schedule().rows().forEach(row -> lacking.remove(row.key()));
+            kept.forEach(row -> lacking.remove(row.key()));
             Alert sample = alerts.life(team.route().consequenceId()).alert();
             Schedule schedule = team.schedule();
             for (AffectedTeam other : cause.tracking().affected()) {
@@ -498,7 +525,10 @@ final class AffectedTeams {
                     for (Schedule.Row row : other.schedule().rows()) {
                         if (other.route().names().containsAll(index.resolve(sample, row.names()))
                                 && lacking.remove(row.key())) {
-                            schedule = schedule.joining(row, other.schedule());
+                            List<Schedule.Row> rest = schedule.rows().stream()
+                                    .filter(one -> !one.key().equals(row.key()))
+                                    .toList();
+                            schedule = schedule.withRows(rest).joining(row, other.schedule());
                         }
                     }
                 }
@@ -523,8 +553,7 @@ final class AffectedTeams {
 
         /** Applies the acknowledgement of the whole cause, and the end of either kind. */
         private AffectedTeam answered(AffectedTeam team) {
-            if (team.hasOwnAck()
-                    && (!team.ack().hasExpired(now) || cause.tracking().isNormal())) {
+            if (team.hasOwnAck() && (!team.ack().hasExpired(now) || isOverFor(team))) {
                 next = Deadlines.earliest(
                         next, team.ack().hasExpired(now) ? null : team.ack().expiresAt());
                 return team;
@@ -541,7 +570,23 @@ final class AffectedTeams {
             if (team.hasOwnAck()) {
                 details.add(detail + " for " + names(List.of(team)));
             }
-            return team.resumed(now);
+            return resumed(team);
+        }
+
+        /** Whether the problem is gone for a team. A cause that flaps stays open too long for a present consequence to wait. */
+        boolean isOverFor(AffectedTeam team) {
+            Life sample = team.running() ? alerts.life(team.route().consequenceId()) : null;
+            return cause.tracking().history().flapsAndIsClear()
+                    ? sample == null || sample.tracking().isNormal()
+                    : cause.tracking().isNormal();
+        }
+
+        /** A team whose acknowledgement has ended. Its steps count from now, except in rows that have gone on for other teams. */
+        AffectedTeam resumed(AffectedTeam before) {
+            AffectedTeam team = before.resumed(now);
+            return team.running() && alerts.life(team.route().consequenceId()) != null
+                    ? withSharedRows(team, List.of())
+                    : team;
         }
 
         /** Follows the rows of a running team, and escalates it by one level if that is due. */

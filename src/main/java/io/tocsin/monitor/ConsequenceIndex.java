@@ -67,14 +67,18 @@ final class ConsequenceIndex {
         /** The names that the rules escalate them to first. */
         final Set<String> firstEscalation;
 
+        /** Whether that level is due without a wait, as for a lost quorum. */
+        final boolean escalatesAtOnce;
+
         final SortedSet<String> consequences = new TreeSet<>();
 
         /** Null while no consequence has a present problem. */
         private String sample;
 
-        private Team(String key, Set<String> firstEscalation) {
+        private Team(String key, Set<String> firstEscalation, boolean escalatesAtOnce) {
             this.key = key;
             this.firstEscalation = firstEscalation;
+            this.escalatesAtOnce = escalatesAtOnce;
         }
     }
 
@@ -201,7 +205,7 @@ final class ConsequenceIndex {
             return new Place(causeId, null, List.of());
         }
         Team team = teams.computeIfAbsent(causeId, any -> new TreeMap<>())
-                .computeIfAbsent(fitting.key, key -> new Team(key, fitting.firstEscalation));
+                .computeIfAbsent(fitting.key, key -> new Team(key, fitting.firstEscalation, fitting.escalatesAtOnce));
         return new Place(causeId, team, shownLevels.containsKey(id) ? before.basis : basis(life));
     }
 
@@ -218,7 +222,9 @@ final class ConsequenceIndex {
         names.addAll(first);
         concluded.targets(alert.id()).forEach(row -> names.addAll(row.names()));
         List<Object> route = List.of(alert.severity(), rowKeys(alert), receivers, first, resolve(alert, names));
-        return new Team(Sha256.hex(route.toString()).substring(0, 16), first);
+        boolean atOnce = concluded.escalations(alert.id()).stream()
+                .anyMatch(one -> one.level() == 1 && one.after().isZero());
+        return new Team(Sha256.hex(route.toString()).substring(0, 16), first, atOnce);
     }
 
     private List<String> rowKeys(Alert alert) {

@@ -67,9 +67,14 @@ final class SharedCauses {
         if (unansweredPages(cause, teams, now).anyMatch(at -> !at.isAfter(now))) {
             return Turn.TEAM;
         }
-        boolean takenOver = teams.values().stream().anyMatch(team -> hasTakenOver(team, ofCause))
-                && open.get().stream().noneMatch(life -> isCriticalConsequence(life, cause) && !hasTeam(life, teams));
+        boolean takenOver =
+                teams.values().stream().anyMatch(team -> hasTakenOver(team, ofCause)) && !lacksATeam(cause, teams);
         return takenOver ? Turn.NOBODY : Turn.OWN_ROUTE;
+    }
+
+    /** Whether a cause has a critical consequence for which none of its teams stands. */
+    boolean lacksATeam(Alert cause, Map<String, AffectedTeam> teams) {
+        return open.get().stream().anyMatch(life -> isCriticalConsequence(life, cause) && !hasTeam(life, teams));
     }
 
     /** When quiet hours next release the page of a team, which may change the {@link #turn}; null if they hold none back. */

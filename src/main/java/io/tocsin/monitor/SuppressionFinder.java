@@ -89,16 +89,18 @@ final class SuppressionFinder {
     }
 
     /**
-     * Whether an alert is open only because it flaps, and its silence or cause has ended while its problem was gone. No one hears of it
-     * unless it fires again, so it cannot stand for another alert.
+     * Whether an alert is open only because it flaps, and its silence, cause or acknowledgement has ended while its problem was gone.
+     * No one hears of that unless it fires again, so it cannot stand for another alert.
      */
     boolean isDormant(Life life, Instant now) {
         Suppression suppression = life.alert().suppression();
-        return suppression != null
-                && suppression.kind() != Suppression.Kind.FLAPPING
-                && life.tracking().history().flapsAndIsClear()
-                && silence(life.alert(), now) == null
-                && !(suppression.isByAlert() && causes.isOpen(suppression.id()));
+        if (suppression == null || !life.tracking().history().flapsAndIsClear()) {
+            return false;
+        }
+        if (suppression.kind() == Suppression.Kind.FLAPPING) {
+            return life.alert().ack() != null && life.alert().ack().hasExpired(now);
+        }
+        return silence(life.alert(), now) == null && !(suppression.isByAlert() && causes.isOpen(suppression.id()));
     }
 
     private Suppression byCause(Life life, Cause trigger, Instant now) {

@@ -189,15 +189,7 @@ class SharedCausesTest extends SchedulesFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void newOutageOfAFlappingCauseEndsTheAcknowledgementsOfItsTeams(boolean alsoForEverybody) {
-        put(2, "app", "shop-1", "shop", 0);
-        putServers(2, 0);
-        put(2, "switch", "sw1", "none", 0);
-        for (int minute = 40; minute < 50; minute++) {
-            put(minute - 0.5, "switch", "loose", "none", 0);
-            put(minute, "switch", "loose", "none", CRITICAL);
-        }
-        putServers(49, CRITICAL);
-        bothAcknowledge(49.1);
+        bothAcknowledgeAFlappingSwitch();
         if (alsoForEverybody) {
             ack(49.2, "switch", "stranger", null, null);
         }
@@ -214,6 +206,40 @@ class SharedCausesTest extends SchedulesFixture {
         assertThat(fixture.alert("switch").teamAcks().given()).isEmpty();
         assertThat(sent(57)).map(one -> one.split(" ")[1]).containsOnlyOnce("ann-phone", "bob-phone", "slack");
         assertThat(sent(77)).contains("62 oncall ESCALATED switch", "77 ann-phone ESCALATED switch");
+    }
+
+    @Test
+    void teamHandsBackAServerThatIsStillDownWhileTheFlappingCauseIsFine() {
+        bothAcknowledgeAFlappingSwitch();
+        put(49.5, "switch", "loose", "none", 0);
+        sent(51);
+
+        withdraw(51, "ann");
+
+        assertThat(sent(51)).containsExactly("51 ann-phone ACK_EXPIRED switch", "51 shop ACK_EXPIRED switch");
+    }
+
+    @Test
+    void serverWithoutATeamEndsThePauseWhileTheFlappingCauseIsFine() {
+        bothAcknowledgeAFlappingSwitch();
+        put(49.5, "switch", "loose", "none", 0);
+        sent(51);
+
+        put(51, "server", "other-1", "none", CRITICAL);
+
+        assertThat(sent(51)).contains("51 slack ACK_EXPIRED switch");
+    }
+
+    private void bothAcknowledgeAFlappingSwitch() {
+        put(2, "app", "shop-1", "shop", 0);
+        putServers(2, 0);
+        put(2, "switch", "sw1", "none", 0);
+        for (int minute = 40; minute < 50; minute++) {
+            put(minute - 0.5, "switch", "loose", "none", 0);
+            put(minute, "switch", "loose", "none", CRITICAL);
+        }
+        putServers(49, CRITICAL);
+        bothAcknowledge(49.1);
     }
 
     private void putServers(double minute, double value) {
