@@ -12,7 +12,7 @@ final class ColleaguesAreCalled implements Invariant {
                 .filter(request -> manual.transcript.planned.stream()
                         .noneMatch(one ->
                                 one.alertId().equals(request.alert().first.id())
-                                        && one.receiver().equals(Installation.phone(request.to()))
+                                        && Installation.person(one.receiver()).equals(request.to())
                                         && one.change() == ChangeKind.ESCALATED
                                         && one.state() == NotificationState.PENDING
                                         && Span.second(one.createdAt()) == request.at()))

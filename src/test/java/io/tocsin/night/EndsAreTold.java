@@ -1,14 +1,17 @@
 package io.tocsin.night;
 
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.WayKind;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whoever heard of a beginning hears of the end. The end of a cause also tells the end of its consequences. Pagers are left to
- * {@link IncidentsEnd}.
+ * {@link IncidentsEnd}. Nobody is called about an end, and after a shift there is no SMS or push either.
  */
 final class EndsAreTold implements Invariant {
     @Override
@@ -25,6 +28,7 @@ final class EndsAreTold implements Invariant {
             Message call = messages.get(i);
             if (call.calls()
                     && !Installation.isPager(call.receiver())
+                    && !isSpared(manual, call)
                     && manual.transcript.refusals.stream().noneMatch(refused -> ends(manual, refused, call))
                     && messages.subList(i, messages.size()).stream().noneMatch(later -> ends(manual, later, call))) {
                 Span during = new Span(call.alert().endedAt, end);
@@ -33,6 +37,33 @@ final class EndsAreTold implements Invariant {
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean isSpared(Manual manual, Message call) {
+        return WayKind.of(call.receiver())
+                .filter(way -> way == WayKind.CALL || shiftEnds(manual, call))
+                .isPresent();
+    }
+
+    /** Whether a shift of the person ends before the end of the alert or of a cause is due, which may be after quiet hours. */
+    private static boolean shiftEnds(Manual manual, Message call) {
+        String person = Installation.person(call.receiver());
+        List<Integer> due = new ArrayList<>();
+        manual.transcript.alerts.values().stream()
+                .filter(alert -> alert == call.alert() || manual.mayCause(alert, call.alert()))
+                .forEach(alert -> due.add(alert.endedAt));
+        for (Event.QuietHours hours : manual.night.all(Event.QuietHours.class)) {
+            if (hours.person().equals(person) && due.stream().anyMatch(hours.span()::contains)) {
+                manual.night.all(Event.ContactMethod.class).stream()
+                        .filter(method -> method.receiver().equals(call.receiver()))
+                        .forEach(method -> due.add(hours.span().until() + method.after()));
+            }
+        }
+        String phone = Installation.phone(person);
+        return Stream.concat(manual.night.installation().rotas().keySet().stream(), Stream.of(Manual.NEXT))
+                .filter(rota -> manual.leadsTo(rota, phone, call.decidedAt())
+                        || manual.leadsTo(rota, phone, call.decidedAt() - 1))
+                .anyMatch(rota -> due.stream().anyMatch(at -> at >= call.at() && !manual.leadsTo(rota, phone, at)));
     }
 
     private static boolean ends(Manual manual, Message later, Message call) {

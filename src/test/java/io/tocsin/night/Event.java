@@ -1,5 +1,6 @@
 package io.tocsin.night;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
@@ -48,6 +49,9 @@ sealed interface Event {
 
     /** A person wants only critical alerts. */
     record QuietHours(Span span, String person) implements Event {}
+
+    /** A person lives in another time zone, and writes quiet hours by its clock. */
+    record Abroad(Span span, String person, ZoneId zone) implements Event {}
 
     /** A contact method refuses what is sent to it. Tocsin learns that, and the end of it, only by trying. */
     record DeadMethod(Span span, String receiver) implements Event {}

@@ -10,7 +10,11 @@ final class HandBacks {
     private HandBacks() {}
 
     static Night night(long seed) {
-        Night night = NightGenerator.night(seed);
+        return addTo(NightGenerator.night(seed));
+    }
+
+    static Night addTo(Night night) {
+        long seed = night.seed();
         SplittableRandom random = new SplittableRandom(Long.rotateLeft(seed, 17));
         List<Event> events = new ArrayList<>(night.events());
         for (Event.Outage outage : night.all(Event.Outage.class)) {

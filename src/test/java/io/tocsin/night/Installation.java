@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * What is configured when a night begins.
@@ -23,6 +24,8 @@ record Installation(
 
     /** A chat that several teams use. */
     static final String NOC = "noc";
+
+    private static final Pattern METHOD = Pattern.compile("[-/](phone|call|ownpager|sms|push)$");
 
     /**
      * A scraped server.
@@ -67,7 +70,7 @@ record Installation(
 
     /** The person of a contact method; any other receiver is its own. */
     static String person(String receiver) {
-        return receiver.replaceFirst("-(phone|call|ownpager)$", "");
+        return METHOD.matcher(receiver).replaceFirst("");
     }
 
     static boolean isPager(String receiver) {

@@ -20,7 +20,8 @@ interface Invariant {
     List<Invariant> ENDS = List.of(new EndsAreTold(), new IncidentsEnd());
 
     /** Those of a night in which people have preferences. The others expect a person to take every alert at once. */
-    List<Invariant> WITH_PREFERENCES = List.of(new PreferencesHold(), new EndsAreTold(), new IncidentsEnd());
+    List<Invariant> WITH_PREFERENCES =
+            List.of(new PreferencesHold(), new ColleaguesAreCalled(), new EndsAreTold(), new IncidentsEnd());
 
     /** The first violation in a night. */
     Optional<Violation> check(Manual manual);

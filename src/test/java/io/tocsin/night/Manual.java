@@ -280,6 +280,7 @@ final class Manual {
         List<Row> rows = new ArrayList<>();
         for (Row row : night.table(at)) {
             if (Match.all(row.labels(), labels)
+                    && row.unless().stream().noneMatch(exception -> Match.all(exception, labels))
                     && (row.severity() == null || row.severity().equals(labels.get("severity")))
                     && (row.hours() == null || row.hours().contains(at))) {
                 rows.add(row);

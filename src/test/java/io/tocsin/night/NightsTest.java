@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Simulates nights. {@code -Dtocsin.nights} says how many, and {@code -Dtocsin.nights.seed} the seed of the first; a run with
@@ -119,6 +120,77 @@ class NightsTest {
     @Test
     void teamThatMissedAHandBackIsCalledForItsNextConsequence() throws Exception {
         simulate(SHIPPED, any -> HandBacks.night(54513), 1);
+    }
+
+    /** In this night, the acknowledgement of a flapping node expires while the node is up and its application is down. */
+    @Test
+    void expiredAcknowledgementOfAFlappingCauseHoldsNothingBack() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(52962), 1);
+    }
+
+    /** In this night, a disk fills up on a flapping node whose acknowledgement runs out. */
+    @Test
+    void fullDiskDoesNotWaitForAFlappingNodeToCalmDown() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(69583), 1);
+    }
+
+    /** In this night, a team acknowledges a switch whose message the lost quorum of another team has continued. */
+    @Test
+    void teamDoesNotAcknowledgeAFurtherCauseForEverybody() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(75662), 1);
+    }
+
+    /** In this night, the retry of a consequence arrives after the end of its cause. */
+    @Test
+    void consequenceThatArrivesLateTellsItsOwnEnd() throws Exception {
+        simulate(SHIPPED, any -> SlowReceivers.night(49619), 1);
+    }
+
+    /** In this night, both teams of a shared server acknowledge, and the second gets a further consequence. */
+    @Test
+    void secondAcknowledgementForASharedServerCounts() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(49543), 1);
+    }
+
+    /** In this night, a shared server is handed back while one of its rows has gone on for another server. */
+    @Test
+    void sharedRowKeepsOneScheduleAfterAHandBack() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(63883), 1);
+    }
+
+    /** In this night, a lost quorum gets the default escalation while its cause is between two levels. */
+    @Test
+    void lostQuorumDoesNotWaitForTheNextLevelOfItsCause() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(78872), 1);
+    }
+
+    /** In this night, a lost quorum outlasts the cause that took its incident, and escalates as it is released. */
+    @Test
+    void releasedAlertThatEscalatesAtOnceOpensANewIncident() throws Exception {
+        simulate(SHIPPED, any -> HandBacks.night(84222), 1);
+    }
+
+    @Test
+    void allSettingsHoldTogether() throws Exception {
+        simulate(SHIPPED, AllSettings::night, Math.max(1, NIGHTS / 4));
+    }
+
+    /** For long runs. The other tests cover each kind in a build. */
+    @Test
+    @EnabledIfSystemProperty(named = "tocsin.nights", matches = ".+")
+    void mixedNights() throws Exception {
+        simulate(SHIPPED, NightsTest::mixed, NIGHTS);
+    }
+
+    /** A night of the kind that the last digit of its seed chooses. */
+    static Night mixed(long seed) {
+        return switch (Math.floorMod(seed, 10)) {
+            case 0 -> AllSettings.night(seed);
+            case 1, 2, 3 -> HandBacks.night(seed);
+            case 8 -> PhoneTroubles.night(seed);
+            case 9 -> SlowReceivers.night(seed);
+            default -> Preferences.night(seed);
+        };
     }
 
     @Test

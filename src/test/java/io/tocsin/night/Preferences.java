@@ -127,7 +127,9 @@ final class Preferences {
                 row.groupWait(),
                 row.continues(),
                 chance(20) ? minutes(1, 5) : 0,
-                chance(20) ? any(List.of("none", "switch")) : "");
+                chance(20) ? any(List.of("none", "switch")) : "",
+                row.unless(),
+                row.zone());
     }
 
     private int minutes(int least, int most) {

@@ -48,12 +48,27 @@ final class PreferencesHold implements Invariant {
             if (method.onlyCritical() && !isCriticalFor(method.person(), message)) {
                 return "a warning reaches a method for critical alerts";
             }
-            if (isInQuietHours(message, method) && !isCriticalFor(method.person(), message)) {
+            if (isInQuietHours(message, method)
+                    && !isAskedFor(method.person(), message)
+                    && !isCriticalFor(method.person(), message)) {
                 return "a warning comes in quiet hours";
             }
             return isFirstPlanned(message) && message.at() < message.decidedAt() + method.after()
                     ? "a method does not wait"
                     : null;
+        }
+
+        /** A colleague's escalation does not wait for the morning. */
+        private boolean isAskedFor(String person, Message message) {
+            return manual.transcript.passedOn.stream()
+                    .anyMatch(pass -> pass.to().equals(person) && pass.at() == message.decidedAt());
+        }
+
+        /** Whoever passes an alert on is not reminded of it, until a step notifies them again. */
+        private boolean hasPassedOn(String person, Message earlier, Span span) {
+            return manual.transcript.passedOn.stream()
+                    .anyMatch(pass ->
+                            pass.by().equals(person) && earlier.decidedAt() <= pass.at() && pass.at() <= span.until());
         }
 
         /** A message that falls due just before them may still wait for its group. */
@@ -91,10 +106,14 @@ final class PreferencesHold implements Invariant {
 
         private Set<String> namesSoFar(History alert, int until) {
             // a change of labels in the second in which it fired may have come afterwards
-            return manual.moments(alert.firedAt - 1, until).stream()
+            Stream<String> routed = manual.moments(alert.firedAt - 1, until).stream()
                     .flatMap(at -> manual.standing(alert, at).possibleRoutes().stream())
-                    .flatMap(route -> route.names().stream())
-                    .collect(Collectors.toSet());
+                    .flatMap(route -> route.names().stream());
+            Stream<String> colleagues = manual.transcript.passedOn.stream()
+                    .filter(pass ->
+                            pass.at() <= until && (pass.alert() == alert || manual.mayCause(pass.alert(), alert)))
+                    .map(Transcript.PassedOn::to);
+            return Stream.concat(routed, colleagues).collect(Collectors.toSet());
         }
 
         Stream<Violation> missing(Problem problem) {
@@ -137,6 +156,7 @@ final class PreferencesHold implements Invariant {
                             && one.at() <= span.until());
             History alert = called ? null : problem.waiting(manual, earlier.alert(), span);
             if (alert == null
+                    || hasPassedOn(method.person(), earlier, span)
                     || !standsFor(earlier.alert(), alert, span.from())
                     || !isOnDuty(method.person(), alert, earlier.decidedAt(), span)) {
                 return Stream.empty();

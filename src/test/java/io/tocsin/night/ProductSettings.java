@@ -7,6 +7,7 @@ import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Topology;
+import io.tocsin.model.WayKind;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.OutputSettings;
 import io.tocsin.monitor.TelemetrySettings;
@@ -24,10 +25,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +42,8 @@ final class ProductSettings {
     /** The first shift of each rota begins on the day before the night. */
     private static final LocalDate FIRST_SHIFT = LocalDate.of(2026, 1, 4);
 
+    private static final String NUMBER = "+15555550100";
+
     private final Installation installation;
     private final List<Silence> silences = new ArrayList<>();
     private final List<Takeover> takeovers = new ArrayList<>();
@@ -46,23 +52,33 @@ final class ProductSettings {
     private final Map<String, Map<String, String>> methods = new HashMap<>();
 
     private final Map<String, String> quietHours = new HashMap<>();
+    private final Map<String, ZoneId> zones = new HashMap<>();
     private final Set<String> receivers;
     private Set<String> failing = Set.of();
 
     ProductSettings(Night night) {
         this.installation = night.installation();
         this.receivers = installation.receivers();
-        installation.people().forEach(person -> addMethod(Installation.phone(person), 0, 0, false));
+        Set<String> withPhone = new HashSet<>(installation.people());
+        for (Event.ContactMethod method : night.all(Event.ContactMethod.class)) {
+            if (WayKind.isWay(method.receiver())) {
+                receivers.add(method.receiver());
+                withPhone.remove(method.person());
+            }
+        }
+        withPhone.forEach(person -> addMethod(Installation.phone(person), 0, 0, false));
         night.all(Event.LaterCall.class)
                 .forEach(one -> addMethod(Installation.call(one.person()), one.after(), 0, false));
         night.all(Event.ContactMethod.class)
                 .forEach(one -> addMethod(one.receiver(), one.after(), one.every(), one.onlyCritical()));
+        night.all(Event.Abroad.class).forEach(one -> zones.put(one.person(), one.zone()));
         for (Event.QuietHours hours : night.all(Event.QuietHours.class)) {
-            quietHours.put(
-                    hours.person(),
-                    Span.clock(hours.span().from()) + "-"
-                            + Span.clock(hours.span().until()));
+            quietHours.put(hours.person(), hours.span().text(zone(hours.person())));
         }
+    }
+
+    private ZoneId zone(String person) {
+        return zones.getOrDefault(person, ZoneOffset.UTC);
     }
 
     private void addMethod(String receiver, int after, int every, boolean onlyCritical) {
@@ -137,9 +153,18 @@ final class ProductSettings {
         for (String person : installation.people()) {
             people.put(person, contacts(person));
             PersonSettings.QuietHours quiet = quietHours.containsKey(person)
-                    ? PersonSettings.QuietHours.parse(quietHours.get(person), ZoneOffset.UTC)
+                    ? PersonSettings.QuietHours.parse(quietHours.get(person), zone(person))
                     : null;
-            entries.put(person, new PersonSettings(null, people.get(person), quiet, ZoneOffset.UTC, Set.of()));
+            Set<WayKind> ways = EnumSet.noneOf(WayKind.class);
+            methods.get(person)
+                    .keySet()
+                    .forEach(receiver -> WayKind.of(receiver).ifPresent(ways::add));
+            entries.put(
+                    person,
+                    new PersonSettings(ways.isEmpty() ? null : NUMBER, people.get(person), quiet, zone(person), ways));
+            if (ways.contains(WayKind.PUSH)) {
+                stored.put(person, StoredWays.NONE.with(WayKind.PUSH, new StoredWays.Report(null, null)));
+            }
         }
         for (String receiver : failing) {
             String person = Installation.person(receiver);
@@ -175,12 +200,7 @@ final class ProductSettings {
     /** The keys of a case of a scenario that declare the same. */
     JsonObject declaration() {
         JsonObject people = new JsonObject();
-        for (String person : installation.people()) {
-            JsonObject entry = new JsonObject()
-                    .put("receivers", List.copyOf(methods.get(person).values()));
-            people.put(
-                    person, quietHours.containsKey(person) ? entry.put("quiet_hours", quietHours.get(person)) : entry);
-        }
+        installation.people().forEach(person -> people.put(person, declaration(person)));
         JsonObject rotas = new JsonObject();
         installation
                 .rotas()
@@ -211,6 +231,25 @@ final class ProductSettings {
                             .put("matchers", written(window.matchers())));
         }
         return windows.isEmpty() ? keys : keys.put("maintenance", windows);
+    }
+
+    private JsonObject declaration(String person) {
+        Collection<String> all = methods.get(person).values();
+        List<String> ways = all.stream()
+                .filter(WayKind::isWay)
+                .map(text -> text.substring(person.length() + 1))
+                .toList();
+        JsonObject entry = new JsonObject()
+                .put(
+                        "receivers",
+                        all.stream().filter(text -> !WayKind.isWay(text)).toList());
+        if (!ways.isEmpty()) {
+            entry.put("phone", NUMBER).put("ways", ways);
+        }
+        if (zones.containsKey(person)) {
+            entry.put("time_zone", zone(person).getId());
+        }
+        return quietHours.containsKey(person) ? entry.put("quiet_hours", quietHours.get(person)) : entry;
     }
 
     static List<String> written(List<Match> matchers) {

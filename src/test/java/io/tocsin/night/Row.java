@@ -1,5 +1,7 @@
 package io.tocsin.night;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -14,6 +16,8 @@ import java.util.stream.Collectors;
  * @param groupWait in seconds
  * @param delay in seconds
  * @param groupBy the text of its cell
+ * @param unless its exceptions
+ * @param zone in which its hours are written; null for that of the installation
  */
 record Row(
         List<Match> labels,
@@ -24,7 +28,9 @@ record Row(
         int groupWait,
         boolean continues,
         int delay,
-        String groupBy) {
+        String groupBy,
+        List<List<Match>> unless,
+        ZoneId zone) {
     static final int DEFAULT_GROUP_WAIT = 30;
 
     /** Without a delay, and with the default groups. */
@@ -36,7 +42,7 @@ record Row(
             List<Step> steps,
             int groupWait,
             boolean continues) {
-        this(labels, severity, hours, receivers, steps, groupWait, continues, 0, "");
+        this(labels, severity, hours, receivers, steps, groupWait, continues, 0, "", List.of(), null);
     }
 
     /**
@@ -61,7 +67,24 @@ record Row(
                 : steps.stream()
                         .map(step -> new Step(rename.apply(step.to), step.after, step.every))
                         .toList();
-        return new Row(labels, severity, hours, rename.apply(receivers), others, groupWait, continues, delay, groupBy);
+        return new Row(
+                labels,
+                severity,
+                hours,
+                rename.apply(receivers),
+                others,
+                groupWait,
+                continues,
+                delay,
+                groupBy,
+                unless,
+                zone);
+    }
+
+    /** The same row with exceptions, and with the same hours on the clock of a zone. */
+    Row with(List<List<Match>> exceptions, ZoneId other) {
+        return new Row(
+                labels, severity, hours, receivers, steps, groupWait, continues, delay, groupBy, exceptions, other);
     }
 
     /** The text of a table. */
@@ -69,22 +92,30 @@ record Row(
         return rows.stream()
                 .map(row -> row + "\n")
                 .collect(Collectors.joining(
-                        "", "labels,severity,hours,receivers,escalate,group_wait,continue,delay,group_by\n", ""));
+                        "",
+                        "labels,severity,hours,receivers,escalate,group_wait,continue,delay,group_by,unless,zone\n",
+                        ""));
     }
 
     @Override
     public String toString() {
         return String.join(
                 ",",
-                labels.stream().map(Match::toString).collect(Collectors.joining(" ")),
+                text(labels),
                 severity == null ? "" : severity,
-                hours == null ? "" : Span.clock(hours.from()) + "-" + Span.clock(hours.until()),
+                hours == null ? "" : hours.text(zone == null ? ZoneOffset.UTC : zone),
                 receivers.isEmpty() ? "nobody" : String.join(" ", receivers),
                 escalate(),
                 groupWait == DEFAULT_GROUP_WAIT ? "" : groupWait + "s",
                 continues ? "yes" : "",
                 delay == 0 ? "" : delay + "s",
-                groupBy);
+                groupBy,
+                unless.stream().map(Row::text).collect(Collectors.joining("; ")),
+                zone == null ? "" : zone.getId());
+    }
+
+    private static String text(List<Match> matchers) {
+        return matchers.stream().map(Match::toString).collect(Collectors.joining(" "));
     }
 
     private String escalate() {

@@ -3,6 +3,7 @@ package io.tocsin.night;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /**
@@ -28,6 +29,11 @@ record Span(int from, int until) {
 
     static LocalTime clock(int second) {
         return LocalTime.ofInstant(instant(second), ZoneOffset.UTC);
+    }
+
+    /** As hours on the clock of a zone, such as {@code 22:00-23:10}. */
+    String text(ZoneId zone) {
+        return LocalTime.ofInstant(instant(from), zone) + "-" + LocalTime.ofInstant(instant(until), zone);
     }
 
     boolean contains(int second) {
