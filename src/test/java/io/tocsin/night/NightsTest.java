@@ -171,6 +171,11 @@ class NightsTest {
     }
 
     @Test
+    void remindersOfADeadNodeGoOn() throws Exception {
+        simulate(SHIPPED, seed -> Preferences.night(seed == FIRST ? 83197 : 85774), 2);
+    }
+
+    @Test
     void allSettingsHoldTogether() throws Exception {
         simulate(SHIPPED, AllSettings::night, Math.max(1, NIGHTS / 4));
     }

@@ -7,10 +7,13 @@ import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.rules.test.TestRun;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.WayKind;
 import io.tocsin.night.Transcript.Message;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,6 +112,21 @@ class SimulationTest {
 
         assertThat(test(terminal)).as(terminal::out).isZero();
         assertThat(terminal.out()).contains("30 passed");
+    }
+
+    @Test
+    void nightsWithAllSettingsUseEachWayAndCanBeWrittenAsScenarios() throws Exception {
+        Set<WayKind> used = new HashSet<>();
+        for (long seed = 1; seed <= 15; seed++) {
+            Night night = AllSettings.night(seed);
+            Transcript played = NightRun.play(night, rules);
+            played.messages.forEach(one -> WayKind.of(one.receiver()).ifPresent(used::add));
+            write(seed, ScenarioText.asPlayed(night, played));
+        }
+        CapturedTerminal terminal = new CapturedTerminal();
+
+        assertThat(used).containsExactlyInAnyOrder(WayKind.values());
+        assertThat(test(terminal)).as(terminal::out).isZero();
     }
 
     @Test
