@@ -221,6 +221,7 @@ public final class ReplayEngine implements AutoCloseable {
     private void reconfigure(Cluster cluster, RecordingEntry.Reconfigured change, RuleSet next) {
         ClusterMonitor monitor = cluster.monitor();
         cluster.settings = change.settings();
+        outcome.configured(cluster.settings);
         Recipients recipients = change.settings().recipients();
         OutputSettings outputs = OutputSettingsJson.read(change.settings().outputs());
         boolean reroutes = monitor.differsFrom(recipients, outputs);
@@ -313,6 +314,7 @@ public final class ReplayEngine implements AutoCloseable {
         RecordingEntry.Detail detail = opened.detail();
         cluster.interrupted = false;
         cluster.settings = detail == null ? null : detail.settings();
+        outcome.configured(cluster.settings);
         RuleSet under = detail == null ? rules : rulesUnder.apply(detail.settings());
         boolean sameRules = opened.ruleHash().equals(under.hash());
         if (cluster.monitor() != null && opened.continued() && !sameRules) {

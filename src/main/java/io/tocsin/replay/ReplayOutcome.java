@@ -8,8 +8,12 @@ import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.Step;
 import io.tocsin.monitor.simulate.Delivery;
+import io.tocsin.oncall.TimeZones;
+import io.tocsin.record.RecordedSettings;
 import io.tocsin.store.Transaction;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +29,7 @@ public final class ReplayOutcome {
 
     private final Map<String, ReplayedAlert> alerts = new LinkedHashMap<>();
     private final List<String> failures = new ArrayList<>();
+    private ZoneId timeZone = ZoneOffset.UTC;
     private Instant begin;
     private Instant end;
     private long readings;
@@ -36,6 +41,17 @@ public final class ReplayOutcome {
 
     /** The latest messages that wait for further alerts of their group, by receiver, cluster and alert type. */
     private final Map<List<String>, Instant> waiting = new HashMap<>();
+
+    /** The last {@code time_zone} of the recording; UTC if it has none. */
+    public ZoneId timeZone() {
+        return timeZone;
+    }
+
+    void configured(RecordedSettings settings) {
+        TimeZones zones =
+                settings == null ? null : settings.recipients().settings().zones();
+        timeZone = zones == null ? timeZone : zones.readers();
+    }
 
     void reached(Instant at) {
         begin = begin == null || at.isBefore(begin) ? at : begin;
@@ -79,7 +95,7 @@ public final class ReplayOutcome {
             if (alert != null && notification.state() != NotificationState.SKIPPED) {
                 alert.add(notification);
                 suppressed.merge(GROUP, joinsOthers(notification) ? 1L : 0L, Long::sum);
-            } else if (alert != null) {
+            } else if (alert != null && notification.state() == NotificationState.SKIPPED) {
                 alert.addSuppressed(notification);
             }
         }

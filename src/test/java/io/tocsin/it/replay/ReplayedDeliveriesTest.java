@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,6 +44,7 @@ class ReplayedDeliveriesTest {
             end
             """;
     private static final String CONFIG = """
+            time_zone: Asia/Tokyo
             telemetry: {default_ttl: 24h}
             receivers:
               ann-chat: {type: webhook, url: "http://%1$s/ann-chat"}
@@ -116,7 +119,12 @@ class ReplayedDeliveriesTest {
                 .hasSameSizeAs(twilio.calls())
                 .isEmpty();
         assertThat(listed(replay, "notifications", "ann/call")).contains("db fired", "queue fired");
-        assertThat(replay()).containsPattern("ann-siren +2\n").doesNotContain("ann/call");
+        String endInTokyo = DateTimeFormatter.ofPattern("HH:mm:ss VV")
+                .format(replay.getJsonObject("past").getInstant("end").atZone(ZoneId.of("Asia/Tokyo")));
+        assertThat(replay())
+                .contains(endInTokyo)
+                .containsPattern("ann-siren +2\n")
+                .doesNotContain("ann/call");
     }
 
     private void report(String component, String status) {

@@ -8,6 +8,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +54,7 @@ final class HtmlReport {
     private Map<String, String> parts() {
         HtmlTimeline timeline = new HtmlTimeline(result);
         Map<String, String> parts = new HashMap<>();
-        parts.put("TITLE", Text.html("Replay of " + TextReport.dateTime(result.begin())));
+        parts.put("TITLE", Text.html("Replay of " + result.dateTime(result.begin())));
         parts.put("HEADLINE", Text.html(headline()));
         parts.put("LEAD", lead());
         parts.put("CARDS", cards());
@@ -62,16 +65,31 @@ final class HtmlReport {
         parts.put("MODE", before == null ? "single" : "double");
         parts.put("BEGIN", Long.toString(result.begin().toEpochMilli()));
         parts.put("END", Long.toString(result.end().toEpochMilli()));
+        parts.put("OFFSETS", offsets());
         parts.put("ROWS", timeline.rows());
         parts.put("NOTES", notes(timeline.omittedRows()));
         parts.put(
                 "FOOTER",
                 String.format(
                         Locale.ROOT,
-                        "Tocsin replayed %,d readings in %.1f s. Times are UTC.",
+                        "Tocsin replayed %,d readings in %.1f s. Times are in %s.",
                         result.after().outcome().readings(),
-                        result.seconds()));
+                        result.seconds(),
+                        Text.html(result.zone().getId())));
         return parts;
+    }
+
+    /** The offsets from UTC during the period, the latest first, each as {@code from:offset} in milliseconds. */
+    private String offsets() {
+        ZoneRules rules = result.zone().getRules();
+        List<String> offsets = new ArrayList<>();
+        Instant from = result.begin();
+        while (!from.isAfter(result.end())) {
+            offsets.add(0, from.toEpochMilli() + ":" + rules.getOffset(from).getTotalSeconds() * 1000);
+            ZoneOffsetTransition next = rules.nextTransition(from);
+            from = next == null ? Instant.MAX : next.getInstant();
+        }
+        return String.join(" ", offsets);
     }
 
     private String headline() {
@@ -93,7 +111,7 @@ final class HtmlReport {
         Duration length = Duration.between(result.begin(), result.end());
         long commands = result.after().outcome().commands();
         return "<p class=\"lead\"><b>" + Text.html(Text.duration(Duration.ofSeconds(length.toSeconds()))) + "</b> from "
-                + TextReport.dateTime(result.begin()) + " to " + TextReport.dateTime(result.end()) + " UTC, <b>"
+                + Text.html(result.period()) + ", <b>"
                 + count(result.after().outcome().readings()) + "</b> readings"
                 + (commands == 0 ? "" : ", <b>" + commands + "</b> acknowledgements and resolutions")
                 + "</p><p class=\"lead\">rules " + side(result.after())

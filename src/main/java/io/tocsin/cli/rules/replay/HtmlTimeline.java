@@ -4,6 +4,7 @@ import io.tocsin.model.AlertKey;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeText;
 import io.tocsin.replay.ReplayedAlert;
 import java.time.Duration;
 import java.time.Instant;
@@ -147,8 +148,8 @@ final class HtmlTimeline {
         List<String> lines = new ArrayList<>();
         lines.add(alert.worst().wire() + " · " + alert.key().alertType() + " "
                 + alert.key().subject());
-        lines.add(Text.cut(alert.last().message(), MAX_MESSAGE_LENGTH));
-        String fired = "fired " + TextReport.dateTime(alert.firedAt());
+        lines.add(Text.cut(TimeText.in(alert.last().message(), result.zone(), alert.firedAt()), MAX_MESSAGE_LENGTH));
+        String fired = "fired " + result.dateTime(alert.firedAt());
         if (alert.resolved()) {
             Duration firing = alert.firing(result.begin(), result.end());
             lines.add(fired + ", resolved " + time(alert.end(null)) + ", "
@@ -174,8 +175,7 @@ final class HtmlTimeline {
         return lines.stream().map(Text::html).collect(Collectors.joining("\n"));
     }
 
-    /** The time of day in UTC. */
-    private static String time(Instant at) {
-        return TextReport.dateTime(at).substring("2026-01-05 ".length());
+    private String time(Instant at) {
+        return result.format("HH:mm:ss").format(at);
     }
 }

@@ -3,7 +3,11 @@ package io.tocsin.cli.rules.replay;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.replay.ReplayOutcome;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -40,6 +44,25 @@ record ReplayResult(Side after, Side before, ReplayDifference difference, List<S
     /** Whether two rule sets are compared. */
     boolean compares() {
         return before != null;
+    }
+
+    /** The zone in which reports show times. */
+    ZoneId zone() {
+        ZoneId zone = after.outcome().timeZone();
+        return zone instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : zone;
+    }
+
+    DateTimeFormatter format(String pattern) {
+        return DateTimeFormatter.ofPattern(pattern, Locale.ROOT).withZone(zone());
+    }
+
+    String dateTime(Instant at) {
+        return format("uuuu-MM-dd HH:mm:ss").format(at);
+    }
+
+    /** The replayed period, with the name of its zone. */
+    String period() {
+        return dateTime(begin()) + " to " + dateTime(end()) + " " + zone();
     }
 
     Instant begin() {

@@ -8,8 +8,6 @@ import io.tocsin.model.Text;
 import io.tocsin.replay.ReplayOutcome;
 import io.tocsin.replay.ReplayedAlert;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +26,6 @@ final class TextReport {
     private static final int MAX_SUBJECT_WIDTH = 36;
     private static final int MAX_RECEIVER_WIDTH = 14;
     private static final int HOURS_WITHOUT_DATE = 20;
-    private static final DateTimeFormatter DATE_TIME = format("uuuu-MM-dd HH:mm:ss");
 
     private final ReplayResult result;
     private final ReplayDifference difference;
@@ -42,16 +39,7 @@ final class TextReport {
         this.terminal = terminal;
         this.style = new AnsiStyle(colour);
         boolean withDate = Duration.between(result.begin(), result.end()).toHours() >= HOURS_WITHOUT_DATE;
-        this.shortTime = format(withDate ? "MM-dd HH:mm:ss" : "HH:mm:ss");
-    }
-
-    private static DateTimeFormatter format(String pattern) {
-        return DateTimeFormatter.ofPattern(pattern, Locale.ROOT).withZone(ZoneOffset.UTC);
-    }
-
-    /** A date and time in UTC. */
-    static String dateTime(Instant at) {
-        return DATE_TIME.format(at);
+        this.shortTime = result.format(withDate ? "MM-dd HH:mm:ss" : "HH:mm:ss");
     }
 
     /** The subject of an alert, with its cluster unless that is the default one. */
@@ -84,7 +72,7 @@ final class TextReport {
 
     private void header() {
         ReplayOutcome outcome = result.after().outcome();
-        line(style.bold("period   ") + dateTime(result.begin()) + " to " + dateTime(result.end()) + " UTC, "
+        line(style.bold("period   ") + result.period() + ", "
                 + seconds(Duration.between(result.begin(), result.end())) + ", "
                 + String.format(Locale.ROOT, "%,d", outcome.readings())
                 + (outcome.readings() == 1 ? " reading" : " readings")
