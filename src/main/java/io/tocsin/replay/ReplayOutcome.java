@@ -8,6 +8,7 @@ import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.Step;
 import io.tocsin.monitor.simulate.Delivery;
+import io.tocsin.monitor.simulate.PlannedNotifications;
 import io.tocsin.oncall.TimeZones;
 import io.tocsin.record.RecordedSettings;
 import io.tocsin.store.Transaction;
@@ -92,7 +93,7 @@ public final class ReplayOutcome {
         }
         for (Notification notification : step.transaction().notifications()) {
             ReplayedAlert alert = alerts.get(notification.alertId());
-            if (alert != null && notification.state() != NotificationState.SKIPPED) {
+            if (alert != null && PlannedNotifications.includes(notification)) {
                 alert.add(notification);
                 suppressed.merge(GROUP, joinsOthers(notification) ? 1L : 0L, Long::sum);
             } else if (alert != null && notification.state() == NotificationState.SKIPPED) {

@@ -6,13 +6,13 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
-import io.tocsin.model.NotificationState;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Text;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.ClusterMonitor;
 import io.tocsin.monitor.Step;
 import io.tocsin.monitor.simulate.Delivery;
+import io.tocsin.monitor.simulate.PlannedNotifications;
 import io.tocsin.monitor.simulate.SimulatedOutbox;
 import io.tocsin.store.Transaction;
 import io.vertx.core.json.JsonArray;
@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -87,7 +88,7 @@ final class ObservedChanges {
             }
         }
         step.transaction().notifications().stream()
-                .filter(one -> one.state() != NotificationState.SKIPPED && one.reason() != Reason.CONSEQUENCES)
+                .filter(one -> PlannedNotifications.includes(one) && one.reason() != Reason.CONSEQUENCES)
                 .filter(one -> counts(one.alert()))
                 .forEach(later::add);
         reach(monitor.now());
@@ -179,7 +180,9 @@ final class ObservedChanges {
 
     /** The notifications that were planned since the last expectation. */
     List<JsonObject> notifications() {
-        return notifications.stream().map(one -> json(one, one.nextAttemptAt())).toList();
+        return notifications.stream()
+                .map(one -> json(one, Objects.requireNonNullElse(one.nextAttemptAt(), one.createdAt())))
+                .toList();
     }
 
     /** The notifications that receivers got since the last expectation. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,5 +42,16 @@ class ReleasedRulesTest {
         String steps = Files.readString(Path.of("docs/operations/upgrades/from-" + release + ".md"))
                 .replaceAll("\\s+", " ");
         assertThat(failed).allSatisfy(one -> assertThat(steps).contains(one.split(": ", 2)));
+    }
+
+    @Test
+    void scenariosAboutPeoplePassAsTheyDid() throws Exception {
+        Path release = Path.of("src/test/resources/upgrade/a869089e");
+        try (RuleSet rules = RuleSet.load(release.resolve("rules"))) {
+            assertThat(new ScenarioRunner(rules).run(ScenarioReader.read(release.resolve("people.scenario.yaml"))))
+                    .hasSize(3)
+                    .allSatisfy(result ->
+                            assertThat(result.failures()).as(result.name()).isEmpty());
+        }
     }
 }

@@ -109,7 +109,7 @@ public final class Addressing {
         }
         return kind == ChangeFilter.ALARMS
                 ? end.saying(DeliveryPlan.ONLY_CANCELS)
-                : end.skipped(notices.recipients.personOf(receiver).orElseThrow() + " is no longer on call");
+                : end.skipped(notices.recipients.personOf(receiver).orElseThrow() + DeliveryPlan.OFF_DUTY);
     }
 
     private static Instant due(Notice notice, boolean first, boolean inPlace, Instant now) {

@@ -53,6 +53,9 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
     /** A notification that is older has waited. */
     public static final Duration LATE = Duration.ofSeconds(5);
 
+    /** Follows the name of a person in the reason why a resolution is skipped after their shift. */
+    public static final String OFF_DUTY = " is no longer on call";
+
     /** The detail of an end that {@link #onlyCancels}. Stored. */
     public static final String ONLY_CANCELS = "the shift has ended, so only a message that still repeats is cancelled";
 
