@@ -96,4 +96,9 @@ public record RowCondition(MatcherSet matchers, List<MatcherSet> exceptions, Set
             default -> MatcherSet.label(alert, name);
         };
     }
+
+    /** Whether every alert of a severity matches, at all hours. */
+    public boolean matchesEvery(Severity severity) {
+        return severities.contains(severity) && matchers.matchesAll() && exceptions.isEmpty() && hours.isAlways();
+    }
 }

@@ -28,6 +28,8 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
         ESCALATION,
         /** The rota of the shipped escalation, which the row of a team falls back to. */
         FALLBACK,
+        /** A row that takes all critical alerts from the default routing; it has no name. */
+        CATCH_ALL,
         /** The runbook of a finding. */
         RUNBOOK,
         /** A recovery action. */

@@ -56,6 +56,18 @@ public final class RouteFiles {
                         row.rule().file(),
                         row.rule().line(),
                         1)));
+        rows.stream()
+                .filter(RouteFiles::takesAllCriticalAlerts)
+                .findFirst()
+                .map(RouteRow::rule)
+                .ifPresent(row -> references.add(
+                        new ExternalReference(ExternalReference.Kind.CATCH_ALL, "", row.file(), row.line(), 1)));
+    }
+
+    /** A row that names only the log leaves critical alerts their default routing. */
+    private static boolean takesAllCriticalAlerts(RouteRow row) {
+        return row.condition().matchesEvery(Severity.CRITICAL)
+                && (row.target().notifies() || row.target().receivers().isEmpty());
     }
 
     /**

@@ -5,7 +5,6 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.evaluate.routes.RouteRow;
-import io.tocsin.evaluate.routes.RowCondition;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Head;
@@ -69,7 +68,7 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
                 if (receivers.reachSomebody(row.target().names())) {
                     return true;
                 }
-                if (endsEverySearch(row)) {
+                if (!row.continues() && row.condition().matchesEvery(Severity.CRITICAL)) {
                     allMuted = row.target().receivers().isEmpty();
                     break;
                 }
@@ -86,14 +85,6 @@ public record CriticalRouting(ZoneId zone, Instant now, List<Alert> open) {
         return notified(plainSample(), rules, receivers)
                 .filter(names -> !receivers.reachSomebody(names))
                 .isPresent();
-    }
-
-    private static boolean endsEverySearch(RouteRow row) {
-        RowCondition condition = row.condition();
-        return !row.continues()
-                && condition.matchers().matchesAll()
-                && condition.exceptions().isEmpty()
-                && condition.hours().isAlways();
     }
 
     private Stream<ExternalAlert> samples() {

@@ -96,6 +96,12 @@ public final class ReferenceCheck {
                 }
                 continue;
             }
+            if (reference.kind() == Kind.CATCH_ALL) {
+                if (loaded != null && !onlyOnDefaultRoutes().isEmpty()) {
+                    missing.put(Kind.CATCH_ALL.name(), List.of(reference));
+                }
+                continue;
+            }
             if (reference.kind() == Kind.METRIC) {
                 if (dropped.entryFor(reference.name()).isPresent()) {
                     missing.computeIfAbsent(reference.file() + " " + reference.name(), any -> new ArrayList<>())
@@ -124,6 +130,19 @@ public final class ReferenceCheck {
             }
         }
         return missing.values().stream().map(places -> found(places, receivers)).toList();
+    }
+
+    /** The receivers that only their key {@code alerts} leads to, as no row or rule names them. */
+    private Set<String> onlyOnDefaultRoutes() {
+        List<String> named = references.stream()
+                .filter(one -> Set.of(Kind.ROW, Kind.ROUTE, Kind.ESCALATION).contains(one.kind()))
+                .filter(one -> !DefaultRoutes.names(one, DefaultRoute.NAMES))
+                .map(ExternalReference::name)
+                .toList();
+        Set<String> receivers =
+                new TreeSet<>(loaded.settings().onCall().defaultRoutes().keySet());
+        receivers.removeAll(recipients(loaded).possibleReceivers(null, named));
+        return receivers;
     }
 
     private boolean hasPeopleOrRotas() {
@@ -184,6 +203,12 @@ public final class ReferenceCheck {
                         "remove or narrow the entry "
                                 + dropped.entryFor(reference.name()).orElseThrow() + " under drop in "
                                 + (configFile == null ? "config/exporters" : configFile.resolveSibling("exporters")));
+            case CATCH_ALL ->
+                warning(
+                        reference,
+                        "this row matches every critical alert, so none goes to "
+                                + String.join(" or ", onlyOnDefaultRoutes()),
+                        "a receiver's key alerts applies only where no row matches, so name the receiver in this row");
             case HOUR -> otherZone(reference, more);
             case FALLBACK -> warning(reference, FallbackWarning.WHAT, FallbackWarning.HINT);
             case RECOVERY ->

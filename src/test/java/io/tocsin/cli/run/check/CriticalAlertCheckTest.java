@@ -121,4 +121,22 @@ class CriticalAlertCheckTest {
         assertThat(DefaultRoutes.uneditedEscalationsIn(project.resolve("rules")))
                 .containsExactlyElementsOf(escalations);
     }
+
+    @Test
+    void rowThatTakesAllAlertsFromAPhoneIsNamed() throws IOException {
+        String config = """
+                receivers:
+                  chat: {type: slack, url: 'https://chat.example.org/x'}
+                  phone: {type: webhook, preset: ntfy, url: 'https://ntfy.example.org/x', alerts: critical}
+                http: {link: 'https://tocsin.example.org'}
+                """;
+        Path table = project.resolve("rules/routing/teams.csv");
+        Files.writeString(table, "severity,receivers,escalate\nwarning,chat,never\n,chat,never\n");
+        assertThat(warnings(config))
+                .singleElement()
+                .asString()
+                .contains("teams.csv:3:", "every critical alert, so none goes to phone;");
+        Files.writeString(table, "severity,receivers,escalate\nwarning,chat,never\n,chat phone,never\n");
+        assertThat(warnings(config)).isEmpty();
+    }
 }
