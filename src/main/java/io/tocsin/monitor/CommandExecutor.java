@@ -77,7 +77,7 @@ final class CommandExecutor {
         if (life == null) {
             return notOpen(id);
         } else if (command instanceof Command.Acknowledge ack) {
-            return acknowledge(life, ack, now);
+            return acknowledge(life, ack, now).comparedWith(life.alert());
         } else if (command instanceof Command.AcknowledgeForTeam team) {
             return answersForTeam(life, team.ack(), now)
                     ? acknowledge(life, team.ack(), now)

@@ -32,6 +32,11 @@ public record CommandResult(Alert alert, JsonObject answer, int code, String rea
         return new CommandResult(alert, answer, 0, null);
     }
 
+    /** The same result, whose reply says so if the command has left the alert as it was. */
+    CommandResult comparedWith(Alert before) {
+        return before.equals(alert) ? new CommandResult(alert, reply(false).put("unchanged", true), 0, null) : this;
+    }
+
     static CommandResult refused(String reason) {
         return new CommandResult(null, null, Failure.CONFLICT, reason);
     }

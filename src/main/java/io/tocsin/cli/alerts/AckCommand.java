@@ -73,7 +73,7 @@ public final class AckCommand extends RemoteCommand {
         String only = teams.isEmpty() ? "" : ", for " + String.join(", ", teams) + others;
         reply.changedAlert(
                 alert,
-                "acknowledged",
+                alert.path("unchanged").asBoolean() ? "no change, already acknowledged" : "acknowledged",
                 "by " + Json.text(alert, "acknowledged_by") + (until.isEmpty() ? "" : " until " + until) + only);
         return 0;
     }

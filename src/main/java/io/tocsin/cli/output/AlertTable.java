@@ -186,8 +186,15 @@ public final class AlertTable {
                 && alert.path("fired_at").isNull();
         return (lapsed ? "lapsed" : Json.text(alert, "state"))
                 + (isSuppressed(alert) ? " (" + suppressed(alert) + ")" : "")
+                + (isTakenByTeams(alert) ? " (acked by teams)" : "")
                 + (alert.path("stale").asBoolean() ? " (stale)" : "")
                 + (alert.path("degraded").asBoolean() ? " (degraded)" : "");
+    }
+
+    /** Whether a cause still fires, but all teams that it has paged have acknowledged it. */
+    private static boolean isTakenByTeams(JsonNode alert) {
+        return Json.text(alert, "state").equals("firing")
+                && alert.path("incident").path("escalation_paused").asBoolean();
     }
 
     private String coloured(int column, String cell) {

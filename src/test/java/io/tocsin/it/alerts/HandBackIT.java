@@ -95,7 +95,7 @@ class HandBackIT {
                 rules.toString(),
                 tocsin.data().resolve("recordings").toString());
         assertThat(replay.code()).as(replay.all()).isZero();
-        assertThat(replay.all()).as("only the second withdrawal is refused").contains("1 of 12 acknowledgements");
+        assertThat(replay.all()).as("only the second withdrawal is refused").contains("1 of 13 acknowledgements");
     }
 
     private void checksFail(String ttl) {
@@ -156,7 +156,8 @@ class HandBackIT {
         assertThat(page.getByText("withdrawn by eve: on a train")).isVisible();
         awaitMessage("db-chat", "on a train");
 
-        tocsin.run("ack", id, "--by", "eve");
+        assertThat(tocsin.run("ack", id, "--by", "eve").out()).doesNotContain("no change");
+        assertThat(tocsin.run("ack", id, "--by", "eve").out()).contains("no change, already acknowledged");
         assertThat(page.locator("[data-act=unack]")).isVisible();
         page.click("[data-act=escalate]");
         page.selectOption("dialog select", "cem");
@@ -172,6 +173,7 @@ class HandBackIT {
             page.click("button.ack");
             awaitMessage("db-chat", "Acknowledged by ann");
             assertThat(tocsin.run("ack", id, "--by", "bob").out()).contains("its escalation pauses");
+            assertThat(tocsin.run("alerts").out()).contains("acked by teams");
             await().until(() -> pagerDuty.incidents().get(id).state() == FakePagerDuty.State.ACKED);
 
             page.click(".duration button");
