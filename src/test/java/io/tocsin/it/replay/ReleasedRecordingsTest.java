@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Recordings that released versions wrote by {@code upgrade/record.sh} give the results that those versions got. {@link io.tocsin.it.upgrade.UpgradeIT}
@@ -30,8 +30,8 @@ class ReleasedRecordingsTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"9947d939", "ccae0988"})
-    void replayAndWhyNotSeeWhatTheReleaseSaw(String release) throws IOException {
+    @CsvSource({"9947d939, true", "ccae0988, true", "a869089e, false"})
+    void replayAndWhyNotSeeWhatTheReleaseSaw(String release, boolean lacksSettings) throws IOException {
         Path released = PackagedJar.PROJECT.resolve("src/test/resources/upgrade/" + release);
         Path rules = folder.resolve("rules");
         for (String file : RULES) {
@@ -64,7 +64,9 @@ class ReleasedRecordingsTest {
             PackagedJar.Result answer = tocsin.start()
                     .run("why-not", "memory is above", "--cluster", "main", "--node", "web-1", "--at", at);
 
-            assertThat(answer.all()).contains("is 40, 45 short", "an earlier version wrote this recording");
+            assertThat(answer.all()).contains("is 40, 45 short");
+            assertThat(answer.all().contains("an earlier version wrote this recording"))
+                    .isEqualTo(lacksSettings);
             assertThat(tocsin.run("status").out()).containsPattern("recording +off.*reaches back");
         }
     }
