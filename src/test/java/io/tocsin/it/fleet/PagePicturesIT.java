@@ -3,6 +3,7 @@ package io.tocsin.it.fleet;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
 import com.microsoft.playwright.options.ScreenshotScale;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.it.web.Browser;
@@ -102,7 +103,10 @@ class PagePicturesIT {
             Page page = tab.page();
             assertThat(page.locator(".connection")).hasText("Live");
             assertThat(page.locator("main .panel").first()).isVisible();
-            assertThat(page.locator("main")).not().containsText("Loading");
+            // only the visible text counts, as a closed section loads when it is opened
+            assertThat(page.locator("main"))
+                    .not()
+                    .containsText("Loading", new ContainsTextOptions().setUseInnerText(true));
             prepare.accept(page);
             // two frames, as charts are drawn after the page
             page.evaluate(PageViewCases.TWO_FRAMES);
