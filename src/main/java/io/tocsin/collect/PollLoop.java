@@ -18,7 +18,7 @@ public final class PollLoop {
     private final CollectorContext collector;
     private final Duration every;
     private final Duration limit;
-    private Runnable stopTimer;
+    private Runnable stopTimer = () -> {};
     private long tickedAt;
 
     /** How long the present sample has run. A stall of this process counts as one interval at most. */

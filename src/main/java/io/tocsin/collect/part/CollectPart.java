@@ -1,5 +1,7 @@
 package io.tocsin.collect.part;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Limits;
 import io.tocsin.collect.CollectorContext;
@@ -205,7 +207,9 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         }
         verticles.deploy(new CaptureVerticle(context));
         connect(settings.proxies());
-        applyProbes(settings.probes());
+        // nothing is evaluated before the start has ended, and thousands of running probes would slow it down
+        Promise<Void> started = Promise.promise();
+        applyProbes(settings.probes(), started.future());
         startQueries(settings);
         // placed as receivers are: each target has one member
         scraper = new ScrapeVerticle(
@@ -228,6 +232,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         if (settings.host().enabled()) {
             verticles.deploy(new HostVerticle(settings.host(), context));
         }
+        started.complete();
         stopRateLog = clock.every(IntakeRateLog.EVERY, new IntakeRateLog(registry)::check);
         stopOverloadCheck = clock.every(
                 OVERLOAD_CHECK_EVERY,
@@ -240,7 +245,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         metrics.replaceExporters(next.sources().exporters());
         checkInWatch.replace(next.sources().checkIns());
         connect(next.proxies());
-        applyProbes(next.probes());
+        applyProbes(next.probes(), Future.succeededFuture());
         Deployments.await(scraper.replace(next.sources().scrape(), connector), "scrape jobs");
         Deployments.await(queries.replace(next.sources().queries(), next.complete(), connector), "queries");
     }
@@ -279,7 +284,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
         }
     }
 
-    private void applyProbes(List<ProbeSettings> configured) throws StartFailure {
+    private void applyProbes(List<ProbeSettings> configured, Future<?> mayBegin) throws StartFailure {
         Map<String, ProbeVerticle> former = new HashMap<>(probes);
         components.configure(configured);
         for (ProbeSettings probe : configured) {
@@ -287,7 +292,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             Object madeOf = kind.usesProxies() ? List.of(probe, proxies) : probe;
             verticles.keep("probe " + probe.name(), madeOf, () -> {
                 probes.put(probe.name(), new ProbeVerticle(probe, kind, components, probeTimes, context, connector));
-                return probes.get(probe.name());
+                return probes.get(probe.name()).beginningAfter(mayBegin);
             });
         }
         former.forEach((name, verticle) -> {

@@ -43,6 +43,7 @@ public final class ProbeVerticle extends VerticleBase {
     private final CollectorContext collector;
     private final Function<Vertx, Probe> factory;
     private final Duration ttl;
+    private Future<?> mayBegin = Future.succeededFuture();
     private Probe probe;
     private boolean stopped;
     private PollLoop pollLoop;
@@ -93,6 +94,12 @@ public final class ProbeVerticle extends VerticleBase {
         this.ttl = settings.every().multipliedBy(3).plus(settings.timeout());
     }
 
+    /** Holds the first check back until a future is complete. Call it before the verticle is deployed. */
+    public ProbeVerticle beginningAfter(Future<?> awaited) {
+        mayBegin = awaited;
+        return this;
+    }
+
     @Override
     public Future<?> start() {
         reporter = new SourceReporter(vertx, "probe:" + settings.name(), collector, ttl);
@@ -100,7 +107,11 @@ public final class ProbeVerticle extends VerticleBase {
         if (settings.timeout().equals(settings.every())) {
             pollLoop.catchUp();
         }
-        pollLoop.start(stagger, this::round);
+        mayBegin.onComplete(any -> context.runOnContext(turn -> {
+            if (!stopped) {
+                pollLoop.start(stagger, this::round);
+            }
+        }));
         log.info(
                 LogFamily.SUCCESS,
                 "🩺 probe {} checks {} of {} every {}",

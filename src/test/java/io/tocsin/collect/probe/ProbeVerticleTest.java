@@ -1,5 +1,6 @@
 package io.tocsin.collect.probe;
 
+import io.vertx.core.Promise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -176,6 +177,26 @@ class ProbeVerticleTest {
         await().until(deployed::succeeded);
         assertThat(health("collector:probe:dns").details().get("error").toString())
                 .contains("\"elsewhere\" is not an IP address");
+    }
+
+    @Test
+    void firstCheckWaitsForTheEndOfTheStart() {
+        ProbeSettings settings = probe("waiting", "store");
+        Promise<Void> started = Promise.promise();
+        ProbeVerticle waiting = new ProbeVerticle(
+                settings,
+                ProbeKind.of(settings, Kinds.PROBES),
+                components,
+                new Stagger(clusterRouter.collector.clock()),
+                clusterRouter.collector,
+                v -> () -> Future.succeededFuture(PASS));
+        vertx.deployVerticle(waiting.beginningAfter(started.future())).await();
+        deploy(probe("running", "web"), new AtomicReference<>(Future.succeededFuture(PASS)));
+
+        await().until(() -> statuses("collector:probe:running").size() > 3);
+        assertThat(statuses("collector:probe:waiting")).isEmpty();
+        started.complete();
+        await().until(() -> !statuses("collector:probe:waiting").isEmpty());
     }
 
     private void deploy(ProbeSettings settings, AtomicReference<Future<ProbeResult>> answer) {
