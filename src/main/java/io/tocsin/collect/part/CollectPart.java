@@ -1,7 +1,5 @@
 package io.tocsin.collect.part;
 
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Limits;
 import io.tocsin.collect.CollectorContext;
@@ -43,6 +41,8 @@ import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Routes;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.OlderMembers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -13,18 +13,18 @@ import java.util.function.Supplier;
  * the others wait as they were received. The lane's queue thus stays short however little CPU there is, and health checks, which do
  * not wait here, reach it in time.
  *
- * <p>How much is in progress adapts as a congestion window does: it begins small, grows with each page that is evaluated, and
+ * <p>The number of pages in progress adapts as a congestion window does: it begins small, grows with each page that is evaluated, and
  * begins again when one is refused or times out.
  *
  * <p>A target has one place. A newer page takes that of the one which it replaces, so no target starves. Each cluster has its own
  * queue, so that one which waits for a failover does not hold up the others. Confined to one context.
  */
 final class PageQueue {
-    /** The largest window. It is the text of about a hundred node_exporters. */
+    /** No further page begins while so much text is in progress. It is that of about a hundred node_exporters. */
     static final int BUSY_BYTES = 8 << 20;
 
-    /** The smallest window, for about a dozen of them. */
-    static final int FIRST_BYTES = BUSY_BYTES / 8;
+    /** The smallest window, in pages. */
+    static final int FIRST_WINDOW = 12;
 
     /** No further page may wait while all bodies in memory take more. The rest is for posted alerts, pushes and other clusters. */
     static final long FULL_BYTES = BodyLimit.MOST_HELD - BodyLimit.MOST_HELD / 8;
@@ -40,8 +40,8 @@ final class PageQueue {
         private int inProgress;
         private long bytesInProgress;
 
-        /** No further page begins while so much text is in progress. */
-        private long window = FIRST_BYTES;
+        /** No further page begins while so many are in progress. */
+        private double window = FIRST_WINDOW;
     }
 
     PageQueue(Context context) {
@@ -82,7 +82,9 @@ final class PageQueue {
     }
 
     private void advance(String cluster, Backlog backlog) {
-        while (backlog.bytesInProgress < backlog.window && !backlog.byTicket.isEmpty()) {
+        while (backlog.bytesInProgress < BUSY_BYTES
+                && backlog.inProgress < backlog.window
+                && !backlog.byTicket.isEmpty()) {
             Page page = backlog.byTicket.pollFirstEntry().getValue();
             long bytes = page.bytes;
             page.place.ticket = 0;
@@ -94,8 +96,7 @@ final class PageQueue {
                     .onComplete(done -> context.runOnContext(turn -> {
                         backlog.inProgress--;
                         backlog.bytesInProgress -= bytes;
-                        backlog.window =
-                                done.succeeded() ? Math.min(BUSY_BYTES, backlog.window + bytes / 2) : FIRST_BYTES;
+                        backlog.window = done.succeeded() ? backlog.window + 0.5 : FIRST_WINDOW;
                         advance(cluster, backlog);
                     }));
         }

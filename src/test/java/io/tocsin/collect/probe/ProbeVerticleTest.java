@@ -1,6 +1,5 @@
 package io.tocsin.collect.probe;
 
-import io.vertx.core.Promise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +12,7 @@ import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.HealthStatus;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;

@@ -167,20 +167,20 @@ class OverloadTest {
         List<Promise<Void>> begun = new CopyOnWriteArrayList<>();
         Context context = vertx.getOrCreateContext();
         PageQueue queue = new PageQueue(context);
-        for (int page = 0; page < 10; page++) {
-            queue.place("main").offer(PageQueue.FIRST_BYTES, () -> {
+        for (int page = 0; page < 100; page++) {
+            queue.place("main").offer(1, () -> {
                 Promise<Void> evaluated = Promise.promise();
                 begun.add(evaluated);
                 return evaluated.future();
             });
         }
-        assertThat(begun).hasSize(1);
+        assertThat(begun).hasSize(PageQueue.FIRST_WINDOW);
         begun.get(0).complete();
-        await().until(() -> begun.size() == 3);
+        await().until(() -> begun.size() == PageQueue.FIRST_WINDOW + 2);
 
         begun.get(1).fail("timeout");
         Future.future(done -> context.runOnContext(done::complete)).await();
-        assertThat(begun).hasSize(3);
+        assertThat(begun).hasSize(PageQueue.FIRST_WINDOW + 2);
     }
 
     @Test
