@@ -41,6 +41,9 @@ public final class SourceReporter {
     static final DeliveryOptions LOCAL =
             new DeliveryOptions().setLocalOnly(true).setSendTimeout(TIMEOUT.toMillis());
 
+    /** Under a lasting overload, timeouts come in waves, because the samples that are dropped meanwhile relieve the lane. */
+    private static final Duration TIMEOUTS_RECUR = Duration.ofSeconds(30);
+
     private static final int LONGEST_ERROR = 500;
 
     private final Vertx vertx;
@@ -202,7 +205,7 @@ public final class SourceReporter {
                 .counter("tocsin_collect_dropped_total", "source", source, "reason", reason)
                 .increment(messages);
         if (reason.equals("timeout")) {
-            collector.overloaded(TIMEOUT);
+            collector.overloaded(TIMEOUTS_RECUR);
         }
         if (!dropping) {
             dropping = true;
