@@ -91,9 +91,16 @@ public final class ManualClock extends TimerClock {
 
         void next(Instant from, Duration delay) {
             synchronized (ManualClock.this) {
+                // without a context, overdue runs would nest, and hours of them overflow the stack
+                Instant due = from.plus(delay);
+                while (!ended && Vertx.currentContext() == null && !due.isAfter(now)) {
+                    action.run();
+                    due = due.plus(interval);
+                }
+                Instant at = due;
                 if (!ended) {
-                    cancel = after(from, delay, () -> {
-                        next(from.plus(delay), interval);
+                    cancel = after(at, Duration.ZERO, () -> {
+                        next(at, interval);
                         action.run();
                     });
                 }
