@@ -176,6 +176,11 @@ class NightsTest {
     }
 
     @Test
+    void criticalConsequenceDoesNotWaitForTheMorningOfThePreviousPerson() throws Exception {
+        simulate(SHIPPED, any -> Preferences.night(91047), 1);
+    }
+
+    @Test
     void allSettingsHoldTogether() throws Exception {
         simulate(SHIPPED, AllSettings::night, Math.max(1, NIGHTS / 4));
     }

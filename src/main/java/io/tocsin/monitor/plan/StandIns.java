@@ -204,8 +204,7 @@ public final class StandIns {
             Audience warning = critical.ofWarning();
             for (String receiver : critical.receivers()) {
                 Paging.Wait wait = waiting.get(receiver);
-                Instant morning = warning.morning(receiver, now);
-                boolean held = wait != null && morning != null && wait.from().equals(morning);
+                boolean held = wait != null && waitsForAMorning(wait, warning);
                 boolean leftOut = person.equals(people.get(name))
                         && !warning.receivers().contains(receiver)
                         && !notices.heard().contains(receiver);
@@ -216,6 +215,14 @@ public final class StandIns {
                 }
             }
         }
+    }
+
+    /** The quiet hours may also be those of the person who was on call before, as a notification keeps its time at a hand-over. */
+    private boolean waitsForAMorning(Paging.Wait wait, Audience warning) {
+        return notices.heard().stream()
+                .filter(recipients.receivers()::contains)
+                .map(receiver -> warning.morning(receiver, now))
+                .anyMatch(morning -> morning != null && !wait.from().isBefore(morning));
     }
 
     private static Notice replacement(String receiver, Audience audience, ChangeKind kind, String detail) {
