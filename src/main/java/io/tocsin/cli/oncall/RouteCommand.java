@@ -225,9 +225,7 @@ public final class RouteCommand extends CommandGroup {
         private void stacked(JsonNode step) {
             reply.fitted(reply.ansi().bold(time(step, "at", "EEE HH:mm") + "  " + Text.clean(what(step))));
             for (JsonNode to : step.path("to")) {
-                boolean isReceiver =
-                        receivers(to).equals(who(to)) || receivers(to).startsWith(who(to) + " after ");
-                line("  → " + (isReceiver ? "" : who(to) + ": ") + receivers(to));
+                line("  → " + who(to) + (receivers(to).equals(who(to)) ? "" : ": " + receivers(to)));
                 reply.fitted("      " + reply.ansi().faint(rule(to.path("rule"))));
             }
         }

@@ -166,7 +166,7 @@ class PageApplianceCases {
         assertThat(Browser.barriers(page)).isEmpty();
         page.locator("[name=labels]").fill("team=<b>db</b>");
         page.locator("[data-act=test-routes]").click();
-        assertThat(page.locator(".route-steps")).containsText("default routing of critical alerts");
+        assertThat(page.locator(".route-steps")).containsText("critical goes to PagerDuty");
         page.locator("[name=labels]").fill("routed");
         page.keyboard().press("Enter");
         assertThat(page.locator("#steps-title")).containsText("If routed dies");

@@ -21,7 +21,7 @@ final class DefaultRoutes {
 
     private DefaultRoutes() {}
 
-    /** The receivers whose default rule is in a folder as it was shipped, apart from title, comments and layout. */
+    /** The receivers whose default rule is in a folder as it was shipped, apart from comments and layout. */
     static Set<String> uneditedIn(Path folder) {
         Set<String> files = uneditedFiles(folder, "routing");
         return DefaultRoute.NAMES.stream()
@@ -63,9 +63,8 @@ final class DefaultRoutes {
         return "routing/" + receiver + ".drl";
     }
 
-    /** Earlier releases had other comments and titles, no annotation, and no escalation to the next person. */
+    /** Earlier releases had other comments, no annotation, and no escalation to the next person. */
     private static String code(byte[] file) throws IOException {
-        return FileText.decode(file)
-                .replaceAll("(?s)/\\*.*?\\*/|\\brule \"[^\"]*\"|@fallback|\"oncall/next\",|\\s", "");
+        return FileText.decode(file).replaceAll("(?s)/\\*.*?\\*/|@fallback|\"oncall/next\",|\\s", "");
     }
 }
