@@ -678,7 +678,10 @@ public final class ClusterMonitor implements AutoCloseable {
         catchesUpUntil = at.plus(CATCH_UP);
         Instant readingsFrom = at.plusMillis(pause.nextMs());
         session.sources().postponeSilence(Duration.ofMillis(pause.lostMs()), at);
-        senders.listenFrom(readingsFrom);
+        // a lane that stays behind repeats a pause without length, in which no repetition was missed
+        if (pause.wholeMs() > 0) {
+            senders.listenFrom(readingsFrom);
+        }
         evidence.pause(Duration.ofMillis(pause.wholeMs()), readingsFrom);
         alerts.step().collapseEscalations();
         runDeadlines(at);

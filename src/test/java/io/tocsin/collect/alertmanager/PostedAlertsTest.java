@@ -432,6 +432,21 @@ class PostedAlertsTest {
     }
 
     @Test
+    void senderBecomesOverdueWhileTheLaneStaysBehind() {
+        a.finds("DiskFull");
+        b.finds("DiskFull");
+        runUntil(300);
+        b.stop();
+        a.finds();
+        for (int until = 310; until <= 900; until += 10) {
+            runUntil(until);
+            fixture.monitor().execute(new Command.Pause(Duration.ZERO), at(until));
+        }
+
+        assertThat(story).containsExactly("0 DiskFull fired", "500 DiskFull resolved");
+    }
+
+    @Test
     void timeInWhichTocsinStandsStillMakesNoSenderOverdue() {
         a.finds("DiskFull");
         b.finds("DiskFull");
