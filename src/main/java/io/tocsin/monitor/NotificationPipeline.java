@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The stages by which the changes of an alert become notifications; {@link #run} lists them in their order. Before them, the rules
@@ -84,7 +85,8 @@ final class NotificationPipeline {
         new NotificationPlanner(notices, step.unplanned(transitions), stepNames)
                 .plan(delays.delayedNames(id), updatingReceivers, incidentReceivers);
         if (!alert.life.tracking().affected().isEmpty()) {
-            new TeamNotifications(notices, incidentReceivers).plan(transitions, step.teamChanges(id));
+            Predicate<String> isPhone = one -> outputs.traitsOf(one).filter().goesToPhone();
+            new TeamNotifications(notices, incidentReceivers, isPhone).plan(transitions, step.teamChanges(id));
         }
         SilenceNotices.plan(notices, transitions, incidentReceivers);
         if (!transitions.isEmpty() && StandIns.concern(alert.life, recipients)) {

@@ -11,6 +11,8 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.store.outbox.ChangeFilter;
+import io.tocsin.store.outbox.DeliveryTraits;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
@@ -86,6 +88,17 @@ class SharedCausesTest extends SchedulesFixture {
         assertThat(sent(75)).contains("75 manager ESCALATED switch");
         ack(76, "switch", "web", null, null);
         assertThat(sent(200)).allMatch(one -> one.contains("ACKNOWLEDGED"));
+    }
+
+    @Test
+    void phoneOfTheDefaultRoutingWaitsForTheNextLevel() {
+        Map<String, DeliveryTraits> traits = Map.of("slack", new DeliveryTraits(ChangeFilter.PUSH, true, true));
+        fixture.reconfigure(
+                at(1), fixture.monitor().recipients(), new OutputSettings(Map.of(), Set.of(), Set.of(), Map.of(), traits));
+        bothAcknowledge(16);
+        put(60, "server", "web-1", "web", CRITICAL);
+        assertThat(sent(74)).containsExactly("60 web FIRED switch");
+        assertThat(sent(75)).contains("75 slack ESCALATED switch");
     }
 
     @Test

@@ -37,6 +37,7 @@ public final class TeamNotifications {
     private final Alert alert;
     private final Recipients recipients;
     private final Set<String> incidentReceivers;
+    private final Predicate<String> isPhone;
     private final List<Audience> teams;
 
     /** The receivers that the cause itself is routed or escalated to. */
@@ -58,12 +59,14 @@ public final class TeamNotifications {
      *
      * @param notices with those of the cause's own route
      * @param incidentReceivers the names of the receivers that keep incidents
+     * @param isPhone whether each message of a receiver is a call, an SMS or a push
      */
-    public TeamNotifications(Notices notices, Set<String> incidentReceivers) {
+    public TeamNotifications(Notices notices, Set<String> incidentReceivers, Predicate<String> isPhone) {
         this.notices = notices;
         this.alert = notices.life.alert();
         this.recipients = notices.recipients;
         this.incidentReceivers = incidentReceivers;
+        this.isPhone = isPhone;
         this.teams = notices.audiences.teams();
         this.own = new HashSet<>(notices.audiences.own().receivers());
         if (notices.life.tracking().history().flapsAndIsClear()) {
@@ -258,7 +261,7 @@ public final class TeamNotifications {
     }
 
     private boolean pages(String receiver) {
-        return recipients.isPersonal(receiver) || incidentReceivers.contains(receiver);
+        return recipients.isPersonal(receiver) || incidentReceivers.contains(receiver) || isPhone.test(receiver);
     }
 
     /** The receivers from which teams still need an answer. Of teams below a severity, the channels do not count. */
