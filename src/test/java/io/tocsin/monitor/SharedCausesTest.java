@@ -94,7 +94,9 @@ class SharedCausesTest extends SchedulesFixture {
     void phoneOfTheDefaultRoutingWaitsForTheNextLevel() {
         Map<String, DeliveryTraits> traits = Map.of("slack", new DeliveryTraits(ChangeFilter.PUSH, true, true));
         fixture.reconfigure(
-                at(1), fixture.monitor().recipients(), new OutputSettings(Map.of(), Set.of(), Set.of(), Map.of(), traits));
+                at(1),
+                fixture.monitor().recipients(),
+                new OutputSettings(Map.of(), Set.of(), Set.of(), Map.of(), traits));
         bothAcknowledge(16);
         put(60, "server", "web-1", "web", CRITICAL);
         assertThat(sent(74)).containsExactly("60 web FIRED switch");

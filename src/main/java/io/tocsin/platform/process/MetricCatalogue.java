@@ -38,7 +38,7 @@ public final class MetricCatalogue {
             tocsin_queries_total | Runs of queries; refused: the server refuses the expression, or Tocsin the response | outcome=ok,refused,unanswered
             tocsin_query_results_rejected_total | Results of queries that became no reading | reason=duplicate,invalid,not_finite
             tocsin_receiver_health_dropped_total | Reports of a receiver's health that did not become readings | reason=no_handlers,recipient_failure,timeout
-            tocsin_recording_alerts_not_kept_total | Alerts that paged and whose readings are not kept as long as they are | reason=no room beside newer ones,the disk failed
+            tocsin_recording_alerts_not_kept_total | Alerts that paged and whose readings are not kept as long as they are | reason=no room beside newer ones,the disk failed,deleted before their turn
             tocsin_recording_bytes_total | Bytes of recordings written |
             tocsin_recording_dropped_total | Readings missing from the recording | reason=the disk failed,the disk was nearly full,too many readings waited for the disk
             tocsin_recording_files_deleted_total | Recordings deleted to make room | reason=more than telemetry.record_total_mb,the disk was nearly full
