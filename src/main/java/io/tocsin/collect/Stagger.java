@@ -13,6 +13,9 @@ public final class Stagger {
     private static final long AT_ONCE_MS = 2000;
     private static final long EARLY_GAP_MS = 40;
 
+    /** A process that has just started can take this long to evaluate a result. */
+    private static final long FIRST_RESULT_MS = 5000;
+
     private final TimerClock clock;
 
     /** Up to when early turns are given out, in milliseconds of {@link TimerClock#nanos}. */
@@ -23,14 +26,20 @@ public final class Stagger {
         this.clock = clock;
     }
 
-    /** Runs a task on the caller's context, with a phase that follows from its name. The returned action ends this. */
+    /**
+     * Runs a task on the caller's context, with a phase that follows from its name. The early turn replaces a regular one that
+     * would follow within a few seconds, as its result may still wait for evaluation then. The returned action ends this.
+     */
     public Runnable every(String name, Duration interval, Runnable task) {
-        return schedule(name, interval, 0, task);
+        return schedule(name, interval, 0, Math.min(FIRST_RESULT_MS, interval.toMillis() / 2), task);
     }
 
-    /** The same with a phase by the time of day, so that the task keeps its rhythm when another member takes it over. */
+    /**
+     * The same with a phase by the time of day, so that the task keeps its rhythm when another member takes it over. It gets all
+     * regular turns, because the rates of a scraped target need a second sample.
+     */
     public Runnable everyAligned(String name, Duration interval, Runnable task) {
-        return schedule(name, interval, clock.millis(), task);
+        return schedule(name, interval, clock.millis(), 0, task);
     }
 
     /** How far into each interval a task has its turn. Names with neighbouring hash codes, such as web-1 and web-2, are far apart. */
@@ -38,15 +47,17 @@ public final class Stagger {
         return new SplittableRandom(name.hashCode()).nextLong(Math.max(1, interval.toMillis()));
     }
 
-    private synchronized Runnable schedule(String name, Duration interval, long elapsedMs, Runnable task) {
+    private synchronized Runnable schedule(
+            String name, Duration interval, long elapsedMs, long leastGapMs, Runnable task) {
         long phaseMs = 1 + Math.floorMod(offsetMs(name, interval) - elapsedMs, Math.max(1, interval.toMillis()));
         long nowMs = clock.nanos() / 1_000_000;
         bookedUntilMs = Math.max(bookedUntilMs, nowMs);
         long earlyMs = Math.max(bookedUntilMs - nowMs, 1 + offsetMs(name, Duration.ofMillis(AT_ONCE_MS)));
-        Runnable stopRegular = clock.every(Duration.ofMillis(phaseMs), interval, task);
         if (phaseMs <= Math.max(AT_ONCE_MS, 2 * earlyMs)) {
-            return stopRegular;
+            return clock.every(Duration.ofMillis(phaseMs), interval, task);
         }
+        long secondMs = phaseMs - earlyMs < leastGapMs ? phaseMs + interval.toMillis() : phaseMs;
+        Runnable stopRegular = clock.every(Duration.ofMillis(secondMs), interval, task);
         bookedUntilMs += EARLY_GAP_MS;
         Runnable stopEarly = clock.after(Duration.ofMillis(earlyMs), task);
         return () -> {

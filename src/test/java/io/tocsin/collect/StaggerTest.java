@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tocsin.platform.clock.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +54,27 @@ class StaggerTest {
         for (int part = 0; part < 12; part++) {
             assertThat(turnsIn(10).size()).isLessThan(20);
         }
+    }
+
+    @Test
+    void secondTurnLeavesTimeToEvaluateTheFirst() {
+        List<Long> gapsMs = new ArrayList<>();
+        Map<String, Long> last = new HashMap<>();
+        for (int i = 0; i < 200; i++) {
+            String name = "web-" + i;
+            stagger.every(name, Duration.ofSeconds(10), () -> {
+                Long before = last.put(name, clock.millis());
+                if (before != null) {
+                    gapsMs.add(clock.millis() - before);
+                }
+            });
+        }
+        for (int step = 0; step < 250; step++) {
+            clock.advance(Duration.ofMillis(100));
+        }
+        assertThat(gapsMs)
+                .hasSizeGreaterThan(200)
+                .allSatisfy(gap -> assertThat(gap).isBetween(5000L, 15_000L));
     }
 
     @Test
