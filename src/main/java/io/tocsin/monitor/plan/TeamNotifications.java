@@ -261,7 +261,12 @@ public final class TeamNotifications {
     }
 
     private boolean pages(String receiver) {
-        return recipients.isPersonal(receiver) || incidentReceivers.contains(receiver) || isPhone.test(receiver);
+        return expectsAnswer(receiver) || isPhone.test(receiver);
+    }
+
+    /** Whether a receiver goes on calling until somebody answers. A push topic that a team shares does not. */
+    private boolean expectsAnswer(String receiver) {
+        return recipients.isPersonal(receiver) || incidentReceivers.contains(receiver);
     }
 
     /** The receivers from which teams still need an answer. Of teams below a severity, the channels do not count. */
@@ -269,7 +274,7 @@ public final class TeamNotifications {
         return teams.stream()
                 .filter(audience -> audience.team().waitsForAnswer())
                 .flatMap(audience -> audience.receivers().stream()
-                        .filter(one -> pages(one) || audience.severity().compareTo(severity) >= 0))
+                        .filter(one -> expectsAnswer(one) || audience.severity().compareTo(severity) >= 0))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
