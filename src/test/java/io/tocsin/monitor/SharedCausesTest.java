@@ -163,6 +163,18 @@ class SharedCausesTest extends SchedulesFixture {
     }
 
     @Test
+    void furtherConsequencesInTheSameStepDoNotHideThatItResumes() {
+        fixture.reconfigure(
+                at(1),
+                fixture.monitor().recipients(),
+                new OutputSettings(Map.of(), Set.of("slack"), Set.of(), Map.of()));
+        ack(2, "switch", "ann", null, null);
+        ack(2, "switch", "bob", null, Duration.ofMinutes(28));
+        put(29.5, "server", "db-2", "db", CRITICAL);
+        assertThat(sent(30)).contains("30 slack ACK_EXPIRED switch");
+    }
+
+    @Test
     void testSystemAndWarningInAChannelNeedNoAcknowledgement() {
         put(2, "server", "test-1", "test", CRITICAL);
         put(2, "server", "web-1", "web", WARNING);

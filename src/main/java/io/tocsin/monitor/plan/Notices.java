@@ -2,6 +2,7 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
+import io.tocsin.model.Reason;
 import io.tocsin.monitor.plan.Notice.Occasion;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
@@ -65,10 +66,15 @@ public final class Notices {
         this.paging = life.tracking().paging();
     }
 
-    /** Adds a notice, unless its receiver has one. A colleague's request replaces any other, which may wait for a delay or the morning. */
+    /**
+     * Adds a notice, unless its receiver has one. A colleague's request replaces any other, which may wait for a delay or the morning.
+     * Whatever asks for an answer replaces a notice of further consequences, which only edits a message.
+     */
     void add(Notice notice) {
         Notice earlier = byReceiver.get(notice.receiver());
-        if (earlier == null || notice.occasion() == Occasion.REQUEST && earlier.occasion() != Occasion.REQUEST) {
+        if (earlier == null
+                || notice.occasion() == Occasion.REQUEST && earlier.occasion() != Occasion.REQUEST
+                || notice.asksForAnswer() && earlier.news().reason() == Reason.CONSEQUENCES) {
             put(notice);
         }
     }

@@ -95,6 +95,11 @@ public enum ChangeFilter implements Wire {
         if (one.alert().incidentId() == null) {
             return "the incident is now that of the cause";
         }
+        // only a new incident could show them, while the paused escalation of a shared cause has left this one
+        // acknowledged
+        if (one.reason() == Reason.CONSEQUENCES && one.answered() && !one.first()) {
+            return "further consequences do not page again";
+        }
         return switch (one.change()) {
             case FIRED, RAISED, ACK_EXPIRED -> null;
             case FELL -> fall(one, unknown);

@@ -51,6 +51,7 @@ class HandBackIT {
                 team=db,critical,db-chat ann,ann after 15m
                 team=db,,db-chat,never
                 team=shop,critical,bob,bob after 15m
+                team=web,critical,cem,never
                 """);
         StringBuilder config = new StringBuilder("""
                 http: {link: "%s"}
@@ -98,21 +99,45 @@ class HandBackIT {
         assertThat(replay.all()).as("only the second withdrawal is refused").contains("1 of 13 acknowledgements");
     }
 
-    private void checksFail(String ttl) {
-        Map.of("db-1", "db", "shop-1", "shop")
-                .forEach((node, team) -> tocsin.http().telemetry(new JsonObject("""
+    @Test
+    void thirdTeamDoesNotPageTheDefaultRouteBeforeItsNextLevel() {
+        switchFails();
+        tocsin.run("ack", id, "--by", "ann");
+        tocsin.run("ack", id, "--by", "bob");
+        await().until(() -> pagerDuty.incidents().get(id).state() == FakePagerDuty.State.ACKED);
+
+        nodesFail(Map.of("web-1", "web"), 3);
+        awaitMessage("cem-phone", "sw1");
+        time.skipping(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(tocsin.http()
+                                .get("/api/v1/alerts/" + id + "/history")
+                                .json()
+                                .encode())
+                        .contains("further consequences do not page again"));
+        assertThat(pagerDuty.incidents().get(id).state()).isEqualTo(FakePagerDuty.State.ACKED);
+
+        time.skipping(Duration.ofMinutes(5))
+                .until(() -> pagerDuty.incidents().get(id).opened() == 2);
+    }
+
+    private void checksFail(Map<String, String> teams, String ttl) {
+        teams.forEach((node, team) -> tocsin.http().telemetry(new JsonObject("""
                 {"type": "health_check", "node": "%s", "check_name": "node", "result": "timeout", "ttl": "%s",
                  "details": {"observer": "t1", "node_connection": "none"}, "labels": {"switch": "sw1", "team": "%s"}}
                 """.formatted(node, ttl, team))));
     }
 
-    private void switchFails() {
+    private void nodesFail(Map<String, String> teams, int downInAll) {
         // a node is down once it has been silent for as long as its check is valid
         time.skipping(Duration.ofMinutes(3)).until(() -> {
-            checksFail("40s");
-            return tocsin.http().alerts("&alert_type=node_failure&state=firing").size() == 2;
+            checksFail(teams, "40s");
+            return tocsin.http().alerts("&alert_type=node_failure&state=firing").size() == downInAll;
         });
-        checksFail("5h");
+        checksFail(teams, "5h");
+    }
+
+    private void switchFails() {
+        nodesFail(Map.of("db-1", "db", "shop-1", "shop"), 2);
         awaitMessage("ann-phone", "sw1");
         awaitMessage("bob-phone", "sw1");
         awaitMessage("db-chat", "sw1");
