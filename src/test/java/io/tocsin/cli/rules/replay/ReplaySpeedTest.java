@@ -6,12 +6,15 @@ import io.tocsin.LauncherFlags;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.command.ProductServices;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,7 +87,11 @@ class ReplaySpeedTest {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(LauncherFlags.of("replay"));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.tocsin.Main", "replay", "-o", "json"));
+        // the tests' own settings of the log would write into the report
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !Path.of(entry).endsWith("test-classes"))
+                .collect(Collectors.joining(File.pathSeparator));
+        command.addAll(List.of("-cp", classPath, "io.tocsin.Main", "replay", "-o", "json"));
         command.addAll(List.of("--rules", rules.toString()));
         command.addAll(against == null ? List.of() : List.of("--against", against.toString()));
         command.add(recordings.toString());
