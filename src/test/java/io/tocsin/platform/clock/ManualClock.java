@@ -12,10 +12,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** Time that a test sets: what is due by then runs, in order, on the context that has set its timer. */
+/**
+ * Time that a test sets: what is due by then runs, in order, on the context that has set its timer. A timer without a context
+ * runs on the thread that lets the time pass. It does so without the lock of the clock, because it may need a lock whose holder
+ * is about to read the time.
+ */
 public final class ManualClock extends TimerClock {
     private record Due(Instant at, Context context, Runnable action) {
         void run() {
@@ -35,6 +40,8 @@ public final class ManualClock extends TimerClock {
     private final Instant begin;
     private Instant now;
     private final List<Due> waiting = new ArrayList<>();
+    /** Lets one thread at a time advance, so that timers keep their order. It is taken before the lock of the clock. */
+    private final Object advancing = new Object();
 
     public ManualClock(Instant begin) {
         this.begin = begin;
@@ -52,23 +59,33 @@ public final class ManualClock extends TimerClock {
     }
 
     @Override
-    public synchronized Runnable after(Duration delay, Runnable action) {
-        return after(now, delay, action);
+    public Runnable after(Duration delay, Runnable action) {
+        return after(instant(), delay, action);
     }
 
     @Override
-    public synchronized Runnable after(Instant from, Duration delay, Runnable action) {
+    public Runnable after(Instant from, Duration delay, Runnable action) {
         Due due = new Due(from.plus(delay), Vertx.currentContext(), action);
-        if (!due.at().isAfter(now)) {
+        if (!schedule(due)) {
             due.run();
-            return () -> {};
         }
-        waiting.add(due);
-        return () -> {
-            synchronized (this) {
-                waiting.remove(due);
-            }
-        };
+        return () -> cancel(due);
+    }
+
+    /** Returns false for a timer that is due and has no context, which the caller must run. */
+    private synchronized boolean schedule(Due due) {
+        if (due.at().isAfter(now)) {
+            waiting.add(due);
+        } else if (due.context() == null) {
+            return false;
+        } else {
+            due.run();
+        }
+        return true;
+    }
+
+    private synchronized void cancel(Due due) {
+        waiting.remove(due);
     }
 
     @Override
@@ -81,7 +98,7 @@ public final class ManualClock extends TimerClock {
     private final class Repeated {
         private final Duration interval;
         private final Runnable action;
-        private Runnable cancel;
+        private Due pending;
         private boolean ended;
 
         Repeated(Duration interval, Runnable action) {
@@ -90,27 +107,26 @@ public final class ManualClock extends TimerClock {
         }
 
         void next(Instant from, Duration delay) {
+            // without a context, overdue runs would nest, and hours of them overflow the stack
+            for (Instant at = from.plus(delay); !scheduleUnlessOverdue(at); at = at.plus(interval)) {
+                action.run();
+            }
+        }
+
+        private boolean scheduleUnlessOverdue(Instant at) {
             synchronized (ManualClock.this) {
-                // without a context, overdue runs would nest, and hours of them overflow the stack
-                Instant due = from.plus(delay);
-                while (!ended && Vertx.currentContext() == null && !due.isAfter(now)) {
+                pending = new Due(at, Vertx.currentContext(), () -> {
+                    next(at, interval);
                     action.run();
-                    due = due.plus(interval);
-                }
-                Instant at = due;
-                if (!ended) {
-                    cancel = after(at, Duration.ZERO, () -> {
-                        next(at, interval);
-                        action.run();
-                    });
-                }
+                });
+                return ended || schedule(pending);
             }
         }
 
         void end() {
             synchronized (ManualClock.this) {
                 ended = true;
-                cancel.run();
+                cancel(pending);
             }
         }
     }
@@ -124,10 +140,8 @@ public final class ManualClock extends TimerClock {
      * Lets time pass if a timer waits for it. Work under way sets none: it takes the same time on a slow machine as on a
      * fast one.
      */
-    public synchronized void advanceIfAwaited(Duration step) {
-        if (!waiting.isEmpty()) {
-            advance(step);
-        }
+    public void advanceIfAwaited(Duration step) {
+        advanceIf(step, () -> !waiting.isEmpty());
     }
 
     /**
@@ -136,15 +150,13 @@ public final class ManualClock extends TimerClock {
      *
      * @return whether the time has passed
      */
-    public synchronized boolean advanceUnlessDue(Duration step, Class<?> owner) {
-        boolean due = waiting.stream()
-                .filter(timer -> timer.action().getClass().getNestHost() == owner)
-                .filter(timer -> timer.context() == null || !timer.isClosed())
-                .anyMatch(timer -> !timer.at().isAfter(now.plus(step)));
-        if (!due) {
-            advance(step);
-        }
-        return !due;
+    public boolean advanceUnlessDue(Duration step, Class<?> owner) {
+        return advanceIf(
+                step,
+                () -> waiting.stream()
+                        .filter(timer -> timer.action().getClass().getNestHost() == owner)
+                        .filter(timer -> timer.context() == null || !timer.isClosed())
+                        .allMatch(timer -> timer.at().isAfter(now.plus(step))));
     }
 
     /** A wait that lets a step of time pass after each look in vain. */
@@ -157,14 +169,29 @@ public final class ManualClock extends TimerClock {
     }
 
     /** Lets time pass. */
-    public synchronized void advance(Duration step) {
-        now = now.plus(step);
-        List<Due> due = waiting.stream()
-                .filter(timer -> !timer.at().isAfter(now))
-                .sorted(Comparator.comparing(Due::at))
-                .toList();
-        waiting.removeIf(timer -> !timer.at().isAfter(now));
-        due.forEach(Due::run);
+    public void advance(Duration step) {
+        advanceIf(step, () -> true);
+    }
+
+    private boolean advanceIf(Duration step, BooleanSupplier wanted) {
+        synchronized (advancing) {
+            List<Due> due;
+            synchronized (this) {
+                if (!wanted.getAsBoolean()) {
+                    return false;
+                }
+                now = now.plus(step);
+                due = waiting.stream()
+                        .filter(timer -> !timer.at().isAfter(now))
+                        .sorted(Comparator.comparing(Due::at))
+                        .toList();
+                waiting.removeIf(timer -> !timer.at().isAfter(now));
+                // whoever sees the new time finds these in the queues of their contexts
+                due.stream().filter(timer -> timer.context() != null).forEach(Due::run);
+            }
+            due.stream().filter(timer -> timer.context() == null).forEach(Due::run);
+            return true;
+        }
     }
 
     @Override
