@@ -55,6 +55,14 @@ public final class FreePorts {
         await().pollDelay(Duration.ZERO).until(() -> refuses(port));
     }
 
+    /**
+     * Waits until a server can listen on a loopback port again. The socket of one that has closed lives on for a moment in its
+     * selector, or in a process that another test is starting. This makes no connection, which would hang if the queue is full.
+     */
+    public static void awaitFree(int port) {
+        await().pollDelay(Duration.ZERO).until(() -> isFree(port));
+    }
+
     private static boolean refuses(int port) throws IOException {
         try (Socket accepted = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return !accepted.isConnected();

@@ -1,7 +1,5 @@
 package io.tocsin.it.fleet;
 
-import static org.awaitility.Awaitility.await;
-
 import io.tocsin.FreePorts;
 import io.tocsin.collect.Stagger;
 import io.vertx.core.Vertx;
@@ -9,7 +7,6 @@ import io.vertx.core.http.HttpServer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -110,16 +107,15 @@ final class FleetServer implements AutoCloseable {
     /** Stops the exporter, so that connections are refused. */
     void stopExporter() {
         close();
+        FreePorts.awaitFree(port);
     }
 
     /** Pulls the cable: Linux does not answer a connection to a port whose queue is full, so each scrape times out. */
     void cutOff() {
-        close();
+        stopExporter();
         try {
             InetAddress loopback = InetAddress.getByName("127.0.0.1");
-            // the port of a server that has just closed is free a moment later
-            blackHole.add(await().ignoreException(BindException.class)
-                    .until(() -> new ServerSocket(port, 1, loopback), ServerSocket::isBound));
+            blackHole.add(new ServerSocket(port, 1, loopback));
             for (int i = 0; i < 3; i++) {
                 SocketChannel waiting = SocketChannel.open();
                 blackHole.add(waiting);
@@ -133,7 +129,7 @@ final class FleetServer implements AutoCloseable {
 
     /** Answers again. */
     void recover() {
-        close();
+        stopExporter();
         exporter = vertx.createHttpServer()
                 .requestHandler(request -> request.response()
                         .putHeader("Content-Type", "text/plain; version=0.0.4")
