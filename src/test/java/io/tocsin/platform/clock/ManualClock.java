@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -60,13 +61,23 @@ public final class ManualClock extends TimerClock {
 
     @Override
     public Runnable after(Duration delay, Runnable action) {
-        return after(instant(), delay, action);
+        return at(() -> now.plus(delay), action);
     }
 
     @Override
     public Runnable after(Instant from, Duration delay, Runnable action) {
-        Due due = new Due(from.plus(delay), Vertx.currentContext(), action);
-        if (!schedule(due)) {
+        return at(() -> from.plus(delay), action);
+    }
+
+    /** Reads the time and sets the timer under one lock, so that {@link #advanceUnlessDue} cannot pass between the two. */
+    private Runnable at(Supplier<Instant> time, Runnable action) {
+        Due due;
+        boolean scheduled;
+        synchronized (this) {
+            due = new Due(time.get(), Vertx.currentContext(), action);
+            scheduled = schedule(due);
+        }
+        if (!scheduled) {
             due.run();
         }
         return () -> cancel(due);
