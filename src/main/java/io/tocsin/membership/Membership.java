@@ -293,6 +293,7 @@ public final class Membership {
 
     private void completeJoin(Vertx clustered, CompletableFuture<Vertx> done) {
         vertx = clustered;
+        clustered.exceptionHandler(new UnhandledExceptionLog(self.nanos()));
         address = place(hazelcast.getCluster().getLocalMember());
         subscribers = SubscriberCache.clustered(clustered, manager);
         List<String> present = hazelcast.getCluster().getMembers().stream()
