@@ -2,11 +2,10 @@ package io.tocsin.membership;
 
 import io.tocsin.bus.LogFamily;
 import io.vertx.core.Handler;
-import io.vertx.core.Promise;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +24,12 @@ final class UnhandledExceptionLog implements Handler<Throwable> {
 
     private static final Duration WARN_EVERY = Duration.ofMinutes(1);
 
-    /** The classes that report a write which failed at once, and one which failed later. */
-    private static final List<String> WRITERS = List.of(".OutboundConnection", ".DelegatingChannelPromise");
+    /**
+     * How the stack begins when {@code future.onComplete(promise)} hands on a failure that the promise refuses. Nothing more tells a
+     * failed write: the exception has no cause, and the rest of the stack is lost when the failure changes threads.
+     */
+    private static final List<String> FAILED_WRITE = List.of(
+            "io.vertx.core.Promise.fail(", "io.vertx.core.Promise.complete(", "io.vertx.core.impl.future.FutureBase");
 
     private final LongSupplier nanos;
     private long nextWarning;
@@ -45,20 +48,14 @@ final class UnhandledExceptionLog implements Handler<Throwable> {
             log.warn(
                     LogFamily.FAILURE,
                     "❌ a connection of the event bus broke: the messages that waited for it are lost");
+            log.debug("the exception that was taken for a failed write", thrown);
         }
     }
 
-    /** The exception has no cause and no type of its own, so only its stack shows who failed the promise. */
     private static boolean isFailedWrite(StackTraceElement[] stack) {
-        String promise = Promise.class.getName();
-        return stack.length > 0
-                && stack[0].getClassName().equals(promise)
-                && stack[0].getMethodName().equals("fail")
-                && Arrays.stream(stack)
-                        .map(StackTraceElement::getClassName)
-                        .dropWhile(name -> name.equals(promise) || name.startsWith("io.vertx.core.impl."))
-                        .limit(1)
-                        .anyMatch(caller -> WRITERS.stream().anyMatch(caller::endsWith));
+        return stack.length >= FAILED_WRITE.size()
+                && IntStream.range(0, FAILED_WRITE.size())
+                        .allMatch(depth -> stack[depth].toString().contains(FAILED_WRITE.get(depth)));
     }
 
     private synchronized boolean takeTurnToWarn() {

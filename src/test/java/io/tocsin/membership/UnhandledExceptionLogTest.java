@@ -15,12 +15,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageProducer;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.spi.cluster.hazelcast.ConfigUtil;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -81,8 +83,21 @@ class UnhandledExceptionLogTest {
         }
     }
 
+    /** A lane that writes to a connection which has just closed gets a future of the event loop that has failed already. */
     @Test
-    void anyOtherPromiseThatIsCompletedTwiceKeepsItsStackTrace() {
+    void failureThatChangesThreadsIsRecognisedToo() {
+        Future<Void> write = ((ContextInternal) vertx.getOrCreateContext()).failedFuture(new ClosedChannelException());
+        Promise<Void> refusing = Promise.promise();
+        refusing.complete();
+
+        write.onComplete(refusing);
+
+        await().untilAsserted(() -> assertThat(log.lines()).contains(WARNING));
+        assertThat(log.lines()).doesNotContain("Unhandled exception");
+    }
+
+    @Test
+    void codeThatCompletesAPromiseTwiceKeepsItsStackTrace() {
         Promise<Void> completed = Promise.promise();
         completed.complete();
 
