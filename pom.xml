@@ -682,6 +682,8 @@
           <!-- Java quotes errors of the system in the language of the user -->
           <environmentVariables>
             <LC_ALL>C.UTF-8</LC_ALL>
+            <!-- with its default configuration, Hazelcast reports its use and asks the metadata services of clouds -->
+            <HZ_PHONE_HOME_ENABLED>false</HZ_PHONE_HOME_ENABLED>
           </environmentVariables>
           <systemPropertyVariables>
             <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.SLF4JLogDelegateFactory</vertx.logger-delegate-factory-class-name>
@@ -1019,6 +1021,7 @@
           <environmentVariables>
             <PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>
             <LC_ALL>C.UTF-8</LC_ALL>
+            <HZ_PHONE_HOME_ENABLED>false</HZ_PHONE_HOME_ENABLED>
           </environmentVariables>
           <systemPropertyVariables>
             <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.SLF4JLogDelegateFactory</vertx.logger-delegate-factory-class-name>

@@ -280,7 +280,7 @@ class MembershipTest {
 
     /** Any Vert.x application that consumes alerts: it knows only an address and a cluster name. */
     private Vertx plainApplication(String member) throws Exception {
-        Config config = ConfigUtil.loadConfig();
+        Config config = ConfigUtil.loadConfig().setProperty("hazelcast.phone.home.enabled", "false");
         config.setClusterName("tocsin");
         config.getNetworkConfig().setPort(FreePorts.free());
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);

@@ -583,7 +583,7 @@ class SeveralMembersTest {
     }
 
     private HazelcastInstance foreign(int port, String member, Map<String, String> attributes) throws Exception {
-        var config = ConfigUtil.loadConfig();
+        var config = ConfigUtil.loadConfig().setProperty("hazelcast.phone.home.enabled", "false");
         attributes.forEach(config.getMemberAttributeConfig()::setAttribute);
         config.setClusterName(name);
         config.getNetworkConfig().setPort(port);

@@ -113,8 +113,11 @@ class UnhandledExceptionLogTest {
 
     /** Joins an application that names this socket as the port of its event bus. */
     private void subscribeBehind(ServerSocket socket) {
-        Config config = ConfigUtil.loadConfig().setClusterName(CLUSTER);
+        Config config = ConfigUtil.loadConfig()
+                .setProperty("hazelcast.phone.home.enabled", "false")
+                .setClusterName(CLUSTER);
         config.getNetworkConfig().setPort(FreePorts.free());
+        config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface("127.0.0.1");
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).addMember(member.address());
         VertxOptions options = new VertxOptions();
