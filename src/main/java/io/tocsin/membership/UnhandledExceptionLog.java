@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the exceptions that nothing has handled, and sums up those that only mean that a connection of the event bus broke.
+ * Logs the exceptions that nothing has handled, and sums up those that look like a failed write to the event bus.
  *
- * <p>Vert.x 5.2 throws "Promise already completed" for every message that it could not write, because its {@code
+ * <p>Vert.x 5.2 throws "Promise already completed" for every message that a socket fails to write, because its {@code
  * SendContext.tryFail} always returns false. It has failed the write by then, so the exception itself does no harm. But thousands of
  * messages may have waited for a member that died, and their stack traces would push the alerts out of the log.
  */
@@ -26,7 +26,8 @@ final class UnhandledExceptionLog implements Handler<Throwable> {
 
     /**
      * How the stack begins when {@code future.onComplete(promise)} hands on a failure that the promise refuses. Nothing more tells a
-     * failed write: the exception has no cause, and the rest of the stack is lost when the failure changes threads.
+     * failed write: the exception has no cause, and the rest of the stack is lost when the failure changes threads. A bug
+     * elsewhere can look the same, so the debug level keeps every stack trace.
      */
     private static final List<String> FAILED_WRITE = List.of(
             "io.vertx.core.Promise.fail(", "io.vertx.core.Promise.complete(", "io.vertx.core.impl.future.FutureBase");
@@ -44,11 +45,13 @@ final class UnhandledExceptionLog implements Handler<Throwable> {
     public void handle(Throwable thrown) {
         if (!isFailedWrite(thrown.getStackTrace())) {
             vertxLog.error("Unhandled exception", thrown);
-        } else if (takeTurnToWarn()) {
+            return;
+        }
+        log.debug("this exception is taken for a failed write to the event bus", thrown);
+        if (takeTurnToWarn()) {
             log.warn(
                     LogFamily.FAILURE,
                     "❌ a connection of the event bus broke: the messages that waited for it are lost");
-            log.debug("the exception that was taken for a failed write", thrown);
         }
     }
 

@@ -97,7 +97,7 @@ class UnhandledExceptionLogTest {
     }
 
     @Test
-    void codeThatCompletesAPromiseTwiceKeepsItsStackTrace() {
+    void directCallThatFailsACompletedPromiseKeepsItsStackTrace() {
         Promise<Void> completed = Promise.promise();
         completed.complete();
 
