@@ -34,6 +34,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -187,8 +188,17 @@ class MemberChurnIT {
             assertThat(one.output()).doesNotContain(refused.address() + " joins", refused.address() + " left");
             assertThat(one.ready()).isTrue();
         });
-        // on a busy machine a minute may have passed, after which a configured member counts as missing
-        assertThat(client().alerts("&cluster=tocsin"))
+        // it has never joined, which is a warning after 15 seconds; a member that had joined and died would be critical
+        Predicate<JsonObject> aboutIt = alert -> refused.address().equals(alert.getString("node"));
+        List<JsonObject> alerts = await().until(
+                        () -> client().alerts("&cluster=tocsin"),
+                        now -> now.stream().anyMatch(aboutIt));
+        assertThat(alerts).filteredOn(aboutIt).singleElement().satisfies(alert -> {
+            assertThat(alert.getString("alert_type")).isEqualTo("component_degraded");
+            assertThat(Instant.parse(alert.getString("since"))).isAfter(started.plusSeconds(15));
+        });
+        assertThat(alerts)
+                .filteredOn(aboutIt.negate())
                 .allSatisfy(alert ->
                         assertThat(Instant.parse(alert.getString("since"))).isAfter(started.plusSeconds(60)));
         comparison.assertMatchDatabase(running);
@@ -201,7 +211,7 @@ class MemberChurnIT {
                     .put("cluster", "calm" + i)
                     .put("ttl", "1h"));
         }
-        // besides, a member that has not joined yet counts as missing after a minute
+        // besides, a member that has not joined yet has an alert of its own
         await().until(() -> pagerDuty.incidents().values().stream()
                         .filter(one -> one.payload().getString("source").startsWith("known"))
                         .count()
