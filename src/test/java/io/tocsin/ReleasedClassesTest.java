@@ -76,6 +76,11 @@ class ReleasedClassesTest {
     }
 
     @Test
+    void signaturesOfTheFifthReleaseAreKept() throws IOException {
+        assertThat(ClassSurface.breaks(released("bcbc7798"), present)).isEmpty();
+    }
+
+    @Test
     void changedSignatureIsFoundAlsoInAClassThatIsOnlyReached() {
         Set<String> released = listed(Before.class);
         assertThat(ClassSurface.breaks(released, released)).isEmpty();

@@ -22,7 +22,7 @@ class ReleasedRulesTest {
                     "cause/node_failure.scenario.yaml: alerts that are still open when the node is up again are notified then"));
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "9947d939", "ccae0988", "a869089e"})
+    @ValueSource(strings = {"0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798"})
     void scenariosFailOnlyWhereAResultWasCorrected(String release) throws Exception {
         Path folder = Path.of("src/test/resources/upgrade", release, "rules");
         List<String> failed = new ArrayList<>();

@@ -7,10 +7,14 @@ import io.tocsin.cli.CliFixture.Result;
 import io.tocsin.cli.run.check.RuleCheck;
 import io.tocsin.config.share.RuleTree;
 import io.tocsin.platform.files.TemporaryFolders;
+import io.tocsin.platform.settings.ShippedFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +82,24 @@ class RulesUpdateCommandTest {
         assertThat(copies).hasParent(project.resolve("before-update"));
         assertThat(RuleTree.read(copies.resolve("rules"))).isEqualTo(former);
         assertThat(run("rules", "update").out()).contains("up to date");
+    }
+
+    @Test
+    void everyRuleFileOfAReleaseIsKnownAsUnedited() throws Exception {
+        List<String> known = ShippedFiles.released().stream()
+                .map(line -> line.split(" ", 2)[1])
+                .toList();
+        for (String release : List.of("0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798")) {
+            Path folder = RELEASES.resolve(release);
+            try (Stream<Path> files = Files.walk(folder.resolve("rules"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
+                    assertThat(known)
+                            .as("run upgrade/hashes.sh for %s", release)
+                            .contains(HexFormat.of().formatHex(hash, 0, 8) + " " + folder.relativize(file));
+                }
+            }
+        }
     }
 
     @Test

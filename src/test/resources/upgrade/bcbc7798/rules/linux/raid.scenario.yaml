@@ -1,0 +1,22 @@
+description: an array pages while it lacks a disk
+cases:
+- name: a disk fails, a spare takes over, and the failed disk is removed
+  series:
+    node_md_disks_required{node=n1, device=md0}: 2x20
+    node_md_disks{node=n1, device=md0, state=active}: 2x2 1x4 2x12
+    node_md_disks{node=n1, device=md0, state=failed}: 0x2 1x9 0x7
+    node_md_disks_required{node=n1, device=md1}: 4x20
+    node_md_disks{node=n1, device=md1, state=active}: 4x20
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: linux_raid_degraded, state: firing, severity: critical, message: md0 has 1 of 2 disks}]}}
+  - {at: 12m, expect: {alerts: [{alert_type: linux_raid_degraded, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: linux_raid_degraded, state: resolved}]}}
+- name: a degraded array that becomes inactive is not back to normal
+  series:
+    node_md_disks_required{node=n1, device=md0}: 3x4 0x5 3x4
+    node_md_disks{node=n1, device=md0, state=active}: 2x4 0x5 3x4
+  timeline:
+  - {at: 4m, expect: {alerts: [{alert_type: linux_raid_degraded, state: firing, severity: critical}]}}
+  - {at: 10m, expect: {alerts: [{alert_type: linux_raid_gone, state: firing}]}}
+  - {at: 14m, expect: {alerts: [{alert_type: linux_raid_degraded, state: resolved}, {alert_type: linux_raid_gone, state: resolved}]}}

@@ -1,0 +1,58 @@
+description: each row is quiet while its value is good, fires after its hold, and resolves with the repair
+cases:
+- name: postgresql_down is critical while pg_up is 0
+  series:
+    pg_up{node=n1}: 1x2 0x2 1x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: postgresql_down, state: firing, severity: critical, value: null}]}}
+  - {at: 8m, expect: {alerts: [{alert_type: postgresql_down, state: resolved}]}}
+- name: postgresql_connections is a warning while pg_client_connections_percent is 90
+  series:
+    pg_client_connections_percent{node=n1}: 60x6 90x6 60x2
+  timeline:
+  - {at: 6m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: postgresql_connections, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: postgresql_connections, state: resolved}]}}
+- name: postgresql_connections is critical while pg_client_connections_percent is 100
+  series:
+    pg_client_connections_percent{node=n1}: 60x2 100x2 60x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: postgresql_connections, state: firing, severity: critical}]}}
+  - {at: 8m, expect: {alerts: [{alert_type: postgresql_connections, state: resolved}]}}
+- name: postgresql_replica_lag is a warning while pg_replica_lag_bytes is 500000000
+  series:
+    pg_replica_lag_bytes{node=n1, replica=db2, address=10.0.0.2}: 0x6 500000000x6 0x2
+  timeline:
+  - {at: 6m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: postgresql_replica_lag, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: postgresql_replica_lag, state: resolved}]}}
+- name: postgresql_archiver_failing is a warning while pg_stat_archiver_failed_count counts events
+  series:
+    pg_stat_archiver_failed_count{node=n1}: 7x2 10+3x7 31x9
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 10m, expect: {alerts: [{alert_type: postgresql_archiver_failing, state: firing, severity: warning}]}}
+  - {at: 19m, expect: {alerts: [{alert_type: postgresql_archiver_failing, state: resolved}]}}
+- name: postgresql_wraparound is a warning while pg_database_wraparound_age_datfrozenxid_seconds is 1200000000
+  series:
+    pg_database_wraparound_age_datfrozenxid_seconds{node=n1, datname=shop}: 200000000x6 1200000000x6 200000000x2
+  timeline:
+  - {at: 6m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: postgresql_wraparound, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: postgresql_wraparound, state: resolved}]}}
+- name: postgresql_wraparound is critical while pg_database_wraparound_age_datfrozenxid_seconds is 2000000000
+  series:
+    pg_database_wraparound_age_datfrozenxid_seconds{node=n1, datname=shop}: 200000000x2 2000000000x2 200000000x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: postgresql_wraparound, state: firing, severity: critical}]}}
+  - {at: 8m, expect: {alerts: [{alert_type: postgresql_wraparound, state: resolved}]}}
+- name: postgresql_idle_transaction is a warning while pg_stat_activity_max_tx_duration is 7200
+  series:
+    pg_stat_activity_max_tx_duration{node=n1, datname=shop, state="idle in transaction"}: 2x6 7200x6 2x2
+  timeline:
+  - {at: 6m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: postgresql_idle_transaction, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: postgresql_idle_transaction, state: resolved}]}}

@@ -1,0 +1,30 @@
+description: each row is quiet while its value is good, fires after its hold, and resolves with the repair
+cases:
+- name: smart_failing is critical while smartctl_device_smart_status is 0
+  series:
+    smartctl_device_smart_status{node=n1, device=sda}: 1x2 0x2 1x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: smart_failing, state: firing, severity: critical}]}}
+  - {at: 8m, expect: {alerts: [{alert_type: smart_failing, state: resolved}]}}
+- name: smart_failing is critical while smart_healthy is 0
+  series:
+    smart_healthy{node=n1, device=/dev/sda}: 1x2 0x2 1x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: smart_failing, state: firing, severity: critical}]}}
+  - {at: 8m, expect: {alerts: [{alert_type: smart_failing, state: resolved}]}}
+- name: smart_bad_sectors is a warning while smartctl_device_attribute is 8
+  series:
+    smartctl_device_attribute{node=n1, device=sda, attribute_name=Current_Pending_Sector, attribute_value_type=raw}: 0x16 8x16 0x2
+  timeline:
+  - {at: 16m, expect: {alerts: []}}
+  - {at: 33m, expect: {alerts: [{alert_type: smart_bad_sectors, state: firing, severity: warning}]}}
+  - {at: 36m, expect: {alerts: [{alert_type: smart_bad_sectors, state: resolved}]}}
+- name: smart_bad_sectors is a warning while smartmon_current_pending_sector_raw_value is 8
+  series:
+    smartmon_current_pending_sector_raw_value{node=n1, disk=/dev/sda}: 0x16 8x16 0x2
+  timeline:
+  - {at: 16m, expect: {alerts: []}}
+  - {at: 33m, expect: {alerts: [{alert_type: smart_bad_sectors, state: firing, severity: warning}]}}
+  - {at: 36m, expect: {alerts: [{alert_type: smart_bad_sectors, state: resolved}]}}
