@@ -31,6 +31,11 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
         return alert.resolution() != null && alert.resolution().by() != null && tracking.clearSince() == null;
     }
 
+    /** What the alert may do at present. */
+    public AlertPhase phase() {
+        return AlertPhase.of(alert.state(), alert.suppression(), tracking.isNormal());
+    }
+
     /** The same for another revision of the alert. */
     public Life with(Alert other) {
         return new Life(other, tracking, because);

@@ -6,7 +6,6 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
@@ -14,7 +13,6 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Route;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Suppression;
 import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.alert.Signal;
@@ -356,9 +354,7 @@ final class AffectedTeams {
         }
 
         void run() {
-            Suppression suppression = alert.suppression();
-            boolean announced = alert.state() != AlertState.PENDING
-                    && (suppression == null || suppression.kind() == Suppression.Kind.FLAPPING);
+            boolean announced = cause.phase().mayNotify();
             Set<String> running = new HashSet<>();
             List<AffectedTeam> begun = new ArrayList<>();
             for (ConsequenceIndex.Team members : index.teams(alert.id())) {
@@ -619,7 +615,10 @@ final class AffectedTeams {
         EscalationPlanner.Progress progress(AffectedTeam team) {
             ConsequenceIndex.Team members = index.team(alert.id(), team.key());
             Life sample = alerts.life(team.route().consequenceId());
-            return members == null || sample == null || !team.waitsForAnswer() || alert.suppression() != null
+            return members == null
+                            || sample == null
+                            || !team.waitsForAnswer()
+                            || !cause.phase().mayEscalate()
                     ? null
                     : progress(team, members, sample);
         }

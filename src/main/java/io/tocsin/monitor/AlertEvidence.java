@@ -525,10 +525,7 @@ public final class AlertEvidence {
                             next, ifLater(clear.plus(alert.symptom().quietFor()), now));
         } else if (clear != null) {
             next = Deadlines.earliest(next, clear.plus(alert.symptom().quietFor()));
-        } else if (history.flaps()
-                && !alert.stale()
-                && alert.suppression() != null
-                && alert.suppression().kind() == Suppression.Kind.FLAPPING) {
+        } else if (history.flaps() && !alert.stale() && life.phase().flaps()) {
             // at a restore it may be past: the alert is released at once
             next = Deadlines.earliest(next, history.endsAt());
         }

@@ -637,8 +637,7 @@ public final class AlertRegistry {
         record(life, changed.transitions(), changed.discarded());
         for (Transition transition : changed.transitions()) {
             counters.countTransition(transition.kind());
-            boolean flaps = alert.suppression() != null && alert.suppression().kind() == Suppression.Kind.FLAPPING;
-            if (transition.kind() == ChangeKind.FIRED && !flaps) {
+            if (transition.kind() == ChangeKind.FIRED && !life.phase().flaps()) {
                 session.countFiring(key, alert.node(), transition.at());
             }
         }
@@ -683,7 +682,7 @@ public final class AlertRegistry {
         if (life == null
                 || life.alert().state() != AlertState.FIRING
                 || life.alert().escalationPaused()
-                || life.alert().suppression() != null) {
+                || !life.phase().mayEscalate()) {
             return false;
         }
         Alert alert = life.alert();

@@ -71,17 +71,16 @@ final class CauseFinder {
     Suppression find(Life life, Cause trigger, Predicate<Life> mayHide, Instant now) {
         Alert alert = life.alert();
         Suppression before = alert.suppression();
-        List<Alert> all = causes.apply(alert.id()).stream()
+        List<Life> all = causes.apply(alert.id()).stream()
                 .map(open)
                 .filter(Objects::nonNull)
                 .filter(mayHide)
-                .map(Life::alert)
-                .filter(cause -> outranks(cause, alert))
-                .sorted(CAUSE_FIRST)
+                .filter(cause -> outranks(cause.alert(), alert))
+                .sorted(Comparator.comparing(Life::alert, CAUSE_FIRST))
                 .toList();
-        for (Alert cause : all) {
-            if (cause.state() != AlertState.PENDING && !precedes(alert, cause)) {
-                return suppression(Suppression.Kind.CONSEQUENCE, cause, now, null);
+        for (Life cause : all) {
+            if (cause.phase().mayStandForOthers() && !precedes(alert, cause.alert())) {
+                return suppression(Suppression.Kind.CONSEQUENCE, cause.alert(), now, null);
             }
         }
         if (before != null && before.kind() == Suppression.Kind.CONSEQUENCE) {
@@ -96,6 +95,7 @@ final class CauseFinder {
         }
         Instant latest = alert.severity() == Severity.CRITICAL ? alert.firedAt().plus(LONGEST_WAIT) : null;
         Alert awaited = all.stream()
+                .map(Life::alert)
                 .filter(cause -> cause.state() == AlertState.PENDING && !cause.stale())
                 .findFirst()
                 .orElse(null);
@@ -111,8 +111,7 @@ final class CauseFinder {
                         .filter(ids::contains)
                         .map(open)
                         .filter(Objects::nonNull)
-                        .map(Life::alert)
-                        .anyMatch(cause -> cause.state() != AlertState.PENDING && outranks(cause, alert));
+                        .anyMatch(cause -> cause.phase().mayStandForOthers() && outranks(cause.alert(), alert));
     }
 
     private boolean outranks(Alert cause, Alert alert) {

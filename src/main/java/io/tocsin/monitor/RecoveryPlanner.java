@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ClusterHealth;
@@ -147,8 +148,7 @@ final class RecoveryPlanner {
     private Instant next(Life life, Set<Recovery> recoveries, Instant now) {
         Alert alert = life.alert();
         if (alert.state() != AlertState.FIRING
-                || alert.suppression() != null
-                || life.tracking().isNormal()
+                || life.phase() != AlertPhase.ACTIVE
                 || life.tracking().recovery().handsOff() != null) {
             return null;
         }

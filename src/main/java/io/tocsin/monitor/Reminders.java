@@ -63,7 +63,7 @@ final class Reminders {
         List<Planned> wanted = open.stream()
                 .filter(life -> !life.tracking().reminders().isEmpty()
                         && life.alert().state() == AlertState.FIRING
-                        && life.alert().suppression() == null)
+                        && life.phase().mayEscalate())
                 .flatMap(life -> wanted(life, recipients, now).stream())
                 .toList();
         Set<String> dueReceivers = new HashSet<>();

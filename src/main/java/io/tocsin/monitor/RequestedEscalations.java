@@ -5,7 +5,6 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
-import io.tocsin.model.AlertState;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Cause;
 import io.tocsin.model.DidYouMean;
@@ -76,9 +75,7 @@ final class RequestedEscalations {
      */
     String escalate(Life life, String by, String to, boolean unlessTaken, Instant now) {
         Alert alert = life.alert();
-        if (alert.state() == AlertState.PENDING
-                || alert.suppression() != null
-                || life.tracking().isNormal()) {
+        if (!life.phase().mayBePassedOn()) {
             return "the alert calls for no one at present";
         }
         List<AffectedTeam> teams =

@@ -106,7 +106,7 @@ final class RowDelays {
     /** What the history of an alert says when a new schedule ends delays; null if no one is notified because of that. */
     String ended(Life before, Life after) {
         if (after.alert().state() != AlertState.FIRING
-                || after.alert().suppression() != null
+                || !after.phase().mayNotifyChanges()
                 || before.tracking().schedule().delayEnd() == null) {
             return null;
         }

@@ -2,12 +2,12 @@ package io.tocsin.replay;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Suppression;
 import io.tocsin.model.Transition;
 import io.tocsin.monitor.simulate.Delivery;
 import java.time.Duration;
@@ -63,7 +63,7 @@ public final class ReplayedAlert {
         if (notification.change() == ChangeKind.FIRED) {
             // what was held back until now is sent
             suppressed.removeIf(one -> one.receiver().equals(notification.receiver())
-                    && one.alert().suppression().kind() != Suppression.Kind.FLAPPING);
+                    && !AlertPhase.of(one.alert()).flaps());
         }
     }
 

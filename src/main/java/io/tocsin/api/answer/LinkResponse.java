@@ -2,6 +2,7 @@ package io.tocsin.api.answer;
 
 import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.notify.Answer;
@@ -66,7 +67,7 @@ public record LinkResponse(Answer answer, boolean setsDuration, Duration lasts) 
                 .filter(one -> switch (one) {
                     case ACK -> !acknowledged;
                     case UNACK -> acknowledged;
-                    case NEXT_PERSON -> alert.suppression() == null;
+                    case NEXT_PERSON -> AlertPhase.of(alert).mayBePassedOn();
                     case SILENCE, RESOLVE -> !used;
                 })
                 .toList();

@@ -3,6 +3,7 @@ package io.tocsin.monitor.alert;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
@@ -117,7 +118,7 @@ final class AlertUpdate {
         if (known.with(now, to) != known) {
             history = known.with(now, to);
             trackingChanged = true;
-            if (suppression != null && suppression.kind() == Suppression.Kind.FLAPPING) {
+            if (phase().flaps()) {
                 suppression = history.suppression(now);
             }
         }
@@ -207,6 +208,11 @@ final class AlertUpdate {
         return clearSince != null || history.flapsAndIsClear();
     }
 
+    /** As {@link Life#phase}. */
+    AlertPhase phase() {
+        return AlertPhase.of(state, suppression, isNormal());
+    }
+
     /** Begins a new incident if the last one went on as that of the cause. */
     void beginIncident() {
         if (incident != null && incident.id() == null) {
@@ -263,7 +269,7 @@ final class AlertUpdate {
                 old.degraded(),
                 level,
                 levelSince,
-                state == AlertState.FIRING && suppression == null ? nextEscalationAt : null,
+                state == AlertState.FIRING && phase().mayEscalate() ? nextEscalationAt : null,
                 old.since(),
                 firedAt,
                 ack,

@@ -4,7 +4,6 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
-import io.tocsin.model.Suppression;
 import io.tocsin.oncall.Recipients;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,9 +65,7 @@ public final class Audiences {
 
     /** Those from which the alert waits for an acknowledgement, the most severe first; none unless it fires and may notify. */
     public List<Audience> waiting() {
-        Suppression suppression = life.alert().suppression();
-        if (life.alert().state() != AlertState.FIRING
-                || suppression != null && suppression.kind() != Suppression.Kind.FLAPPING) {
+        if (life.alert().state() != AlertState.FIRING || !life.phase().mayNotify()) {
             return List.of();
         }
         return Stream.concat(

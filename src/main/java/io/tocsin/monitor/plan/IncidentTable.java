@@ -1,6 +1,7 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
@@ -123,7 +124,7 @@ public final class IncidentTable {
     }
 
     private static boolean mayTakeOver(Alert cause, Life consequence) {
-        return cause.suppression() == null
+        return AlertPhase.of(cause).mayNotifyChanges()
                 // receivers are not notified of a cause that was acknowledged while it waited
                 && cause.state() == AlertState.FIRING
                 && isConsequence(consequence.alert(), cause.id())
@@ -189,7 +190,7 @@ public final class IncidentTable {
                 .map(open)
                 .filter(Objects::nonNull)
                 .filter(cause -> cause.alert().state() == AlertState.FIRING
-                        && cause.alert().suppression() == null
+                        && cause.phase().mayNotifyChanges()
                         && !presentConsequences(cause.alert()).isEmpty())
                 .toList();
     }

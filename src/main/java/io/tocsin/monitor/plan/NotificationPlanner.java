@@ -1,6 +1,7 @@
 package io.tocsin.monitor.plan;
 
 import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
@@ -82,16 +83,15 @@ public final class NotificationPlanner {
         this.recipients = notices.recipients;
         this.now = notices.now;
         Suppression suppression = life.alert().suppression();
-        boolean flapping = suppression != null && suppression.kind() == Suppression.Kind.FLAPPING;
+        boolean flapping = life.phase().flaps();
         boolean ackEnds = transitions.stream().anyMatch(one -> one.kind() == ChangeKind.ACK_EXPIRED);
         this.beginsToFlap =
                 flapping && transitions.stream().anyMatch(one -> one.at().equals(suppression.since()));
         this.skippedBy = needsNoAction() || beginsToFlap || flapping && ackEnds ? null : suppression;
         this.own = notices.audiences.own();
         boolean flaps = skippedBy != null
-                && flapping
-                && life.alert().state() == AlertState.FIRING
-                && !life.tracking().isNormal();
+                && life.phase() == AlertPhase.FLAPPING
+                && life.alert().state() == AlertState.FIRING;
         this.newWhileFlapping = flaps ? newlyRouted() : Set.of();
     }
 
@@ -176,7 +176,7 @@ public final class NotificationPlanner {
     /** The receivers that are due to be reminded, unless the step notifies them anyway or has made that unnecessary. */
     private Set<String> reminded(Set<String> notified) {
         Set<String> reminded = new TreeSet<>();
-        if (life.alert().state() == AlertState.FIRING && life.alert().suppression() == null) {
+        if (life.alert().state() == AlertState.FIRING && life.phase().mayEscalate()) {
             transitions.stream().filter(Transition::reminder).forEach(one -> reminded.addAll(one.to()));
             reminded.removeIf(one -> notified.contains(one) || hasPassedOn(one));
         }

@@ -2,6 +2,7 @@ package io.tocsin.monitor.plan;
 
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
@@ -9,7 +10,6 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Suppression;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -139,7 +139,7 @@ public final class SharedIncidents {
         Duration within =
                 routes.stream().map(Route::grouping).min(Duration::compareTo).orElse(null);
         if (within == null
-                || alert.suppression() != null
+                || !life.phase().mayNotifyChanges()
                 || !life.tracking().heard().isEmpty()) {
             return life;
         }
@@ -176,7 +176,7 @@ public final class SharedIncidents {
     private static boolean pages(Alert alert) {
         return !alert.acknowledged()
                 && !alert.escalationPaused()
-                && (alert.suppression() == null || alert.suppression().kind() == Suppression.Kind.FLAPPING);
+                && AlertPhase.of(alert).mayNotify();
     }
 
     /** The notifications of one alert in a step, as its incident requires. */

@@ -8,7 +8,6 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Reason;
 import io.tocsin.model.Severity;
-import io.tocsin.model.Suppression;
 import io.tocsin.model.Transition;
 import io.tocsin.model.WayKind;
 import io.tocsin.monitor.plan.Notice.News;
@@ -110,7 +109,7 @@ public final class TeamNotifications {
 
     /** Flapping holds back the changes of the cause, but not those of its teams. */
     private boolean mayNotify() {
-        return alert.suppression() == null || alert.suppression().kind() == Suppression.Kind.FLAPPING;
+        return notices.life.phase().mayNotify();
     }
 
     /**

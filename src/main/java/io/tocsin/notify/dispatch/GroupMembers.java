@@ -1,8 +1,8 @@
 package io.tocsin.notify.dispatch;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.Notification;
-import io.tocsin.model.Suppression;
 import io.tocsin.notify.GroupReceiver.Group;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ final class GroupMembers {
 
     /** Whether messages list an open alert. One that flaps is held back without anybody's wish, so it keeps its group firing. */
     static boolean isListed(Alert alert) {
-        return alert.suppression() == null || alert.suppression().kind() == Suppression.Kind.FLAPPING;
+        return AlertPhase.of(alert).mayNotify();
     }
 
     /** The members of a group, except for the alerts of some notifications. */

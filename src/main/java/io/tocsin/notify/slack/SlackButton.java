@@ -1,6 +1,7 @@
 package io.tocsin.notify.slack;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.notify.Answer;
 import io.vertx.core.json.JsonArray;
@@ -48,7 +49,7 @@ enum SlackButton {
             buttons.add(ACKNOWLEDGE.on(alert).put("style", "primary"));
         }
         buttons.add(RESOLVE.on(alert)).add(SILENCE.on(alert));
-        if (alert.state() == AlertState.FIRING && alert.suppression() == null) {
+        if (alert.state() == AlertState.FIRING && AlertPhase.of(alert).mayBePassedOn()) {
             buttons.add(ESCALATE.on(alert));
         }
         attachments

@@ -1,5 +1,6 @@
 package io.tocsin.store.outbox;
 
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Incident;
@@ -141,12 +142,12 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
      * @param n with the present suppression of its alert
      */
     public static boolean isSuppressed(Notification n) {
-        Suppression suppression = n.alert().suppression();
-        return suppression != null
+        AlertPhase phase = AlertPhase.of(n.alert());
+        return n.alert().suppression() != null
                 && switch (n.change()) {
                     case RESOLVED -> false;
                     case ACKNOWLEDGED -> n.timesGivenUp() > 0;
-                    default -> n.timesGivenUp() > 0 || suppression.kind() != Suppression.Kind.FLAPPING;
+                    default -> n.timesGivenUp() > 0 || !phase.mayNotify();
                 };
     }
 
