@@ -31,6 +31,9 @@ public final class AlertJson {
     private static final Choices<Suppression.Kind> SUPPRESSION = Choices.of(Suppression.Kind.values());
     private static final Choices<LimitType> LIMIT_TYPE = Choices.of(LimitType.values());
 
+    /** The field of a suppression that only stored alerts have. */
+    static final String WAIT_AFTER = "wait_after";
+
     private AlertJson() {}
 
     /** The {@code alert} document. Every field is always present; null if it has no value. */
@@ -244,7 +247,7 @@ public final class AlertJson {
             return null;
         }
         Fields f = Fields.stored("suppression", json.getMap());
-        return new Suppression(kind, f.text("id"), f.text("by"), f.text("comment"), f.time("since"), f.time("until"));
+        return new Suppression(kind, f.text("id"), f.text("by"), f.text("comment"), f.time("since"), f.time("until"), f.duration(WAIT_AFTER, null));
     }
 
     private static Symptom symptom(Fields f) {

@@ -38,7 +38,11 @@ public final class LifeJson {
 
     /** The alert document. */
     public String alert(Alert alert) {
-        return AlertJson.encode(alert).encode();
+        JsonObject json = AlertJson.encode(alert);
+        if (alert.suppression() != null && alert.suppression().waitAfter() != null) {
+            json.getJsonObject("suppression").put(AlertJson.WAIT_AFTER, Times.text(alert.suppression().waitAfter()));
+        }
+        return json.encode();
     }
 
     /** The inverse of {@link #alert(Alert)}. */

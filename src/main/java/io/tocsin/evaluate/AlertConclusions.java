@@ -1,5 +1,7 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.parse.CauseLink;
+import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
@@ -22,7 +24,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +49,7 @@ public final class AlertConclusions {
     /** What the rows of tables of routes conclude, by alert. */
     private final Map<String, RowRouting> rows = new HashMap<>();
 
-    private final RuleMarks marks;
+    private final Function<String, RuleMarks> marks;
     private final Consumer<String> changed;
     private final Predicate<String> reaches;
     private final Predicate<Collection<String>> deserted;
@@ -57,13 +58,14 @@ public final class AlertConclusions {
     /**
      * Without conclusions.
      *
+     * @param marks those of a rule, by its name
      * @param changed gets the id of an alert when a conclusion about it begins or ends
      * @param reaches whether a name leads to a receiver at present
      * @param deserted whether names lead to people who cannot be reached, and to no one who can
      * @param ofDefaultRule the names to which a default rule routes when it says a name
      */
     AlertConclusions(
-            RuleMarks marks,
+            Function<String, RuleMarks> marks,
             Consumer<String> changed,
             Predicate<String> reaches,
             Predicate<Collection<String>> deserted,
@@ -202,7 +204,7 @@ public final class AlertConclusions {
 
     /** Whether a rule is one whose routes and escalations rows replace. */
     public boolean isFallback(String rule) {
-        return marks.isFallback(rule);
+        return marks.apply(rule).fallback();
     }
 
     /** Whether the shipped routes of an alert hold although rows apply to it, as these reach no one. */
@@ -221,7 +223,7 @@ public final class AlertConclusions {
         boolean shipped = routing == null || keepsShippedRoutes(routing);
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {
             if (one.conclusion instanceof Route route) {
-                if (!marks.isFallback(one.rule)) {
+                if (!isFallback(one.rule)) {
                     visitor.accept(route, one.rule);
                 } else if (shipped) {
                     for (String name : ofDefaultRule.apply(route.receiver())) {
@@ -265,7 +267,7 @@ public final class AlertConclusions {
         }
         Map<Escalation, String> found = new HashMap<>(4);
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {
-            if (one.conclusion instanceof Escalation escalation && !marks.isFallback(one.rule)) {
+            if (one.conclusion instanceof Escalation escalation && !isFallback(one.rule)) {
                 found.put(escalation, one.rule);
             }
         }
@@ -284,7 +286,7 @@ public final class AlertConclusions {
         // without a shipped level the steps go on, as a rota may have someone on call by the next one
         return routing != null
                 && routing.needsShippedEscalation(reaches)
-                && of(alertId, Escalation.class).values().stream().anyMatch(marks::isFallback);
+                && of(alertId, Escalation.class).values().stream().anyMatch(this::isFallback);
     }
 
     /** The rule behind the next escalation of an alert, or else behind any of its escalations; null if there is none. */
@@ -300,33 +302,25 @@ public final class AlertConclusions {
 
     /** The alerts that rules hold to be causes of an alert. */
     public Set<String> causes(String alertId) {
-        Set<Consequence> links = of(alertId, Consequence.class).keySet();
-        return links.isEmpty()
-                ? Set.of()
-                : links.stream().map(Consequence::causeId).collect(Collectors.toSet());
+        return links(alertId).keySet();
     }
 
-    /** The causes of an alert that suppress it for everybody: those that a rule names which is no shipped one. */
-    public Set<String> causesForEverybody(String alertId) {
-        Set<String> found = Set.of();
+    /** The same by their ids, each with the meaning of its link. */
+    public Map<String, CauseLink> links(String alertId) {
+        Map<String, CauseLink> found = Map.of();
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {
-            if (one.conclusion instanceof Consequence link && !marks.notifiesAffected(one.rule)) {
-                found = found.isEmpty() ? new HashSet<>(2) : found;
-                found.add(link.causeId());
+            if (one.conclusion instanceof Consequence consequence) {
+                found = found.isEmpty() ? new HashMap<>(4) : found;
+                found.merge(consequence.causeId(), marks.apply(one.rule).link(), CauseLink::and);
             }
         }
         return found;
     }
 
-    /** Whether a rule that is an inhibition, as the import writes them, names one alert as the cause of another. */
+    /** Whether an inhibition names one alert as the cause of another. */
     public boolean inhibits(String sourceId, String targetId) {
-        Consequence link = new Consequence(targetId, sourceId);
-        for (Drawn one = newest.get(targetId); one != null; one = one.older) {
-            if (link.equals(one.conclusion) && marks.isInhibition(one.rule)) {
-                return true;
-            }
-        }
-        return false;
+        CauseLink link = links(targetId).get(sourceId);
+        return link != null && link.inhibition();
     }
 
     /** A rule that names a cause of an alert; null if none does. */
@@ -373,7 +367,7 @@ public final class AlertConclusions {
                         || !Objects.equals(rows.get(id), before.rows.get(id))
                         || rows.containsKey(id) && !routes(id).equals(before.routes(id))
                         || rows.containsKey(id) && !escalations(id).equals(before.escalations(id))
-                        || !causesForEverybody(id).equals(before.causesForEverybody(id))
+                        || !links(id).equals(before.links(id))
                         || !recoveries(id).isEmpty());
     }
 }

@@ -4,6 +4,7 @@ import io.tocsin.evaluate.engine.AccumulatedFacts;
 import io.tocsin.evaluate.engine.MatchConclusions;
 import io.tocsin.evaluate.engine.StaleMatchCleaner;
 import io.tocsin.evaluate.exceptions.ExceptionTable;
+import io.tocsin.evaluate.rules.OlderRules;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.Finding;
@@ -70,7 +71,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         this.cluster = cluster;
         this.findings = new StandingFindings(rules, cluster, this::mark, countedNames);
         this.alerts = new AlertConclusions(
-                new RuleMarks(rules::written), this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+                rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
     }
 
     /** Collects the conclusions of a new session from now on. */
@@ -130,7 +131,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     /** Returns what withdraws the conclusion of a match, see {@link MatchConclusions.Receiver}. */
     private Runnable conclude(Match by, Object conclusion, Runnable before) {
         return conclusion instanceof Finding finding
-                ? findings.add(DiskAlerts.withMount(inThisCluster(finding, by), by), by, before)
+                ? findings.add(OlderRules.withMount(inThisCluster(finding, by), by::getObjects), by, before)
                 : alerts.add(conclusion, rule(), before);
     }
 
@@ -300,7 +301,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         }
         findings = new StandingFindings(rules, cluster, this::mark, countedNames);
         alerts = new AlertConclusions(
-                new RuleMarks(rules::written), this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+                rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
         healths.clear();
         staleMatches.reset();
         match = null;

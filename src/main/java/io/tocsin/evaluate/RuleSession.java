@@ -56,7 +56,6 @@ public final class RuleSession implements AutoCloseable {
     private final CountedEvidence counted;
     private final AlertFacts alerts = new AlertFacts();
     private final RouteRows routeRows;
-    private final DiskAlerts disks;
     /** The alerts whose nodes, or the labels of these, have changed since {@link #drainRelabelled}. */
     private final Set<String> relabelled = new TreeSet<>();
 
@@ -90,7 +89,6 @@ public final class RuleSession implements AutoCloseable {
         this.lookup = new FactLookup(facts, conclusions, new WindowEvidence(facts.windows(), this::rules));
         this.counted = new CountedEvidence(facts, lookup.windows(), this::rules, now);
         this.routeRows = new RouteRows(rules.routes(), conclusions, settings.zone());
-        this.disks = new DiskAlerts(conclusions);
         quarantined = Set.copyOf(excluded);
         open(now);
         facts.sources().labels().use(rules.routes());
@@ -405,7 +403,6 @@ public final class RuleSession implements AutoCloseable {
         if (alert.node() == null) {
             facts.sources().silentNodes().put(alert);
         }
-        disks.put(alert);
         alerts.put(alert);
         conclusions.mark(alert.id());
     }
@@ -532,7 +529,6 @@ public final class RuleSession implements AutoCloseable {
     private void reopen(Instant now) {
         session.dispose();
         conclusions.restart();
-        disks.refill();
         routeRows.reapply(alerts, now.toEpochMilli());
         open(now);
         facts.refill();

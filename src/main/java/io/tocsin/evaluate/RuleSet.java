@@ -12,6 +12,7 @@ import io.tocsin.evaluate.parse.RightSide;
 import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleElement;
 import io.tocsin.evaluate.parse.RuleFolder;
+import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.parse.WindowNeeds;
@@ -64,6 +65,9 @@ public final class RuleSet implements AutoCloseable {
     private final Map<String, String> texts;
     private final Map<String, RuleInfo> rules;
 
+    /** By the names of the rules that have any. */
+    private final Map<String, RuleMarks> marks;
+
     /** The names of the rules that say {@code enabled false}. */
     private final Set<String> disabled;
 
@@ -107,6 +111,7 @@ public final class RuleSet implements AutoCloseable {
         this.hash = RuleCompiler.digest(texts).substring(0, 12);
         this.texts = Map.copyOf(texts);
         this.rules = Map.copyOf(files.rules());
+        this.marks = files.marks();
         this.disabled = rules.values().stream()
                 .filter(RuleAttributes::isDisabled)
                 .map(rule -> rule.ref().name())
@@ -140,6 +145,7 @@ public final class RuleSet implements AutoCloseable {
         this.hash = other.hash;
         this.texts = other.texts;
         this.rules = rules;
+        this.marks = other.marks;
         this.disabled = other.disabled;
         this.onStaleReadings = other.onStaleReadings;
         this.trends = other.trends;
@@ -347,6 +353,11 @@ public final class RuleSet implements AutoCloseable {
         return rules.get(name);
     }
 
+    /** What the annotations of a rule mean; {@link RuleMarks#NONE} for an unknown one. */
+    RuleMarks marks(String rule) {
+        return marks.getOrDefault(rule, RuleMarks.NONE);
+    }
+
     /** A row of a limit table with those that differ from it only in their series and numbers; null for another rule. */
     public LimitGroup limitGroup(String row) {
         return groups.get(row);
@@ -396,10 +407,9 @@ public final class RuleSet implements AutoCloseable {
      * @param withFallbacks whether those rules count that rows of tables of routes replace
      */
     public Set<String> receiversOfRules(boolean withFallbacks) {
-        RuleMarks marks = new RuleMarks(this::rule);
         return rules.values().stream()
                 .filter(rule -> !isRow(rule) && !disabled.contains(rule.ref().name()))
-                .filter(rule -> withFallbacks || !marks.isFallback(rule.ref().name()))
+                .filter(rule -> withFallbacks || !marks(rule.ref().name()).fallback())
                 .flatMap(rule -> RightSide.of(rule.text()).receivers().stream())
                 .collect(Collectors.toSet());
     }

@@ -19,8 +19,6 @@
  *   <li>{@link VaryingLabels} finds labels that change with each reading, such as request ids.
  *   <li>{@link CountedEvidence} says what an alert on an aggregate waits for after a restart.
  *   <li>{@link CombinedHealth} computes the health that is shown for a cluster.
- *   <li>{@link DiskAlerts} makes {@code disk_full} a consequence of {@code disk_usage}.
- *   <li>{@link RuleMarks} recognizes the rules that tables replace, and the cause rules that notify affected teams.
  * </ul>
  */
 package io.tocsin.evaluate;

@@ -1,5 +1,6 @@
 package io.tocsin.model;
 
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -11,8 +12,11 @@ import java.time.Instant;
  * @param comment the reason, for people; empty if none was given
  * @param since when it began for this alert, or when the alert began to {@linkplain #awaitsReading wait for a reading}
  * @param until when it ends; null if that is unknown
+ * @param waitAfter how long a consequence stays suppressed after the end of its cause, whatever its readings say; null if its next
+ *     reading decides. The rule that says so no longer matches by then, so this is stored with the alert. It is not sent.
  */
-public record Suppression(Kind kind, String id, String by, String comment, Instant since, Instant until) {
+public record Suppression(
+        Kind kind, String id, String by, String comment, Instant since, Instant until, Duration waitAfter) {
     /** The beginning of {@link #notSent}. */
     public static final String NOT_SENT = "suppressed: ";
 
@@ -26,6 +30,11 @@ public record Suppression(Kind kind, String id, String by, String comment, Insta
     public static final String DURING = "during maintenance ";
 
     private static final String SILENCED_BY = "silenced by ";
+
+    /** One without {@link #waitAfter}. */
+    public Suppression(Kind kind, String id, String by, String comment, Instant since, Instant until) {
+        this(kind, id, by, comment, since, until, null);
+    }
 
     /** What can suppress an alert. */
     public enum Kind implements Wire {
@@ -55,12 +64,22 @@ public record Suppression(Kind kind, String id, String by, String comment, Insta
     public boolean sameAs(Suppression other) {
         return kind == Kind.FLAPPING
                 ? other != null && other.kind == kind && other.since.equals(since)
-                : other != null && equals(other.since(since));
+                : other != null && equals(other.since(since).waitingAfter(waitAfter));
     }
 
     /** The same with another beginning. */
     public Suppression since(Instant other) {
-        return new Suppression(kind, id, by, comment, other, until);
+        return lasting(other, until);
+    }
+
+    /** The same with another beginning and end. */
+    public Suppression lasting(Instant from, Instant to) {
+        return new Suppression(kind, id, by, comment, from, to, waitAfter);
+    }
+
+    /** The same with another {@link #waitAfter}. */
+    public Suppression waitingAfter(Duration other) {
+        return new Suppression(kind, id, by, comment, since, until, other);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.tocsin.monitor;
 
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
@@ -17,11 +18,13 @@ import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Suppresses and releases the open alerts of one cluster. {@link SuppressionFinder} says what holds an alert back, and this class
@@ -50,8 +53,7 @@ public final class AlertSuppressor {
         this.session = session;
         this.notifications = notifications;
         this.expiry = expiry;
-        this.causeFinder = new CauseFinder(
-                this::causes, (source, target) -> session.concluded().inhibits(source, target), alerts::life, wait);
+        this.causeFinder = new CauseFinder(this::causes, alerts::life, wait);
         this.suppressions = new SuppressionFinder(
                 causeFinder, new SilencedNodes(session, settings, alerts::life, restored.open()), settings.silences());
     }
@@ -105,7 +107,7 @@ public final class AlertSuppressor {
 
     /** Whether a rule suppresses a consequence for everybody, so that not even its team hears of the cause. */
     boolean isHiddenForEverybody(Alert alert) {
-        return causeFinder.isHiddenByAny(alert, session.concluded().causesForEverybody(alert.id()));
+        return causeFinder.isHiddenForEverybody(alert);
     }
 
     /** Compares an alert that has just changed, and its consequences, with silences and causes. */
@@ -157,6 +159,10 @@ public final class AlertSuppressor {
         Suppression before = life.alert().suppression();
         Suppression present = suppressions.find(life, cause, now);
         if (present == null ? before == null : present.sameAs(before)) {
+            if (present != null && !Objects.equals(present.waitAfter(), before.waitAfter())) {
+                // the rule was edited, or an earlier release has stored the alert: that is no news
+                alerts.replaceAndStore(life.with(life.alert().suppressed(before.waitingAfter(present.waitAfter()))));
+            }
             if (suppressions.isDormant(life, now)) {
                 releaseConsequences(life.alert().id(), cause, now);
             }
@@ -227,29 +233,31 @@ public final class AlertSuppressor {
     }
 
     /**
-     * The alerts that rules name as causes of one, except the failures of nodes that have reported again and the expired sources
-     * of inhibitions. No shipped rule makes one alert of Prometheus the cause of another, whatever its copy in the folder says.
+     * The links from an alert to its causes, by the id of the cause. Left out are the failures of nodes that have reported again, the
+     * expired sources of inhibitions, and links that must not put one alert of Prometheus below another.
      */
-    private Set<String> causes(String alertId) {
-        Set<String> named = session.concluded().causes(alertId);
-        return named.isEmpty()
-                ? named
-                : named.stream()
-                        .filter(id -> !hasReportedAgain(alerts.life(id)) && !isExpiredSource(id, alertId))
-                        .filter(id -> !isFromPrometheus(alerts.life(alertId))
-                                || !leadsToPrometheus(id)
-                                || session.concluded()
-                                        .causesForEverybody(alertId)
-                                        .contains(id))
-                        .collect(Collectors.toSet());
+    private Map<String, CauseLink> causes(String alertId) {
+        Map<String, CauseLink> named = session.concluded().links(alertId);
+        if (named.isEmpty()) {
+            return named;
+        }
+        Life life = alerts.life(alertId);
+        Map<String, CauseLink> counted = new HashMap<>(4);
+        named.forEach((id, link) -> {
+            Life cause = alerts.life(id);
+            boolean isVoid = hasReportedAgain(cause)
+                    || link.inhibition() && isExpiredSource(cause, life)
+                    || link.notWithinPrometheus() && isFromPrometheus(life) && leadsToPrometheus(id);
+            if (!isVoid) {
+                counted.put(id, link);
+            }
+        });
+        return counted;
     }
 
-    private boolean isExpiredSource(String sourceId, String targetId) {
-        Life source = alerts.life(sourceId);
-        Life target = alerts.life(targetId);
+    private boolean isExpiredSource(Life source, Life target) {
         return source != null
                 && target != null
-                && session.concluded().inhibits(sourceId, targetId)
                 && (isEndedFlag(source, target)
                         || source.alert().stale() && expiry.hasExpired(source, target, session.now()));
     }

@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
@@ -13,9 +14,9 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -40,24 +41,17 @@ final class CauseFinder {
             .thenComparing(Alert::since)
             .thenComparing(Alert::id);
 
-    private final Function<String, Set<String>> causes;
-    private final BiPredicate<String, String> inhibits;
+    private final Function<String, Map<String, CauseLink>> causes;
     private final Function<String, Life> open;
     private final ConsequenceWait wait;
 
     /**
      * For the alerts of one cluster.
      *
-     * @param causes the ids of the alerts that rules name as causes of an alert
-     * @param inhibits whether an inhibition names the alert with the first id as the source of that with the second
+     * @param causes the alerts that count as causes of an alert, by their ids, each with its link
      * @param open an open alert by its id; null if there is none
      */
-    CauseFinder(
-            Function<String, Set<String>> causes,
-            BiPredicate<String, String> inhibits,
-            Function<String, Life> open,
-            ConsequenceWait wait) {
-        this.inhibits = inhibits;
+    CauseFinder(Function<String, Map<String, CauseLink>> causes, Function<String, Life> open, ConsequenceWait wait) {
         this.causes = causes;
         this.open = open;
         this.wait = wait;
@@ -71,23 +65,24 @@ final class CauseFinder {
     Suppression find(Life life, Cause trigger, Predicate<Life> mayHide, Instant now) {
         Alert alert = life.alert();
         Suppression before = alert.suppression();
-        List<Life> all = causes.apply(alert.id()).stream()
+        Map<String, CauseLink> links = causes.apply(alert.id());
+        List<Life> all = links.keySet().stream()
                 .map(open)
                 .filter(Objects::nonNull)
                 .filter(mayHide)
-                .filter(cause -> outranks(cause.alert(), alert))
+                .filter(cause -> outranks(cause.alert(), alert, links.get(cause.alert().id())))
                 .sorted(Comparator.comparing(Life::alert, CAUSE_FIRST))
                 .toList();
         for (Life cause : all) {
             if (cause.phase().mayStandForOthers() && !precedes(alert, cause.alert())) {
-                return suppression(Suppression.Kind.CONSEQUENCE, cause.alert(), now, null);
+                return suppression(Suppression.Kind.CONSEQUENCE, cause.alert(), now, null)
+                        .waitingAfter(links.get(cause.alert().id()).waitAfterCause());
             }
         }
         if (before != null && before.kind() == Suppression.Kind.CONSEQUENCE) {
-            boolean partedByReading = trigger == Cause.READING
-                    && open.apply(before.id()) != null
-                    && !causes.apply(alert.id()).contains(before.id());
-            return wait.afterTheCause(life, partedByReading, now);
+            boolean over = !isOpen(before.id());
+            boolean partedByReading = trigger == Cause.READING && !over && !links.containsKey(before.id());
+            return wait.afterTheCause(life, over, partedByReading, now);
         }
         // an alert that was silenced until it was back to normal waits for no cause: it stays suppressed
         if (before != null && !before.isByAlert() && life.tracking().clearSince() != null) {
@@ -104,18 +99,18 @@ final class CauseFinder {
                 : suppression(Suppression.Kind.POSSIBLE_CONSEQUENCE, awaited, now, latest);
     }
 
-    /** Whether any of some alerts has fired and is able to suppress an alert, even if another cause comes first. */
-    boolean isHiddenByAny(Alert alert, Set<String> ids) {
-        return !ids.isEmpty()
-                && causes.apply(alert.id()).stream()
-                        .filter(ids::contains)
-                        .map(open)
-                        .filter(Objects::nonNull)
-                        .anyMatch(cause -> cause.phase().mayStandForOthers() && outranks(cause.alert(), alert));
+    /** Whether a cause that notifies no affected team has fired and is able to suppress an alert, even if another one comes first. */
+    boolean isHiddenForEverybody(Alert alert) {
+        return causes.apply(alert.id()).entrySet().stream().anyMatch(link -> {
+            Life cause = link.getValue().notifiesAffected() ? null : open.apply(link.getKey());
+            return cause != null
+                    && cause.phase().mayStandForOthers()
+                    && outranks(cause.alert(), alert, link.getValue());
+        });
     }
 
-    private boolean outranks(Alert cause, Alert alert) {
-        return cause.severity().compareTo(alert.severity()) >= 0 || inhibits.test(cause.id(), alert.id());
+    private static boolean outranks(Alert cause, Alert alert, CauseLink link) {
+        return cause.severity().compareTo(alert.severity()) >= 0 || link.inhibition();
     }
 
     /**
@@ -160,14 +155,14 @@ final class CauseFinder {
             return false;
         }
         Set<String> seen = new HashSet<>();
-        Deque<String> next = new ArrayDeque<>(causes.apply(cause.id()));
+        Deque<String> next = new ArrayDeque<>(causes.apply(cause.id()).keySet());
         while (!next.isEmpty()) {
             String id = next.poll();
             if (id.equals(alert.id())) {
                 return true;
             }
             if (open.apply(id) != null && seen.add(id)) {
-                next.addAll(causes.apply(id));
+                next.addAll(causes.apply(id).keySet());
             }
         }
         return false;

@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.Posting;
@@ -47,13 +48,17 @@ final class ConsequenceWait {
     /**
      * What suppresses a consequence that has no cause any more; null if nothing does.
      *
+     * @param causeIsOver false if the cause goes on, and is only no longer the cause of this alert
      * @param partedByReading whether the cause is still open, but a reading has just ended what made it the cause, such as a node
      *     that answers again
      */
-    Suppression afterTheCause(Life life, boolean partedByReading, Instant now) {
+    Suppression afterTheCause(Life life, boolean causeIsOver, boolean partedByReading, Instant now) {
         Suppression before = life.alert().suppression();
         if (life.tracking().clearSince() != null) {
             return before;
+        }
+        if (causeIsOver && before.waitAfter() != null) {
+            return fixedWait(life.alert(), now);
         }
         Duration lag = lag(life);
         if (before.awaitsReading()) {
@@ -65,6 +70,17 @@ final class ConsequenceWait {
                 ? !life.alert().stale()
                 : evidence.confirmedSince(life, normalSince.plus(lag), TOGETHER);
         return stands ? null : waiting(before, now, now.plus(longest(life)), now);
+    }
+
+    /**
+     * The wait that the rule has asked for, which goes on while the alert has no fresh readings. For example, the slope of a cleaned disk
+     * still rises for five minutes, and is unknown for longer after a restart.
+     */
+    private static Suppression fixedWait(Alert alert, Instant now) {
+        Suppression before = alert.suppression();
+        Instant since = before.awaitsReading() ? before.since() : now;
+        Instant until = since.plus(before.waitAfter());
+        return until.isAfter(now) || alert.stale() ? before.lasting(since, until) : null;
     }
 
     private Instant endOfWait(Life life, Instant now) {
@@ -86,9 +102,7 @@ final class ConsequenceWait {
     }
 
     private static Suppression waiting(Suppression before, Instant since, Instant until, Instant now) {
-        return until.isAfter(now)
-                ? new Suppression(before.kind(), before.id(), null, before.comment(), since, until)
-                : null;
+        return until.isAfter(now) ? before.lasting(since, until) : null;
     }
 
     /** Whether the alert has waited for a reading, and none has come. */

@@ -123,7 +123,7 @@ final class MovedInstants {
         }
         Instant since = replace(one.since());
         Instant until = since.plus(Duration.between(one.since(), one.until()));
-        return new Suppression(one.kind(), one.id(), one.by(), one.comment(), since, until);
+        return one.lasting(since, until);
     }
 
     private RecoveryLog replace(RecoveryLog log) {

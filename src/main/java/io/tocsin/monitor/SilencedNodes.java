@@ -1,7 +1,7 @@
 package io.tocsin.monitor;
 
-import io.tocsin.evaluate.DiskAlerts;
 import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.LabelMatcher;
@@ -85,15 +85,17 @@ final class SilencedNodes {
     }
 
     /**
-     * Whether a cause may suppress an alert. A cause that is silenced through its nodes notifies no one, so it hides neither a
-     * lost quorum nor an alert about other nodes. Nor does a shipped cause hide an alert that its silence was evidently not meant for.
+     * Whether a cause that rules name may suppress an alert. A cause that is silenced through its nodes notifies no one, so it hides neither a
+     * lost quorum nor an alert about other nodes. Nor does a cause hide an alert that its silence was not meant for, if their link
+     * says how to tell.
      */
     boolean mayHide(Alert cause, Alert alert, SilenceIndex silences, Instant now) {
         if (silences.isEmpty() || isLostQuorum(cause)) {
             return true;
         }
-        if (isOneOfManyDisks(cause, alert, silences, now)
-                || !session.concluded().causesForEverybody(alert.id()).contains(cause.id())
+        CauseLink link = session.concluded().links(alert.id()).get(cause.id());
+        if (link.silenceNeedsSubject() && isSilencedAsOneOfMany(cause, silences, now)
+                || link.notifiesAffected()
                         && alert.perLabelSet().stream()
                                 .anyMatch(one -> isSilencedForOthers(cause, one, silences, now))) {
             return false;
@@ -115,9 +117,9 @@ final class SilencedNodes {
         return !byLabelsOfNodes && ofAllNodes(cause, silences, now) == null;
     }
 
-    /** Whether a disk is silenced only as one of many. Whoever has silenced {@code disk_usage} as such relies on {@code disk_full}. */
-    private static boolean isOneOfManyDisks(Alert cause, Alert alert, SilenceIndex silences, Instant now) {
-        return DiskAlerts.areOfOneDisk(cause, alert) && findWith(Map.of("subject", ""), cause, silences, now) != null;
+    /** Whether an alert would be silenced whatever its subject were, as by {@code alertname=disk_usage}. */
+    private static boolean isSilencedAsOneOfMany(Alert alert, SilenceIndex silences, Instant now) {
+        return findWith(Map.of("subject", ""), alert, silences, now) != null;
     }
 
     private static Suppression findWith(Map<String, String> replaced, Alert alert, SilenceIndex silences, Instant now) {

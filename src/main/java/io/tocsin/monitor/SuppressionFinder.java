@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.evaluate.DiskAlerts;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Cause;
 import io.tocsin.model.Life;
@@ -104,26 +103,11 @@ final class SuppressionFinder {
     }
 
     private Suppression byCause(Life life, Cause trigger, Instant now) {
-        Suppression found = causes.find(
+        return causes.find(
                 life,
                 trigger,
                 other -> !isDormant(other, now) && nodes.mayHide(other.alert(), life.alert(), silences, now),
                 now);
-        boolean diskWasCleaned = (found == null || found.awaitsReading())
-                && life.tracking().clearSince() == null
-                && DiskAlerts.isHiddenByUsage(life.alert())
-                && causes.end(life) != Suppression.End.NO_LONGER_APPLIES;
-        return diskWasCleaned ? untilSlopeIsKnown(life.alert(), now) : found;
-    }
-
-    /** The slope of a disk that was cleaned tells of the time before for a while, and is unknown for longer after a restart. */
-    private static Suppression untilSlopeIsKnown(Alert alert, Instant now) {
-        Suppression before = alert.suppression();
-        Instant since = before.awaitsReading() ? before.since() : now;
-        Instant until = since.plus(DiskAlerts.SLOPE_WINDOW);
-        return until.isAfter(now) || alert.stale()
-                ? new Suppression(before.kind(), before.id(), null, before.comment(), since, until)
-                : null;
     }
 
     /** How the suppression of an alert has ended that {@link #find} finds no longer. */

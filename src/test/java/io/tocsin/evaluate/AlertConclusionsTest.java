@@ -3,6 +3,7 @@ package io.tocsin.evaluate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.model.Consequence;
 import io.tocsin.model.Route;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class AlertConclusionsTest {
     private final List<String> changed = new ArrayList<>();
     private final AlertConclusions conclusions =
-            new AlertConclusions(new RuleMarks(rule -> null), changed::add, name -> true, names -> false, List::of);
+            new AlertConclusions(rule -> RuleMarks.NONE, changed::add, name -> true, names -> false, List::of);
 
     @Test
     void conclusionStandsAsLongAsAnyOfItsMatchesInWhateverOrderTheyEnd() {

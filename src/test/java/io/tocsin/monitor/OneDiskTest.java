@@ -8,6 +8,7 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -99,6 +100,33 @@ class OneDiskTest extends TeamsFixture {
         fill(20, 60, 60, 99);
         fill(10, 60, 66, 99);
         assertThat(messages()).containsExactly("db-chat disk_usage", "db-chat disk_full");
+    }
+
+    @Test
+    void restartAfterTheCleaningDoesNotEndTheWaitForTheSlope() {
+        fill(20, 42, 42, 10);
+        fill(3, 42, 86, 10);
+        fill(5, 86, 99, 10);
+        fill(1, 84, 84, 10);
+        assertThat(fixture.alert("disk_full").suppression().awaitsReading()).isTrue();
+        fixture.restart(second);
+        fill(30, 84, 84, 10);
+        assertThat(messages()).containsOnly("db-chat disk_usage", "db-chat end of disk_usage");
+    }
+
+    @Test
+    void folderOfAnEarlierReleaseGetsTheCause() throws Exception {
+        Map<String, String> texts = new HashMap<>();
+        for (String file : List.of("trend/disk_full.drl", "threshold/disk.drl", "routing/slack.drl")) {
+            texts.put(file, Files.readString(Path.of("src/test/resources/upgrade/a869089e/rules", file)));
+        }
+        fixture.reload(0, RuleSet.of(texts));
+        fill(20, 42, 42, 10);
+        fill(3, 42, 86, 10);
+        fill(5, 86, 99, 10);
+        fill(20, 84, 84, 10);
+        assertThat(fixture.kinds("disk_full")).contains("FIRED", "RESOLVED");
+        assertThat(messages()).containsOnly("slack disk_usage", "slack end of disk_usage");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,15 +34,24 @@ public final class RuleAttributes {
         return DISABLED.matcher(text.code()).region(0, Math.max(0, when)).find();
     }
 
-    /** The names of a rule's annotations, in lower case. */
-    public static Set<String> annotations(RuleInfo rule) {
+    /** The annotations of a rule by their names in lower case, each with what stands in its parentheses, or else an empty text. */
+    public static Map<String, String> annotations(RuleInfo rule) {
         if (!rule.text().contains("@") || RuleFolder.isTable(rule.ref().file())) {
-            return Set.of();
+            return Map.of();
         }
         DrlText text = new DrlText("", rule.text());
         return text.annotations(new DrlText.Section(0, rule.text().length())).stream()
-                .map(annotation -> name(text, annotation).toLowerCase(Locale.ROOT))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toMap(
+                        annotation -> name(text, annotation).toLowerCase(Locale.ROOT),
+                        annotation -> value(text, annotation),
+                        (first, second) -> second));
+    }
+
+    /** Without quotes, so {@code @wait_after_cause("5m")} is the same as {@code @wait_after_cause(5m)}. */
+    private static String value(DrlText text, DrlText.Section annotation) {
+        String written = text.text().substring(annotation.start(), annotation.end());
+        int open = written.indexOf('(');
+        return open < 0 ? "" : written.substring(open + 1, written.length() - 1).replace("\"", "").strip();
     }
 
     private static String name(DrlText text, DrlText.Section annotation) {
@@ -90,6 +100,15 @@ public final class RuleAttributes {
                         annotation.start() + 1,
                         "\"" + name + "\" is not allowed, as annotations have no effect here",
                         Alternatives.toAnnotation(name.toLowerCase(Locale.ROOT))));
+            } else if (name.equalsIgnoreCase(RuleMarks.WAIT_AFTER_CAUSE)) {
+                try {
+                    RuleMarks.waitOf(value(rule.text(), annotation));
+                } catch (IllegalArgumentException wrong) {
+                    problems.add(rule.problem(
+                            annotation.start() + 1,
+                            "@" + name + ": " + wrong.getMessage(),
+                            "for example, @wait_after_cause(5m)"));
+                }
             }
         }
         return problems;

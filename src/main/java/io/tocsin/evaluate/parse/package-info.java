@@ -10,6 +10,7 @@
  *       each constraint a {@link ConstraintTree}, which windows, inputs and checks walk.
  *   <li>{@link ForbiddenCode} lists what a rule may not call, and {@link Alternatives} tells users what to write
  *       instead of a refused form. {@link RuleAttributes} checks attributes and annotations.
+ *   <li>{@link RuleMarks} is what the annotations of a rule mean, with the {@link CauseLink} of a cause rule.
  *   <li>{@link RuleFunctions} finds functions and constants.
  *   <li>{@link DrlRewriter} rewrites aggregates, and {@link LimitMarks} compiles {@code limit(85)}.
  * </ul>

@@ -9,6 +9,7 @@ import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleFunction;
 import io.tocsin.evaluate.parse.RuleFunctions;
+import io.tocsin.evaluate.parse.RuleMarks;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.WindowNeeds;
@@ -161,6 +162,11 @@ public final class RuleFiles {
         return rules;
     }
 
+    /** The marks of the rules that have any, by name; only without errors. */
+    public Map<String, RuleMarks> marks() {
+        return new OlderRules(this).marks();
+    }
+
     /** The DRL that each row of a limit table stands for, by the name of the row. */
     public Map<String, String> drl() {
         Map<String, String> drl = new HashMap<>();
@@ -291,6 +297,9 @@ public final class RuleFiles {
         Map<String, String> texts = input.all();
         if (!limits().isEmpty()) {
             texts.put(LimitDrl.FILE, LimitDrl.rules(limits()));
+        }
+        if (new OlderRules(this).lacksDiskCause()) {
+            texts.put(OlderRules.FILE, OlderRules.DISK_CAUSE);
         }
         return texts;
     }

@@ -9,6 +9,7 @@
  *       the text that the compiler gets.
  *   <li>{@link RuleInputs} reads from a rule which readings it needs, and {@link ReadMetrics} which metrics any rule
  *       reads.
+ *   <li>{@link OlderRules} supplies annotations and the disk cause to the files of earlier releases.
  *   <li>{@link ExceptionAdvice} writes rows for {@code tune}.
  * </ul>
  */

@@ -15,24 +15,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The step of the upgrade page that keeps the default route to PagerDuty in force beside a routing table. */
 class RuleBesideATableTest {
-    private static final String TITLE = "\"critical always goes to PagerDuty\"";
-
     @TempDir
     Path folder;
 
     @Test
-    void pagerDutyIsNotifiedOnceTheAnnotationIsRemovedAndTheTitleChanged() throws IOException {
+    void pagerDutyIsNotifiedOnceTheAnnotationIsSwitchedOff() throws IOException {
         assertThat(PackagedJar.PROJECT.resolve("docs/operations/upgrades/from-ccae0988.md"))
                 .content()
-                .contains("remove its annotation `@fallback`", TITLE);
+                .contains("write `@fallback(false)`");
         Path rules = Files.createDirectories(folder.resolve("rules"));
         Files.copy(PackagedJar.PROJECT.resolve("rules/threshold/component.drl"), rules.resolve("component.drl"));
         Files.writeString(rules.resolve("teams.csv"), "labels,receivers,escalate\nteam=db,chat,never\n");
         Files.writeString(
                 rules.resolve("pagerduty.drl"),
                 Files.readString(PackagedJar.PROJECT.resolve("rules/routing/pagerduty.drl"))
-                        .replace("@fallback\n", "")
-                        .replace("\"critical goes to PagerDuty\"", TITLE));
+                        .replace("@fallback", "@fallback(false)"));
         Vertx vertx = Vertx.vertx();
         FakePagerDuty pagerDuty = FakePagerDuty.start(vertx);
         try (LocalAppliance tocsin = new LocalAppliance(folder, rules).withSkips()) {

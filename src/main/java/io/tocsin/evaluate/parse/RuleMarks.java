@@ -1,0 +1,60 @@
+package io.tocsin.evaluate.parse;
+
+import io.tocsin.model.Text;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * What the annotations of a rule mean to Tocsin. All of them are plain annotations, which a member of an earlier release loads
+ * without complaint when it shares the rules.
+ *
+ * @param fallback whether the rows of tables of routes replace the rule's routes and escalations
+ * @param link the meaning of the consequences that the rule concludes
+ */
+public record RuleMarks(boolean fallback, CauseLink link) {
+    public static final String FALLBACK = "fallback";
+    public static final String NOTIFY_AFFECTED = "notify_affected";
+    public static final String INHIBITION = "inhibition";
+    public static final String NOT_WITHIN_PROMETHEUS = "not_within_prometheus";
+    public static final String SILENCE_NEEDS_SUBJECT = "silence_needs_subject";
+    public static final String WAIT_AFTER_CAUSE = "wait_after_cause";
+
+    /** Those of a rule without annotations. */
+    public static final RuleMarks NONE = of(Map.of());
+
+    /** No reading ends this wait, so a long one would hide a real fault. */
+    private static final Duration LONGEST_WAIT = Duration.ofHours(1);
+
+    /**
+     * The marks that annotations set.
+     *
+     * @param annotations as {@link RuleAttributes#annotations} returns them
+     * @throws IllegalArgumentException if the value of {@code @wait_after_cause} is not allowed
+     */
+    public static RuleMarks of(Map<String, String> annotations) {
+        String wait = annotations.get(WAIT_AFTER_CAUSE);
+        return new RuleMarks(
+                isSet(annotations, FALLBACK),
+                new CauseLink(
+                        isSet(annotations, NOTIFY_AFFECTED),
+                        isSet(annotations, INHIBITION),
+                        isSet(annotations, NOT_WITHIN_PROMETHEUS),
+                        isSet(annotations, SILENCE_NEEDS_SUBJECT),
+                        wait == null ? null : waitOf(wait)));
+    }
+
+    /** Whether an annotation is there, and is not switched off as in {@code @fallback(false)}. */
+    public static boolean isSet(Map<String, String> annotations, String name) {
+        return !annotations.getOrDefault(name, "false").equals("false");
+    }
+
+    /** The value of {@code @wait_after_cause}; throws {@link IllegalArgumentException} with what was found and what is allowed. */
+    static Duration waitOf(String value) {
+        Duration wait = Text.duration(value);
+        if (wait.isZero() || wait.compareTo(LONGEST_WAIT) > 0) {
+            throw new IllegalArgumentException(Text.quoted(value, 40) + " is out of range; write more than 0s and at most "
+                    + Text.duration(LONGEST_WAIT));
+        }
+        return wait;
+    }
+}
