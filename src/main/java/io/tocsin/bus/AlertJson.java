@@ -247,7 +247,14 @@ public final class AlertJson {
             return null;
         }
         Fields f = Fields.stored("suppression", json.getMap());
-        return new Suppression(kind, f.text("id"), f.text("by"), f.text("comment"), f.time("since"), f.time("until"), f.duration(WAIT_AFTER, null));
+        return new Suppression(
+                kind,
+                f.text("id"),
+                f.text("by"),
+                f.text("comment"),
+                f.time("since"),
+                f.time("until"),
+                f.duration(WAIT_AFTER, null));
     }
 
     private static Symptom symptom(Fields f) {

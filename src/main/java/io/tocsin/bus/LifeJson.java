@@ -40,7 +40,8 @@ public final class LifeJson {
     public String alert(Alert alert) {
         JsonObject json = AlertJson.encode(alert);
         if (alert.suppression() != null && alert.suppression().waitAfter() != null) {
-            json.getJsonObject("suppression").put(AlertJson.WAIT_AFTER, Times.text(alert.suppression().waitAfter()));
+            json.getJsonObject("suppression")
+                    .put(AlertJson.WAIT_AFTER, Times.text(alert.suppression().waitAfter()));
         }
         return json.encode();
     }

@@ -70,8 +70,8 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         this.rules = rules;
         this.cluster = cluster;
         this.findings = new StandingFindings(rules, cluster, this::mark, countedNames);
-        this.alerts = new AlertConclusions(
-                rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+        this.alerts =
+                new AlertConclusions(rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
     }
 
     /** Collects the conclusions of a new session from now on. */
@@ -300,8 +300,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             markedAlerts.addAll(alerts.alerts());
         }
         findings = new StandingFindings(rules, cluster, this::mark, countedNames);
-        alerts = new AlertConclusions(
-                rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+        alerts = new AlertConclusions(rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
         healths.clear();
         staleMatches.reset();
         match = null;

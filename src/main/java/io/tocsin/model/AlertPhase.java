@@ -102,7 +102,10 @@ public enum AlertPhase {
         return this == ACTIVE;
     }
 
-    /** Whether it may hold back its consequences, as its own notifications stand for theirs. */
+    /**
+     * Whether it may hold back its consequences, as its own notifications stand for theirs. An alert that flaps, also a suppressed one, does
+     * not while it counts as recovered. That depends on its findings and its own causes, so the monitor's {@code FlappingCauses} decides it.
+     */
     public boolean mayStandForOthers() {
         return standsForOthers;
     }

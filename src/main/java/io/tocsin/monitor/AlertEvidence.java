@@ -531,9 +531,6 @@ public final class AlertEvidence {
         }
         if (alert.ack() != null && !life.tracking().isNormal()) {
             next = Deadlines.earliest(next, alert.ack().expiresAt());
-        } else if (alert.ack() != null && history.flapsAndIsClear()) {
-            // its consequences are released then
-            next = Deadlines.earliest(next, ifLater(alert.ack().expiresAt(), now));
         }
         for (Because lost : LostEvidence.of(life)) {
             Instant expiry = lost.lostAt().plus(settings.session().staleAfter());

@@ -96,8 +96,7 @@ public final class AlertRegistry {
         this.delays = new RowDelays(session, recipients);
         this.affected = new AffectedTeams(this, session, escalations, delays, recipients);
         this.notifications = new AlertNotifications(this, session, delays, affected, settings, recipients, restored);
-        this.suppressor = new AlertSuppressor(
-                this, session, notifications, wait, new InhibitionExpiry(evidence), settings, restored);
+        this.suppressor = new AlertSuppressor(this, session, notifications, wait, evidence, settings, restored);
         this.formerSubjects = new FormerSubjects(this, session, evidence, restored);
         this.labels = new AlertLabels(session, settings.session().topology());
         this.session = session;

@@ -38,6 +38,7 @@ public final class AlertSuppressor {
     private final RuleSession session;
     private final AlertNotifications notifications;
     private final InhibitionExpiry expiry;
+    private final FlappingCauses flapping;
     private final CauseFinder causeFinder;
     private final SuppressionFinder suppressions;
 
@@ -46,14 +47,15 @@ public final class AlertSuppressor {
             RuleSession session,
             AlertNotifications notifications,
             ConsequenceWait wait,
-            InhibitionExpiry expiry,
+            AlertEvidence evidence,
             MonitorSettings settings,
             ClusterSnapshot restored) {
         this.alerts = alerts;
         this.session = session;
         this.notifications = notifications;
-        this.expiry = expiry;
-        this.causeFinder = new CauseFinder(this::causes, alerts::life, wait);
+        this.expiry = new InhibitionExpiry(evidence);
+        this.flapping = new FlappingCauses(id -> session.concluded().causes(id), alerts::life, evidence);
+        this.causeFinder = new CauseFinder(this::causes, alerts::life, wait, flapping);
         this.suppressions = new SuppressionFinder(
                 causeFinder, new SilencedNodes(session, settings, alerts::life, restored.open()), settings.silences());
     }
@@ -127,6 +129,40 @@ public final class AlertSuppressor {
                 }
             }
         }
+        if (alert.open()) {
+            reviewIfRecovered(changed.life(), new HashSet<>(), now);
+        }
+    }
+
+    /**
+     * Has the alerts that a cause holds compared with it if it counts as recovered, which no transition says. That happens in the next
+     * round, as the reading that has ended the outage may end them in this one.
+     */
+    private void reviewIfRecovered(Life cause, Set<String> seen, Instant now) {
+        String causeId = cause.alert().id();
+        if (session.concluded().consequences(causeId).isEmpty()
+                || !seen.add(causeId)
+                || flapping.recoveredSince(cause, now) == null) {
+            return;
+        }
+        for (Life life : consequences(causeId)) {
+            Alert alert = life.alert();
+            if (life.tracking().clearSince() != null) {
+                reviewIfRecovered(life, seen, now);
+            } else if (ConsequenceIndex.isConsequence(alert)
+                    && !alert.suppression().awaitsReading()) {
+                alerts.showRules(alert);
+            }
+        }
+    }
+
+    /** The open alerts that rules name as consequences of one, in the order of their ids. */
+    private List<Life> consequences(String causeId) {
+        return session.concluded().consequences(causeId).stream()
+                .sorted()
+                .map(alerts::life)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Compares an alert with silences; for one about several nodes also its consequences, which it may hide no longer. */
@@ -163,9 +199,6 @@ public final class AlertSuppressor {
                 // the rule was edited, or an earlier release has stored the alert: that is no news
                 alerts.replaceAndStore(life.with(life.alert().suppressed(before.waitingAfter(present.waitAfter()))));
             }
-            if (suppressions.isDormant(life, now)) {
-                releaseConsequences(life.alert().id(), cause, now);
-            }
             return false;
         }
         Suppression.End end = present == null ? suppressions.end(life, now) : null;
@@ -180,6 +213,10 @@ public final class AlertSuppressor {
         if (present != null && present.isByAlert() || before != null && before.isByAlert()) {
             reconsiderChain(life.alert().id(), cause, new HashSet<>(), now);
         }
+        if (present == null && before.kind() == Suppression.Kind.FLAPPING) {
+            // it is a lasting outage now, and stands for the alerts that it has left alone while it came and went
+            consequences(life.alert().id()).forEach(other -> alerts.showRules(other.alert()));
+        }
         return decision instanceof Decision.Changed;
     }
 
@@ -190,16 +227,6 @@ public final class AlertSuppressor {
     private boolean isInhibitedLate(Life target, Suppression suppression) {
         return !target.tracking().heard().isEmpty()
                 && session.concluded().inhibits(suppression.id(), target.alert().id());
-    }
-
-    private void releaseConsequences(String causeId, Cause cause, Instant now) {
-        for (String id : new TreeSet<>(session.concluded().consequences(causeId))) {
-            Life life = alerts.life(id);
-            Suppression suppression = life == null ? null : life.alert().suppression();
-            if (suppression != null && suppression.id().equals(causeId) && causesChanged(id, cause, now)) {
-                alerts.escalate(id, now, false);
-            }
-        }
     }
 
     /** Compares the alerts of Prometheus below one with their causes, as another alert stands at the top of their chain now. */

@@ -27,14 +27,17 @@ import java.util.function.Predicate;
  *   <li>The cause is at least as severe, so no alert is hidden behind a lesser one. An inhibition is an explicit wish,
  *       and holds whatever the severities are.
  *   <li>Of alerts that name one another in a circle, the most severe one is the cause, of those the earliest.
- *   <li>An alert that no receiver was notified of waits for a cause that is pending and has fresh readings; a critical one for
+ *   <li>An alert that no receiver was notified of waits for a cause that is pending and has fresh readings, for
  *       {@link #LONGEST_WAIT} at most.
- *   <li>After the end of the cause, {@link ConsequenceWait} decides.
+ *   <li>After the end of the cause, {@link ConsequenceWait} decides. So it does while {@link FlappingCauses} counts a cause as
+ *       recovered.
  * </ul>
  */
 final class CauseFinder {
-    /** How long after it fired a critical alert may wait for a pending cause. */
-    static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    /** How long after it fired an alert may wait for a pending cause, whose hold an exception may have set to hours. */
+    static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+
+    private static final Duration LONGEST_WAIT_IF_CRITICAL = Duration.ofSeconds(30);
 
     private static final Comparator<Alert> CAUSE_FIRST = Comparator.comparing(
                     Alert::severity, Comparator.reverseOrder())
@@ -44,6 +47,7 @@ final class CauseFinder {
     private final Function<String, Map<String, CauseLink>> causes;
     private final Function<String, Life> open;
     private final ConsequenceWait wait;
+    private final FlappingCauses flapping;
 
     /**
      * For the alerts of one cluster.
@@ -51,10 +55,15 @@ final class CauseFinder {
      * @param causes the alerts that count as causes of an alert, by their ids, each with its link
      * @param open an open alert by its id; null if there is none
      */
-    CauseFinder(Function<String, Map<String, CauseLink>> causes, Function<String, Life> open, ConsequenceWait wait) {
+    CauseFinder(
+            Function<String, Map<String, CauseLink>> causes,
+            Function<String, Life> open,
+            ConsequenceWait wait,
+            FlappingCauses flapping) {
         this.causes = causes;
         this.open = open;
         this.wait = wait;
+        this.flapping = flapping;
     }
 
     /**
@@ -70,33 +79,70 @@ final class CauseFinder {
                 .map(open)
                 .filter(Objects::nonNull)
                 .filter(mayHide)
-                .filter(cause -> outranks(cause.alert(), alert, links.get(cause.alert().id())))
+                .filter(cause ->
+                        outranks(cause.alert(), alert, links.get(cause.alert().id())))
                 .sorted(Comparator.comparing(Life::alert, CAUSE_FIRST))
                 .toList();
+        Life recovered = null;
         for (Life cause : all) {
-            if (cause.phase().mayStandForOthers() && !precedes(alert, cause.alert())) {
-                return suppression(Suppression.Kind.CONSEQUENCE, cause.alert(), now, null)
-                        .waitingAfter(links.get(cause.alert().id()).waitAfterCause());
+            if (!cause.phase().mayStandForOthers() || precedes(alert, cause.alert())) {
+                continue;
+            }
+            if (flapping.recoveredSince(cause, now) != null) {
+                recovered = recovered == null ? cause : recovered;
+            } else if (!isSeparate(life, cause, now)) {
+                return consequenceOf(cause, links, now);
             }
         }
         if (before != null && before.kind() == Suppression.Kind.CONSEQUENCE) {
-            boolean over = !isOpen(before.id());
-            boolean partedByReading = trigger == Cause.READING && !over && !links.containsKey(before.id());
-            return wait.afterTheCause(life, over, partedByReading, now);
+            return afterItsCause(life, trigger, links.containsKey(before.id()), now);
         }
         // an alert that was silenced until it was back to normal waits for no cause: it stays suppressed
-        if (before != null && !before.isByAlert() && life.tracking().clearSince() != null) {
+        if (before != null && !before.isByAlert() && life.tracking().clearSince() != null || wasAnnounced(life, now)) {
             return null;
         }
-        Instant latest = alert.severity() == Severity.CRITICAL ? alert.firedAt().plus(LONGEST_WAIT) : null;
-        Alert awaited = all.stream()
-                .map(Life::alert)
-                .filter(cause -> cause.state() == AlertState.PENDING && !cause.stale())
-                .findFirst()
-                .orElse(null);
-        return awaited == null || wasAnnounced(life, now) || latest != null && !latest.isAfter(now)
+        Suppression waiting = recovered == null
                 ? null
-                : suppression(Suppression.Kind.POSSIBLE_CONSEQUENCE, awaited, now, latest);
+                : wait.afterRecovery(
+                        life, consequenceOf(recovered, links, now), flapping.recoveredSince(recovered, now), now);
+        return waiting == null ? forPendingCause(alert, all, now) : waiting;
+    }
+
+    /** Whether an alert was notified by itself, and a cause that comes and goes must leave it alone. */
+    private boolean isSeparate(Life life, Life cause, Instant now) {
+        return life.phase().mayNotify() && wasAnnounced(life, now) && flapping.comesAndGoes(cause, life);
+    }
+
+    /**
+     * What suppresses a consequence that no cause holds any more; null if nothing does.
+     *
+     * @param linked whether the alert that has suppressed it still counts as one of its causes
+     */
+    private Suppression afterItsCause(Life life, Cause trigger, boolean linked, Instant now) {
+        Life cause = open.apply(life.alert().suppression().id());
+        if (cause == null) {
+            return wait.afterTheEnd(life, now);
+        }
+        Instant normalSince = linked ? flapping.recoveredSince(cause, now) : null;
+        return normalSince == null
+                ? wait.afterParting(life, trigger == Cause.READING && !linked, now)
+                : wait.afterRecovery(life, life.alert().suppression(), normalSince, now);
+    }
+
+    private static Suppression forPendingCause(Alert alert, List<Life> causes, Instant now) {
+        Instant latest =
+                alert.firedAt().plus(alert.severity() == Severity.CRITICAL ? LONGEST_WAIT_IF_CRITICAL : LONGEST_WAIT);
+        return causes.stream()
+                .map(Life::alert)
+                .filter(cause -> latest.isAfter(now) && cause.state() == AlertState.PENDING && !cause.stale())
+                .findFirst()
+                .map(cause -> suppression(Suppression.Kind.POSSIBLE_CONSEQUENCE, cause, now, latest))
+                .orElse(null);
+    }
+
+    private static Suppression consequenceOf(Life cause, Map<String, CauseLink> links, Instant now) {
+        return suppression(Suppression.Kind.CONSEQUENCE, cause.alert(), now, null)
+                .waitingAfter(links.get(cause.alert().id()).waitAfterCause());
     }
 
     /** Whether a cause that notifies no affected team has fired and is able to suppress an alert, even if another one comes first. */
@@ -136,17 +182,13 @@ final class CauseFinder {
         return new Suppression(kind, cause.id(), null, cause.alertType() + " " + cause.subject(), since, until);
     }
 
-    /** Whether the alert with an id is open. */
-    boolean isOpen(String causeId) {
-        return open.apply(causeId) != null;
-    }
-
     /** How the suppression of a consequence has ended that {@link #find} finds no longer. */
-    Suppression.End end(Life life) {
-        if (open.apply(life.alert().suppression().id()) != null) {
-            return Suppression.End.NO_LONGER_APPLIES;
+    Suppression.End end(Life life, Instant now) {
+        Life cause = open.apply(life.alert().suppression().id());
+        if ((cause == null || flapping.recoveredSince(cause, now) != null) && wait.wasInVain(life)) {
+            return Suppression.End.UNCONFIRMED;
         }
-        return wait.wasInVain(life) ? Suppression.End.UNCONFIRMED : Suppression.End.OVER;
+        return cause == null ? Suppression.End.OVER : Suppression.End.NO_LONGER_APPLIES;
     }
 
     /** Whether two alerts are in a circle of causes in which the first one comes first. */

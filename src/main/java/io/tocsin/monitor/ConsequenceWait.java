@@ -1,6 +1,5 @@
 package io.tocsin.monitor;
 
-import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
 import io.tocsin.model.Life;
 import io.tocsin.model.Posting;
@@ -45,27 +44,45 @@ final class ConsequenceWait {
         this.defaultTtl = defaultTtl;
     }
 
-    /**
-     * What suppresses a consequence that has no cause any more; null if nothing does.
-     *
-     * @param causeIsOver false if the cause goes on, and is only no longer the cause of this alert
-     * @param partedByReading whether the cause is still open, but a reading has just ended what made it the cause, such as a node
-     *     that answers again
-     */
-    Suppression afterTheCause(Life life, boolean causeIsOver, boolean partedByReading, Instant now) {
+    /** What suppresses a consequence whose cause has ended; null if nothing does. */
+    Suppression afterTheEnd(Life life, Instant now) {
         Suppression before = life.alert().suppression();
+        return before.waitAfter() == null
+                ? forReading(life, before, ended.normalSince(before.id()), now)
+                : fixedWait(life, before, now, now);
+    }
+
+    /**
+     * The same if the cause is still open, but counts as recovered.
+     *
+     * @param held what makes the alert its consequence; it need not be one yet, as Prometheus may report an outage after its end
+     * @param normalSince since when the readings of the cause are normal
+     */
+    Suppression afterRecovery(Life life, Suppression held, Instant normalSince, Instant now) {
+        return held.waitAfter() == null
+                ? forReading(life, held, normalSince, now)
+                : fixedWait(life, held, normalSince, now);
+    }
+
+    /**
+     * The same if the cause goes on, but is no longer the cause of this alert.
+     *
+     * @param byReading whether a reading has just ended what made it the cause, such as a node that answers again
+     */
+    Suppression afterParting(Life life, boolean byReading, Instant now) {
+        return forReading(life, life.alert().suppression(), byReading ? now : null, now);
+    }
+
+    /** @param normalSince from when a reading confirms the alert; null if any fresh one does */
+    private Suppression forReading(Life life, Suppression before, Instant normalSince, Instant now) {
         if (life.tracking().clearSince() != null) {
             return before;
-        }
-        if (causeIsOver && before.waitAfter() != null) {
-            return fixedWait(life.alert(), now);
         }
         Duration lag = lag(life);
         if (before.awaitsReading()) {
             boolean confirmed = evidence.confirmedSince(life, before.since().plus(lag), Duration.ZERO);
             return confirmed ? null : waiting(before, before.since(), endOfWait(life, now), now);
         }
-        Instant normalSince = partedByReading ? now : ended.normalSince(before.id());
         boolean stands = normalSince == null
                 ? !life.alert().stale()
                 : evidence.confirmedSince(life, normalSince.plus(lag), TOGETHER);
@@ -75,12 +92,16 @@ final class ConsequenceWait {
     /**
      * The wait that the rule has asked for, which goes on while the alert has no fresh readings. For example, the slope of a cleaned disk
      * still rises for five minutes, and is unknown for longer after a restart.
+     *
+     * @param from when it begins, unless it is running
      */
-    private static Suppression fixedWait(Alert alert, Instant now) {
-        Suppression before = alert.suppression();
-        Instant since = before.awaitsReading() ? before.since() : now;
+    private static Suppression fixedWait(Life life, Suppression before, Instant from, Instant now) {
+        if (life.tracking().clearSince() != null) {
+            return before;
+        }
+        Instant since = before.awaitsReading() ? before.since() : from;
         Instant until = since.plus(before.waitAfter());
-        return until.isAfter(now) || alert.stale() ? before.lasting(since, until) : null;
+        return until.isAfter(now) || life.alert().stale() ? before.lasting(since, until) : null;
     }
 
     private Instant endOfWait(Life life, Instant now) {

@@ -87,27 +87,8 @@ final class SuppressionFinder {
         return isClear ? before : present;
     }
 
-    /**
-     * Whether an alert is open only because it flaps, and its silence, cause or acknowledgement has ended while its problem was gone.
-     * No one hears of that unless it fires again, so it cannot stand for another alert.
-     */
-    boolean isDormant(Life life, Instant now) {
-        Suppression suppression = life.alert().suppression();
-        if (suppression == null || !life.tracking().history().flapsAndIsClear()) {
-            return false;
-        }
-        if (suppression.kind() == Suppression.Kind.FLAPPING) {
-            return life.alert().ack() != null && life.alert().ack().hasExpired(now);
-        }
-        return silence(life.alert(), now) == null && !(suppression.isByAlert() && causes.isOpen(suppression.id()));
-    }
-
     private Suppression byCause(Life life, Cause trigger, Instant now) {
-        return causes.find(
-                life,
-                trigger,
-                other -> !isDormant(other, now) && nodes.mayHide(other.alert(), life.alert(), silences, now),
-                now);
+        return causes.find(life, trigger, other -> nodes.mayHide(other.alert(), life.alert(), silences, now), now);
     }
 
     /** How the suppression of an alert has ended that {@link #find} finds no longer. */
@@ -116,7 +97,7 @@ final class SuppressionFinder {
         return switch (before.kind()) {
             case SILENCE, MAINTENANCE ->
                 silences.isInForce(before.id(), now) ? Suppression.End.NO_LONGER_APPLIES : Suppression.End.OVER;
-            case CONSEQUENCE -> causes.end(life);
+            case CONSEQUENCE -> causes.end(life, now);
             case POSSIBLE_CONSEQUENCE, FLAPPING -> Suppression.End.OVER;
         };
     }

@@ -40,7 +40,7 @@
  *
  * <ul>
  *   <li>{@link CauseFinder} decides which alert is the cause of another, and {@link ConsequenceWait} how long a
- *       consequence waits after its cause has ended.
+ *       consequence waits after its cause has ended. {@link FlappingCauses} decides what a flapping cause may hide.
  *   <li>{@link ConsequenceIndex} finds the teams that a cause affects, and {@link AffectedTeams} escalates and
  *       acknowledges for them. {@link AnswerSource} tells which team a response comes from.
  *   <li>{@link SuppressionFinder} finds the silence, maintenance window or cause that holds an alert back, and

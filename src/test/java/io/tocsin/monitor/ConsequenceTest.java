@@ -105,7 +105,8 @@ class ConsequenceTest extends SharedRulesFixture {
         fixture.put(0, metric("n1", "component", 0, 1), metric("n1", "down", 0, 1), metric("n1", "memory", 0, 1));
         assertThat(suppression("component"))
                 .isEqualTo("waits until 2026-01-01T00:00:30Z for node_failure n1, which is pending");
-        assertThat(suppression("memory")).isEqualTo("waits for node_failure n1, which is pending");
+        assertThat(suppression("memory"))
+                .isEqualTo("waits until 2026-01-01T00:05:00Z for node_failure n1, which is pending");
         fixture.advance(10);
         assertThat(sent()).containsExactly("FIRED node_failure");
         assertThat(suppression("component")).isEqualTo("consequence of node_failure n1");
@@ -231,7 +232,8 @@ class ConsequenceTest extends SharedRulesFixture {
         put(5, "slow", 1);
         put(120, "down", 1);
         fixture.advance(125);
-        assertThat(suppression("slow")).isEqualTo("waits for node_failure n1, which is pending");
+        assertThat(suppression("slow"))
+                .isEqualTo("waits until 2026-01-01T00:07:05Z for node_failure n1, which is pending");
         assertThat(suppression("memory")).isEqualTo("consequence of slow n1");
         put(128, "down", 0);
         assertThat(sent()).containsExactly("FIRED memory", "FIRED slow");

@@ -3,6 +3,8 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.Severity;
@@ -93,6 +95,20 @@ class OneDiskTest extends TeamsFixture {
         fill(10, 96, 99, 10);
         assertThat(fixture.isOpen("disk_full")).isTrue();
         assertThat(messages()).containsExactly("db-chat disk_usage");
+    }
+
+    @Test
+    void slopeWaitsOnlyFiveMinutesForAUsageThatAnExceptionHolds() throws Exception {
+        String table = "alert,severity,node,labels,limit,hold,becomes\ndisk_usage,warning,n1,,,12h,\n";
+        fixture.reload(0, rules().withExceptions(Map.of("site/exceptions.csv", table)));
+        fill(20, 86, 86, 10);
+        fill(9, 86, 87.5, 10);
+        Alert full = fixture.alert("disk_full");
+        assertThat(full.suppression().until()).isEqualTo(full.firedAt().plusSeconds(300));
+        fixture.restart(second);
+        fill(5, 87.5, 88.3, 10);
+        assertThat(fixture.alert("disk_usage").state()).isEqualTo(AlertState.PENDING);
+        assertThat(messages()).containsExactly("db-chat disk_full");
     }
 
     @Test

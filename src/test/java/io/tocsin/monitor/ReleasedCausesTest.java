@@ -30,6 +30,11 @@ class ReleasedCausesTest extends SharedRulesFixture {
                     Files.readString(Path.of("src/test/resources/upgrade/ccae0988/rules", file + ".drl")));
         }
         texts.put("routing/teams.csv", "labels,receivers,escalate\nteam=lab,nobody,never\nteam=shop,shop,never\n");
+        texts.put("site/broken_disk.drl", MonitorFixture.HEADER + """
+                rule "a broken disk explains slow writes" @notify_affected
+                when $cause : Alert(alertType == "DiskBroken", $n : node) $a : Alert(alertType == "SlowWrites", node == $n)
+                then insertLogical(new Consequence($a.id(), $cause.id())); end
+                """);
         return RuleSet.of(texts);
     }
 
@@ -59,6 +64,16 @@ class ReleasedCausesTest extends SharedRulesFixture {
         fixture.restart(40);
         assertThat(fixture.alert("AppServerDown").suppression()).isNull();
         assertThat(sent()).containsExactly("shop AppServerDown");
+    }
+
+    @Test
+    void ruleOfAUserLinksTwoAlertsOfPrometheusAndNotifiesTheAffectedTeam() {
+        fire(0, "DiskBroken", "storage", "h1:9100", "prometheus");
+        fire(30, "SlowWrites", "shop", "h1:8080", "prometheus");
+        fixture.restart(40);
+        assertThat(fixture.alert("SlowWrites").suppression().id())
+                .isEqualTo(fixture.alert("DiskBroken").id());
+        assertThat(sent()).containsExactly("slack DiskBroken", "shop DiskBroken");
     }
 
     @Test

@@ -247,14 +247,14 @@ class SharedCausesTest extends SchedulesFixture {
     }
 
     @Test
-    void serverWithoutATeamEndsThePauseWhileTheFlappingCauseIsFine() {
+    void serverThatFailsWhileTheFlappingCauseIsFineIsItsOwnPage() {
         bothAcknowledgeAFlappingSwitch();
         put(49.5, "switch", "loose", "none", 0);
         sent(51);
 
         put(51, "server", "other-1", "none", CRITICAL);
 
-        assertThat(sent(51)).contains("51 slack ACK_EXPIRED switch");
+        assertThat(sent(51)).containsExactly("51 slack FIRED server");
     }
 
     private void bothAcknowledgeAFlappingSwitch() {

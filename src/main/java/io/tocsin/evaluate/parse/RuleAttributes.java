@@ -51,7 +51,11 @@ public final class RuleAttributes {
     private static String value(DrlText text, DrlText.Section annotation) {
         String written = text.text().substring(annotation.start(), annotation.end());
         int open = written.indexOf('(');
-        return open < 0 ? "" : written.substring(open + 1, written.length() - 1).replace("\"", "").strip();
+        return open < 0
+                ? ""
+                : written.substring(open + 1, written.length() - 1)
+                        .replace("\"", "")
+                        .strip();
     }
 
     private static String name(DrlText text, DrlText.Section annotation) {

@@ -52,8 +52,8 @@ public record RuleMarks(boolean fallback, CauseLink link) {
     static Duration waitOf(String value) {
         Duration wait = Text.duration(value);
         if (wait.isZero() || wait.compareTo(LONGEST_WAIT) > 0) {
-            throw new IllegalArgumentException(Text.quoted(value, 40) + " is out of range; write more than 0s and at most "
-                    + Text.duration(LONGEST_WAIT));
+            throw new IllegalArgumentException(Text.quoted(value, 40)
+                    + " is out of range; write more than 0s and at most " + Text.duration(LONGEST_WAIT));
         }
         return wait;
     }

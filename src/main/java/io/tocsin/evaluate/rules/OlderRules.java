@@ -77,7 +77,9 @@ public final class OlderRules {
             early("cause/component.drl", "a failed probe is a consequence of the state of its component"),
             later("cause/component.drl", "a component behind a lost proxy is a consequence of its loss"),
             early("cause/instance_down.drl", "silence of a machine is a consequence of what Prometheus says of it"),
-            early("cause/instance_down.drl", "what else is missed of a machine is a consequence of what Prometheus says of it"),
+            early(
+                    "cause/instance_down.drl",
+                    "what else is missed of a machine is a consequence of what Prometheus says of it"),
             early("cause/instance_down.drl", "a failed scrape is a consequence of what Prometheus says of the target"),
             early("cause/node_failure.drl", "alerts about a failed node are consequences of its failure"),
             early("cause/node_failure.drl", "failed checks of a node without a connection have one cause"),
@@ -99,7 +101,9 @@ public final class OlderRules {
             later("exesdb/outage.drl", "missing ExESDB members are consequences of the outage of their cluster"),
             later("exesdb/outage.drl", "an unhealthy ExESDB store is a consequence of a lost quorum"),
             later("exesdb/outage.drl", "silent nodes are a consequence of a silent ExESDB cluster"),
-            later("exesdb/outage.drl", "the silence and the components of an ExESDB member are consequences of its failure"),
+            later(
+                    "exesdb/outage.drl",
+                    "the silence and the components of an ExESDB member are consequences of its failure"),
             later("haproxy/backend.drl", "failed servers are consequences of their backend without servers"),
             later("linux/links.drl", "a lost link is a consequence of its degraded bond"),
             later("windows/commit.drl", "a high commit charge is a consequence of full memory"));
@@ -143,10 +147,24 @@ public final class OlderRules {
         if (BY_TITLE.containsKey(title) && BY_TITLE.get(title).early) {
             all.putIfAbsent(RuleMarks.NOTIFY_AFFECTED, "");
         }
-        if (RuleMarks.isSet(all, RuleMarks.NOTIFY_AFFECTED)) {
+        if (RuleMarks.isSet(all, RuleMarks.NOTIFY_AFFECTED) && (BY_TITLE.containsKey(title) || isRetitled(rule))) {
             all.putIfAbsent(RuleMarks.NOT_WITHIN_PROMETHEUS, "");
         }
         return all;
+    }
+
+    /**
+     * Whether a rule is taken for an older default cause rule under a new title: it stands in the file of one whose title is gone. A rule
+     * that a user has added beside the default rules is none, and neither is any in a file that has today's annotation.
+     */
+    private boolean isRetitled(RuleInfo rule) {
+        String file = rule.ref().file();
+        return CAUSES.stream().anyMatch(one -> one.file.equals(file) && !rules.containsKey(one.title))
+                && rules.values().stream().noneMatch(one -> one.ref().file().equals(file) && isOfToday(one));
+    }
+
+    private static boolean isOfToday(RuleInfo rule) {
+        return RuleAttributes.annotations(rule).containsKey(RuleMarks.NOT_WITHIN_PROMETHEUS);
     }
 
     /**
@@ -155,7 +173,8 @@ public final class OlderRules {
      */
     boolean lacksDiskCause() {
         // an alert that another system sends may have any type
-        boolean mayFill = files.alertTypes().contains(DISK_FULL) || files.factTypes().contains(ExternalAlert.class);
+        boolean mayFill =
+                files.alertTypes().contains(DISK_FULL) || files.factTypes().contains(ExternalAlert.class);
         if (!mayFill || rules.containsKey(DISK_TITLE) || files.names().contains(DISK_FILE)) {
             return false;
         }
@@ -163,9 +182,7 @@ public final class OlderRules {
                 .filter(rules::containsKey)
                 .map(rules::get)
                 .toList();
-        long current = defaults.stream()
-                .filter(rule -> RuleAttributes.annotations(rule).containsKey(RuleMarks.NOT_WITHIN_PROMETHEUS))
-                .count();
+        long current = defaults.stream().filter(OlderRules::isOfToday).count();
         return 2 * current <= defaults.size();
     }
 

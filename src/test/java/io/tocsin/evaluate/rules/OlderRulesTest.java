@@ -92,6 +92,28 @@ class OlderRulesTest {
     }
 
     @Test
+    void retitledCopyOfAnOlderRuleStillLinksNoAlertsOfPrometheus() {
+        String text = released("bcbc7798").get("cause/node_failure.drl").replace(NODE, "our nodes");
+        assertThat(link(Map.of("cause/node_failure.drl", text), "our nodes").notWithinPrometheus())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"site/own.drl", "cause/node_failure.drl"})
+    void ruleThatAUserHasAddedMeansOnlyWhatItSays(String file) {
+        String older = released("bcbc7798").get("cause/node_failure.drl");
+        Map<String, String> texts = new TreeMap<>(Map.of("cause/node_failure.drl", older));
+        texts.merge(file, older.substring(0, older.indexOf("/**")), (present, header) -> present);
+        texts.merge(file, """
+                rule "ours" @notify_affected
+                when $cause : Alert(alertType == "a", $n : node) $a : Alert(alertType == "b", node == $n)
+                then insertLogical(new Consequence($a.id(), $cause.id())); end
+                """, String::concat);
+
+        assertThat(link(texts, "ours")).isEqualTo(new CauseLink(true, false, false, false, null));
+    }
+
+    @Test
     void writtenAnnotationWinsOverTheTitle() {
         String pager = today().get("routing/pagerduty.drl").replace("@fallback", "@fallback(false)");
         String node = today().get("cause/node_failure.drl")
