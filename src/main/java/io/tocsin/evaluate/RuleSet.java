@@ -60,7 +60,10 @@ public final class RuleSet implements AutoCloseable {
 
     private final CompiledRules compiled;
     private final AtomicBoolean closed;
+
+    /** Held so that a rule set with the same DRL, such as the one after the edit of a table, need not parse it again. */
     private final DrlFiles drlFiles;
+
     private final String hash;
     private final Map<String, String> texts;
     private final Map<String, RuleInfo> rules;
@@ -229,7 +232,9 @@ public final class RuleSet implements AutoCloseable {
      * @throws RuleProblems with all errors of all other files
      */
     public static RuleSet loadWithoutDrafts(Path folder) throws RuleProblems {
-        return loadWithoutDrafts(folder, DrlFiles.NONE, null);
+        RuleFolder read = RuleFolder.read(folder, false);
+        RuleFolder inForce = read.withoutDrafts();
+        return of(inForce.texts(), new RuleFiles(inForce), read.problems(), read.drafts());
     }
 
     /**
@@ -239,7 +244,7 @@ public final class RuleSet implements AutoCloseable {
      * @throws RuleProblems with all errors of all files but drafts
      */
     public RuleSet edited(Path folder) throws RuleProblems {
-        return loadWithoutDrafts(folder, drlFiles, compiled);
+        return loadWithoutDrafts(folder);
     }
 
     /**
@@ -248,14 +253,7 @@ public final class RuleSet implements AutoCloseable {
      * @throws RuleProblems with all errors of all texts
      */
     public RuleSet edited(Map<String, String> edited) throws RuleProblems {
-        Map<String, String> sorted = new TreeMap<>(edited);
-        return of(sorted, new RuleFiles(sorted, drlFiles), List.of(), List.of(), compiled);
-    }
-
-    private static RuleSet loadWithoutDrafts(Path folder, DrlFiles parsed, CompiledRules former) throws RuleProblems {
-        RuleFolder read = RuleFolder.read(folder, false);
-        RuleFolder inForce = read.withoutDrafts();
-        return of(inForce.texts(), new RuleFiles(inForce, parsed), read.problems(), read.drafts(), former);
+        return of(edited);
     }
 
     /**
@@ -270,20 +268,16 @@ public final class RuleSet implements AutoCloseable {
     }
 
     static RuleSet of(Map<String, String> texts, RuleFiles files, List<RuleProblem> unreadable) throws RuleProblems {
-        return of(texts, files, unreadable, List.of(), null);
+        return of(texts, files, unreadable, List.of());
     }
 
     private static RuleSet of(
-            Map<String, String> texts,
-            RuleFiles files,
-            List<RuleProblem> unreadable,
-            List<String> drafts,
-            CompiledRules former)
+            Map<String, String> texts, RuleFiles files, List<RuleProblem> unreadable, List<String> drafts)
             throws RuleProblems {
         List<RuleProblem> problems = new ArrayList<>(unreadable);
         problems.addAll(files.errors());
         Map<String, String> drl = files.compilable();
-        CompiledRules compiled = drl.isEmpty() ? null : CompiledRules.of(drl, former);
+        CompiledRules compiled = drl.isEmpty() ? null : CompiledRules.of(drl);
         if (compiled != null && compiled.result().container() == null) {
             problems.addAll(CompileErrors.locate(files, compiled.result().errors()));
         }
@@ -549,7 +543,7 @@ public final class RuleSet implements AutoCloseable {
         }
     }
 
-    /** Frees the compiled classes, unless an {@linkplain #edited edit} shares them. Close all sessions before. */
+    /** Frees the compiled classes, unless another rule set with the same DRL shares them. Close all sessions before. */
     @Override
     public void close() {
         if (!closed.getAndSet(true)) {

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.engine;
 
+import io.tocsin.evaluate.parse.SharedByText;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,7 +12,8 @@ import org.kie.api.KieBase;
  * are freed when the last of them has released it. Thread-safe.
  */
 public final class CompiledRules {
-    private final Map<String, String> texts;
+    private static final SharedByText<CompiledRules> SHARED = new SharedByText<>();
+
     private final RuleCompiler.Result result;
     private final AtomicInteger users = new AtomicInteger(1);
 
@@ -21,7 +23,6 @@ public final class CompiledRules {
     private final Map<KieBase, AlphaFilter> alphaFilters = new ConcurrentHashMap<>();
 
     private CompiledRules(Map<String, String> texts) {
-        this.texts = texts;
         this.result = RuleCompiler.compile(texts);
         if (result.container() != null) {
             NumericComparisons.useIn(result);
@@ -29,16 +30,14 @@ public final class CompiledRules {
     }
 
     /**
-     * Compiles DRL. The caller must {@link #release} it once. Blocks.
+     * Compiles DRL, unless the same texts are compiled and still in use. The caller must {@link #release} it once. Blocks.
      *
      * @param texts by file name
-     * @param former is shared instead if it has the same texts and is still in use; may be null
      */
-    public static CompiledRules of(Map<String, String> texts, CompiledRules former) {
-        boolean shared = former != null
-                && former.texts.equals(texts)
-                && former.users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
-        return shared ? former : new CompiledRules(texts);
+    public static CompiledRules of(Map<String, String> texts) {
+        return SHARED.find(texts)
+                .filter(other -> other.users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0)
+                .orElseGet(() -> SHARED.add(texts, new CompiledRules(texts)));
     }
 
     /** The module, or the errors of the compiler. Synchronize on this object while you read the module's rules. */
@@ -64,6 +63,7 @@ public final class CompiledRules {
     /** Ends one use. Close its sessions before. */
     public void release() {
         if (users.decrementAndGet() == 0) {
+            SHARED.remove(this);
             networks.clear();
             alphaFilters.clear();
             RuleCompiler.discard(result);

@@ -17,6 +17,7 @@ import io.tocsin.evaluate.parse.RuleFunction;
 import io.tocsin.evaluate.parse.RuleFunctions;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
+import io.tocsin.evaluate.parse.SharedByText;
 import io.tocsin.evaluate.parse.ShownLimit;
 import io.tocsin.evaluate.tables.RaisedAlert;
 import java.util.ArrayList;
@@ -29,10 +30,8 @@ import java.util.TreeMap;
  * table keeps them.
  */
 public final class DrlFiles {
-    /** Those of a folder without DRL. */
-    public static final DrlFiles NONE = new DrlFiles(Map.of());
+    private static final SharedByText<DrlFiles> SHARED = new SharedByText<>();
 
-    private final Map<String, String> texts;
     private final RuleFunctions functions;
     private final Map<String, RuleFile> files = new TreeMap<>();
     private final List<RaisedAlert> raised = new ArrayList<>();
@@ -40,7 +39,6 @@ public final class DrlFiles {
     private final List<RuleProblem> reviewProblems = new ArrayList<>();
 
     private DrlFiles(Map<String, String> texts) {
-        this.texts = texts;
         List<DrlText> drl = new ArrayList<>();
         texts.forEach((name, text) -> drl.add(new DrlText(name, RuleFolder.normal(text))));
         functions = new RuleFunctions(drl);
@@ -49,11 +47,11 @@ public final class DrlFiles {
                 text -> add(RuleFile.parse(text, functions), !text.functions().isEmpty()));
     }
 
-    /** The DRL files among some texts by file name; the former ones if they are the same. */
-    static DrlFiles among(Map<String, String> texts, DrlFiles former) {
+    /** The DRL files among some texts by file name; they are not parsed again while others use the same. */
+    static DrlFiles among(Map<String, String> texts) {
         Map<String, String> drl = new TreeMap<>(texts);
         drl.keySet().removeIf(RuleFolder::isTable);
-        return drl.equals(former.texts) ? former : new DrlFiles(drl);
+        return SHARED.find(drl).orElseGet(() -> SHARED.add(drl, new DrlFiles(drl)));
     }
 
     private void add(RuleFunction function) {

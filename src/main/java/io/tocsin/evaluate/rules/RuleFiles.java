@@ -54,24 +54,14 @@ public final class RuleFiles {
 
     /** Parses and checks the files of a folder. */
     public RuleFiles(RuleFolder folder) {
-        this(folder, DrlFiles.NONE);
-    }
-
-    /** The same after an edit: the former DRL files are not parsed again if none has changed. */
-    public RuleFiles(RuleFolder folder, DrlFiles former) {
-        this(folder.texts(), former);
+        this(folder.texts());
         reviewProblems.addAll(folder.warnings());
     }
 
     /** Parses and checks texts by file name. */
     public RuleFiles(Map<String, String> texts) {
-        this(texts, DrlFiles.NONE);
-    }
-
-    /** The same after an edit: the former DRL files are not parsed again if none has changed. */
-    public RuleFiles(Map<String, String> texts, DrlFiles former) {
         names = List.copyOf(texts.keySet());
-        drlFiles = DrlFiles.among(texts, former);
+        drlFiles = DrlFiles.among(texts);
         functions = drlFiles.functions();
         errors.addAll(drlFiles.errors());
         reviewProblems.addAll(drlFiles.reviewProblems());
@@ -142,7 +132,7 @@ public final class RuleFiles {
                 .toList();
     }
 
-    /** The parsed DRL, for the next edit. */
+    /** The parsed DRL. Whoever holds it spares others parsing the same texts. */
     public DrlFiles drlFiles() {
         return drlFiles;
     }
