@@ -23,6 +23,7 @@ public final class DebianPackage {
      * @param packages the package that contains it, and those that it needs beside it
      */
     public static Path program(String path, String... packages) {
+        OtherPrograms.need(path);
         String other = System.getProperty("tocsin.packages");
         if (other != null && Files.isExecutable(Path.of(other + path))) {
             return Path.of(other + path);

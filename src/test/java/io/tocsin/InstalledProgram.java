@@ -13,6 +13,7 @@ public final class InstalledProgram {
 
     /** Returns its file. Without one, the test fails if the variable {@code CI} is set, and is skipped otherwise. */
     public static Path find(String name) {
+        OtherPrograms.need(name);
         return Stream.concat(Stream.of(System.getenv("PATH").split(File.pathSeparator)), Stream.of("/usr/sbin"))
                 .map(folder -> Path.of(folder, name))
                 .filter(Files::isExecutable)

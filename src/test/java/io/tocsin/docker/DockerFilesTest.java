@@ -3,6 +3,7 @@ package io.tocsin.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.InstalledProgram;
+import io.tocsin.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -175,6 +176,7 @@ class DockerFilesTest {
     }
 
     @Test
+    @Slow
     void composeAcceptsTheFile() throws Exception {
         Path compose = InstalledProgram.find("docker-compose");
         Path file = Files.createDirectories(folder.resolve("docker")).resolve("compose.yaml");

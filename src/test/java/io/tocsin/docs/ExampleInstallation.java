@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.tocsin.KeptRules;
 import io.tocsin.ProductCommands;
 import io.tocsin.api.TestCertificate;
 import io.tocsin.cli.CapturedTerminal;
@@ -114,6 +115,7 @@ final class ExampleInstallation {
     void assertWorks() throws IOException {
         supplyFiles(config, "");
         YAML.writeValue(home.resolve(CONFIG).toFile(), config);
+        KeptRules.keep(home.resolve("rules"));
         assertSucceeds(List.of("check", home.toString(), "--data", home + "/data"));
         List<String> test = new ArrayList<>(List.of("test", "--rules", home + "/rules"));
         if (test.addAll(

@@ -3,6 +3,7 @@ package io.tocsin.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.Slow;
 import io.tocsin.docs.CodeBlocks.Block;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ class ExamplesTest {
 
     @ParameterizedTest
     @MethodSource("pages")
+    @Slow
     void examplesOfAPageCanBePasted(Path page) throws IOException {
         ExampleInstallation installation = new ExampleInstallation(home);
         for (Block block : examples(page)) {

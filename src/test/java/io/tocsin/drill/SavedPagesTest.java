@@ -2,6 +2,7 @@ package io.tocsin.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.model.ChangeKind;
@@ -12,15 +13,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +30,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The default alerts, on the pages of the drills. {@code -Dtocsin.drills=redis} plays only the files whose names have that in them. */
-@Order(2)
 class SavedPagesTest {
     private static RuleSet rules;
 
@@ -40,20 +41,35 @@ class SavedPagesTest {
         rules = RuleSet.of(RuleFolder.read(Path.of("rules"), false).texts());
     }
 
-    static List<Arguments> pages() throws IOException {
+    static List<Arguments> scraped() throws IOException {
+        return pages(EnumSet.of(Playback.Way.SCRAPED));
+    }
+
+    static List<Arguments> otherWays() throws IOException {
+        return pages(EnumSet.complementOf(EnumSet.of(Playback.Way.SCRAPED)));
+    }
+
+    private static List<Arguments> pages(Set<Playback.Way> ways) throws IOException {
         Pattern chosen = Pattern.compile(System.getProperty("tocsin.drills", ""));
         try (Stream<Path> files = Files.walk(SavedPages.FOLDER)) {
             return files.filter(file -> file.toString().endsWith(".pages")
                             && chosen.matcher(file.toString()).find())
                     .sorted()
                     .map(SavedPages::read)
-                    .flatMap(pages -> Stream.of(Playback.Way.values()).map(way -> Arguments.of(pages, way)))
+                    .flatMap(pages -> ways.stream().map(way -> Arguments.of(pages, way)))
                     .toList();
         }
     }
 
     @ParameterizedTest(name = "{0} {1}")
-    @MethodSource("pages")
+    @MethodSource("otherWays")
+    @Slow
+    void soIsItByRemoteWriteAndAcrossRestarts(SavedPages pages, Playback.Way way) throws Exception {
+        aFaultIsOneNotificationAndItsRepairAnother(pages, way);
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @MethodSource("scraped")
     void aFaultIsOneNotificationAndItsRepairAnother(SavedPages pages, Playback.Way way) throws Exception {
         SoftAssertions softly = new SoftAssertions();
         try (Playback playback = new Playback(home, rules, pages, way)) {

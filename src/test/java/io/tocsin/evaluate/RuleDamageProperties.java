@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.parse.RuleProblems;
@@ -18,8 +19,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** However a shipped rule file is damaged, each error is reported at a place in the file, and a file without errors runs. */
+@Tag(Slow.TAG)
 class RuleDamageProperties {
     private static final Path RULES = Path.of("rules");
     private static final List<String> FRAGMENTS = List.of(

@@ -2,6 +2,7 @@ package io.tocsin.it;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.KeptRules;
 import io.tocsin.ProductCommands;
 import io.tocsin.StartException;
 import io.tocsin.cli.CapturedTerminal;
@@ -117,6 +118,7 @@ public final class LocalAppliance implements AutoCloseable {
     /** Starts it and waits until it is ready. */
     public LocalAppliance start() {
         SqliteTemplate.copyTo(data);
+        KeptRules.keep(rules);
         try {
             begin();
             return this;

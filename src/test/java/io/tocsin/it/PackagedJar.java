@@ -61,7 +61,7 @@ public final class PackagedJar {
         // tests with the same rules compile them only once
         command.add("-Dtocsin.compiled=" + COMPILED);
         command.addAll(flags);
-        // only -Pfaults starts enough processes to gain by writing the archives
+        // only -Pall starts enough processes to gain by writing the archives
         File archive = JAR.resolveSibling(WITH_ENGINE.contains(words.get(0)) ? "run.jsa" : "commands.jsa")
                 .toFile();
         if (archive.lastModified() > JAR.toFile().lastModified()) {

@@ -8,6 +8,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.instance.BuildInfoProvider;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.bus.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,13 +30,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(600)
-@Order(3)
 class MembershipTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final List<Membership> started = new ArrayList<>();
@@ -158,7 +156,7 @@ class MembershipTest {
     }
 
     @Test
-    @Tag("fault")
+    @Slow
     void listedMemberThatWasFrozenIsFoundOnceItResumes() throws Exception {
         int port = FreePorts.free();
         Membership first;
@@ -240,7 +238,7 @@ class MembershipTest {
     }
 
     @Test
-    @Tag("fault")
+    @Slow
     void memberThatHangsIsTerminated() throws Exception {
         int port = FreePorts.free();
         Membership hanging = members(port, List.of());

@@ -2,6 +2,7 @@ package io.tocsin.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.membership.Placement.Candidate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,7 +18,9 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
+@Tag(Slow.TAG)
 class PlacementProperties {
     private static final List<String> CLUSTERS =
             IntStream.range(0, 1000).mapToObj(number -> "cluster-" + number).toList();

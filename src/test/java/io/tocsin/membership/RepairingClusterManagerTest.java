@@ -13,6 +13,7 @@ import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.multimap.impl.MultiMapService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.notify.LogCapture;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -30,13 +31,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Subscriptions get lost, as when a process was frozen and believes that the others have left. */
 @Timeout(600)
-@Tag("fault")
+@Slow
 class RepairingClusterManagerTest {
     private static final String ADDRESS = "there";
 

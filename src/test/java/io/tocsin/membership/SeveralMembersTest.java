@@ -10,6 +10,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.TelemetryBatch;
@@ -42,8 +43,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -51,8 +50,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Several members in one process, each with its own Hazelcast. */
 @Timeout(600)
-@Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SeveralMembersTest {
     private static final List<String> CLUSTERS =
             IntStream.range(0, 60).mapToObj(number -> "c" + number).toList();
@@ -75,7 +74,6 @@ class SeveralMembersTest {
     }
 
     @Test
-    @Tag("fault")
     void membersAgreeOnOwnersUntilOneIsLeftInTheMinority() throws Exception {
         List<Membership> three = three();
         await().untilAsserted(() -> assertThat(owners(three.get(0)))
@@ -113,7 +111,6 @@ class SeveralMembersTest {
     }
 
     @Test
-    @Tag("fault")
     void deployedRulesStayInForceWhileOneOfTheirTwoMembersIsAway() throws Exception {
         List<Membership> three = three();
         List<Membership> staying = three.subList(0, 2);
@@ -155,7 +152,6 @@ class SeveralMembersTest {
     }
 
     @Test
-    @Tag("fault")
     void drainedMemberHasLeftAndKilledMemberIsLost() throws Exception {
         List<Membership> three = three();
         List<Membership> two = three.subList(0, 2);
@@ -184,7 +180,6 @@ class SeveralMembersTest {
 
     /** Its connections break at once; a member that is only silent is lost after ten seconds. */
     @Test
-    @Tag("fault")
     void killedMemberIsLostBeforeItsSilenceIsNoticed() throws Exception {
         Membership first = ready(member(FreePorts.free(), List.of()));
         boolean early = false;
@@ -251,7 +246,6 @@ class SeveralMembersTest {
 
     /** A firewall drops what is sent to the port of the event bus, and lets Hazelcast's pass. */
     @Test
-    @Tag("fault")
     void messagesToAnUnreachablePortAreNotKeptAndTheProblemNamesIt() throws Exception {
         try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<SocketChannel> waiting = new ArrayList<>();
@@ -442,7 +436,6 @@ class SeveralMembersTest {
     }
 
     @Test
-    @Tag("fault")
     void separatedClustersMergeWithinSeconds() throws Exception {
         int port = FreePorts.free();
         int other = FreePorts.free();

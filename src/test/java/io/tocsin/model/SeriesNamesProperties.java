@@ -2,6 +2,7 @@ package io.tocsin.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,10 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** Different names give different series and different subjects, whatever characters they contain. */
+@Tag(Slow.TAG)
 class SeriesNamesProperties {
     @Provide
     Arbitrary<String> names() {

@@ -20,13 +20,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Small rules as someone writes them who knows Drools: each is accepted and right, or refused with an alternative. */
-@Order(5)
 class DroolsStyleTest {
     record Case(String name, String expected, String drl) {
         @Override

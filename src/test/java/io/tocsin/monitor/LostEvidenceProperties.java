@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -21,6 +22,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 
@@ -28,6 +30,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
  * Whatever readings are missing and however often the monitor restarts: an alert on several series is open exactly
  * while the last reading of any of them is bad, with the severity of the worst.
  */
+@Tag(Slow.TAG)
 class LostEvidenceProperties {
     private static final int TRIES = 400;
     private static final Map<Variant, RuleSet> RULES = new EnumMap<>(Variant.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.tocsin.DebianPackage;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dtocsin.seeds=20} runs more seeds.
  */
+@Slow
 class PromtoolRateTest {
     private static final int SEEDS = Integer.getInteger("tocsin.seeds", 3);
     private static final int SECONDS = 2400;

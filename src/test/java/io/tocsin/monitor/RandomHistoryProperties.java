@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
@@ -29,10 +30,12 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
 /** Random histories with restarts at random moments, under the shipped rules and unusual ones. */
+@Tag(Slow.TAG)
 class RandomHistoryProperties {
     private static final int TRIES = 200;
     private static final AtomicInteger CLUSTER = new AtomicInteger();

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -22,10 +23,12 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
 /** Random histories with reloads at random moments. */
+@Tag(Slow.TAG)
 class RuleChangeProperties {
     private static final int TRIES = 80;
     private static RuleSet shipped;

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
@@ -27,6 +28,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /**
  * Plays random histories with restarts, failovers and reloads to random rules, and compares what the rules find with a plain
@@ -39,6 +41,7 @@ import net.jqwik.api.ShrinkingMode;
  *       {@code why-not} agrees with it.
  * </ul>
  */
+@Tag(Slow.TAG)
 class RuleResultProperties {
     private static final int RULES = 30;
     private static final int HISTORIES = 2;

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.model.Alert;
@@ -28,12 +29,14 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /**
  * The part of {@link RuleResultProperties} for windows and totals. Plays random histories with gaps, lost readings, resets of
  * counters, nodes that are replaced and reloads to random patterns. After each step, the rules must see exactly the windows and
  * groups of a plain evaluation that shares no code with them, with the same figures.
  */
+@Tag(Slow.TAG)
 class WindowResultProperties {
     private static final int RULES = 16;
     private static final int HISTORIES = 4;

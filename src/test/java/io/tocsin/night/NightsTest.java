@@ -2,6 +2,8 @@ package io.tocsin.night;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import io.tocsin.KeptRules;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +13,6 @@ import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Simulates nights. {@code -Dtocsin.nights} says how many, and {@code -Dtocsin.nights.seed} the seed of the first; a run with
@@ -24,16 +25,19 @@ class NightsTest {
     private static final long NIGHTS = ASKED == null ? 600 : ASKED;
 
     @Test
+    @Slow
     void everyNightKeepsTheInvariants() throws Exception {
         simulate(SHIPPED, NightGenerator::night, NIGHTS);
     }
 
     @Test
+    @Slow
     void somebodyIsReachedWhenContactMethodsFail() throws Exception {
         simulate(SHIPPED, PhoneTroubles::night, Math.max(1, NIGHTS / 2));
     }
 
     @Test
+    @Slow
     void preferencesHoldAlikeOnBothKindsOfRoute() throws Exception {
         simulate(SHIPPED, Preferences::night, Math.max(1, NIGHTS / 2));
     }
@@ -181,15 +185,15 @@ class NightsTest {
     }
 
     @Test
+    @Slow
     void allSettingsHoldTogether() throws Exception {
         simulate(SHIPPED, AllSettings::night, Math.max(1, NIGHTS / 4));
     }
 
-    /** For long runs. The other tests cover each kind in a build. */
+    /** A few nights of all kinds in every build, with seeds that the slow tests do not play; also the test for long runs. */
     @Test
-    @EnabledIfSystemProperty(named = "tocsin.nights", matches = ".+")
     void mixedNights() throws Exception {
-        simulate(SHIPPED, NightsTest::mixed, NIGHTS);
+        simulate(SHIPPED, NightsTest::mixed, ASKED == null ? LongStream.range(10_000, 10_150) : seeds(ASKED));
     }
 
     /** A night of the kind that the last digit of its seed chooses. */
@@ -204,25 +208,38 @@ class NightsTest {
     }
 
     @Test
+    @Slow
     void handingBackKeepsThemToo() throws Exception {
         simulate(SHIPPED, HandBacks::night, Math.max(1, NIGHTS / 2));
     }
 
     @Test
+    @Slow
     void incidentsEndWhenReceiversAreSlow() throws Exception {
         simulate(SHIPPED, SlowReceivers::night, Math.max(1, NIGHTS / 6));
     }
 
     @Test
+    @Slow
     void soDoesItWithTheRulesOfThePreviousRelease() throws Exception {
         simulate(Path.of("src/test/resources/upgrade/ccae0988/rules"), NightGenerator::night, Math.max(1, NIGHTS / 4));
     }
 
     private static void simulate(Path folder, LongFunction<Night> generator, long nights) throws Exception {
+        simulate(folder, generator, seeds(nights));
+    }
+
+    private static LongStream seeds(long nights) {
+        return LongStream.range(FIRST, FIRST + nights);
+    }
+
+    private static void simulate(Path folder, LongFunction<Night> generator, LongStream played) throws Exception {
+        long[] all = played.toArray();
+        KeptRules.keep(folder);
         try (RuleSet rules = RuleSet.load(folder)) {
             Simulation simulation = new Simulation(rules, folder.equals(SHIPPED));
             long began = System.nanoTime();
-            LongStream seeds = LongStream.range(FIRST, FIRST + nights);
+            LongStream seeds = LongStream.of(all);
             OptionalLong failing = (ASKED == null ? seeds : seeds.parallel())
                     .filter(seed ->
                             !violations(simulation, generator.apply(seed)).isEmpty())
@@ -230,7 +247,7 @@ class NightsTest {
             if (failing.isPresent()) {
                 report(simulation, generator.apply(failing.getAsLong()), folder);
             }
-            System.out.printf("%d nights with %s in %.1f s%n", nights, folder, (System.nanoTime() - began) / 1e9);
+            System.out.printf("%d nights with %s in %.1f s%n", all.length, folder, (System.nanoTime() - began) / 1e9);
         }
     }
 

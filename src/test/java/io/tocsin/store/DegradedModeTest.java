@@ -40,25 +40,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Degraded mode while another session locks the database for longer than the grace period of 5 s. */
-@ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource
-@Order(2)
 class DegradedModeTest {
     private static final History.Query ALL = new History.Query(Set.of(), null, null, null, null, null, 100);
 
-    @Parameter
-    TestDatabase backing;
+    /** {@link OnPostgresTest} sets the other kind. */
+    TestDatabase backing = TestDatabase.SQLITE;
 
     @TempDir
     Path dir;

@@ -8,6 +8,7 @@ import static io.tocsin.store.SampleTransactions.life;
 import static io.tocsin.store.SampleTransactions.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
@@ -23,25 +24,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Alerts that version 7 of the schema stored as text are read as they are, and packed in the background. */
-@ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource
 class DocumentUpgradeTest {
     /** More than one slice. */
     private static final int ALERTS = 600;
 
-    @Parameter
-    TestDatabase backing;
+    /** {@link OnPostgresTest} sets the other kind. */
+    TestDatabase backing = TestDatabase.SQLITE;
 
     @TempDir
     Path data;
@@ -88,7 +83,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
-    @Tag("fault")
+    @Slow
     void onlyADatabaseThatWasUsedHasRotasOfAnEarlierVersion() throws SQLException {
         try (Store store = backing.open(data)) {
             store.saveRules("aaaaaaaaaaaa", List.of(), Map.of());
@@ -108,7 +103,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
-    @Tag("fault")
+    @Slow
     void databaseOfVersion7IsReadAndThenPacked() throws SQLException {
         List<Life> lives = lives(0, ALERTS);
         try (Store store = backing.open(data)) {
@@ -135,7 +130,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
-    @Tag("fault")
+    @Slow
     void conversionThatWasInterruptedGoesOn() throws SQLException {
         List<Life> texts = lives(0, 300);
         try (Store store = backing.open(data)) {
@@ -157,7 +152,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
-    @Tag("fault")
+    @Slow
     void unreadableAlertIsLeftAsItIs() throws SQLException {
         List<Life> lives = lives(0, 3);
         try (Store store = backing.open(data)) {
@@ -214,7 +209,7 @@ class DocumentUpgradeTest {
     }
 
     @Test
-    @Tag("fault")
+    @Slow
     void textIsWrittenWhileAProcessOfAnEarlierVersionSharesTheDatabase() throws SQLException {
         List<Life> lives = lives(0, 2);
         try (PeerProcess next = new PeerProcess("b:2", backing, data, SharedStoreMode.SETTLE);

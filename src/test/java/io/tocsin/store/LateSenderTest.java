@@ -8,6 +8,7 @@ import static io.tocsin.store.SampleTransactions.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.PropertyRuns;
+import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
@@ -32,16 +33,13 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Senders freeze, lose their lease, thaw, send late and crash, in any order: at the end the last notification that a receiver
  * got of each alert is its current state.
  */
-@Order(3)
-@Tag("fault")
+@Slow
 class LateSenderTest {
     private static final int ALERTS = 2;
     private static final int PROCESSES = 2;

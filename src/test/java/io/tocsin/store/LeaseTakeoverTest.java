@@ -30,25 +30,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** When a process can take over the leases of another one. */
-@ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource
-@Order(5)
 class LeaseTakeoverTest {
     private static final Duration SETTLE = SharedStoreMode.SETTLE;
 
-    @Parameter
-    TestDatabase backing;
+    /** {@link OnPostgresTest} sets the other kind. */
+    TestDatabase backing = TestDatabase.SQLITE;
 
     @TempDir
     Path dir;

@@ -4,6 +4,7 @@ import static io.tocsin.store.SampleTransactions.T0;
 import static io.tocsin.store.SampleTransactions.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.model.SeenSource;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,7 +12,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource
-@Tag("fault")
+@Slow
 class NodeLabelsMigrationTest {
     private static final String AS_BEFORE = """
             INSERT INTO source (cluster, name, node, check_name, last_seen, silent, ttl_millis)

@@ -20,14 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Keys that had an alert once cost a start nothing, and their counters are deleted. */
-@ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource
 class OldCountersTest {
     /** More than are loaded. */
     private static final int KEYS = 10_001;
@@ -38,8 +33,8 @@ class OldCountersTest {
         SELECT '%s', 'memory_usage', 'pod-' || i, 1 + i %% 3 FROM n\
         """;
 
-    @Parameter
-    TestDatabase backing;
+    /** {@link OnPostgresTest} sets the other kind. */
+    TestDatabase backing = TestDatabase.SQLITE;
 
     @TempDir
     Path data;

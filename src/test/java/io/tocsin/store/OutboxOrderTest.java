@@ -8,6 +8,7 @@ import static io.tocsin.store.SampleTransactions.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.PropertyRuns;
+import io.tocsin.Slow;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
@@ -40,11 +41,10 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** After any history of notifications and outcomes all outboxes have delivered the same, in order and completely. */
-@Order(5)
+@Slow
 class OutboxOrderTest {
     private static final int ALERTS = 3;
     private static final ChangeKind[] KINDS = {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
 import io.tocsin.InstalledProgram;
+import io.tocsin.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store behind PgBouncer, if that is installed here. */
+@Slow
 class PgBouncerTest {
     @TempDir
     Path dir;

@@ -1,6 +1,7 @@
 package io.tocsin.store;
 
 import io.tocsin.FreePorts;
+import io.tocsin.OtherPrograms;
 import io.tocsin.model.Secret;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -53,6 +54,7 @@ public final class PostgresServer implements AutoCloseable {
     private EmbeddedPostgres running;
 
     private PostgresServer(Path folder, int port) {
+        OtherPrograms.need("PostgreSQL");
         this.folder = folder;
         this.port = port;
         start();

@@ -7,6 +7,7 @@ import static io.tocsin.store.SampleTransactions.life;
 import static io.tocsin.store.SampleTransactions.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource
-@Tag("fault")
+@Slow
 class ReasonMigrationTest {
     private static final String DIGEST = """
         [{"at":"2026-03-01T10:00:0%sZ","took_ms":12,"outcome":"sent","detail":"ok, in a digest of 2"}]\

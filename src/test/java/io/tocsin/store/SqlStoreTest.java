@@ -34,22 +34,15 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
-@ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource
-@Order(2)
 class SqlStoreTest {
-    @Parameter
-    TestDatabase backing;
+    /** {@link OnPostgresTest} sets the other kind. */
+    TestDatabase backing = TestDatabase.SQLITE;
 
     @TempDir
     Path data;

@@ -40,20 +40,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reports on what is in each kind of database. */
-@ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource
 class StoredReportsTest {
     private static final Instant NOW = T0.plus(Duration.ofDays(89));
     private static final ProblemFilter ALL = search(null);
 
-    @Parameter
-    TestDatabase backing;
+    /** {@link OnPostgresTest} sets the other kind. */
+    TestDatabase backing = TestDatabase.SQLITE;
 
     @TempDir
     Path data;

@@ -35,20 +35,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The write path: groups, retries, limits, several callers. */
-@ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource
-@Order(2)
 class WriteThreadTest {
     private static final String EARLIER =
             "an earlier transaction of cluster main could not be stored; the cluster must be claimed again";
@@ -56,8 +49,8 @@ class WriteThreadTest {
     /** Does not fit into a column of microseconds, so an alert that began then cannot be stored. */
     private static final Instant UNSTORABLE = Instant.MAX.minus(Duration.ofDays(1));
 
-    @Parameter
-    TestDatabase backing;
+    /** {@link OnPostgresTest} sets the other kind. */
+    TestDatabase backing = TestDatabase.SQLITE;
 
     @TempDir
     Path dir;

@@ -26,14 +26,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code import}, without the real amtool. In the cases, {@code ¶} ends a line. */
-@Order(5)
 class ImportCommandTest {
     static final Path SHOP = Path.of("src/test/resources/io/tocsin/cli/alertmanager/shop.yml");
 

@@ -3,17 +3,17 @@ package io.tocsin.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.DebianPackage;
+import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imported tables lead labels to the receivers that the real amtool names. */
-@Order(5)
+@Slow
 class ImportWithAmtoolIT {
     private final CliFixture cli = new CliFixture();
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.DebianPackage;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.ExpositionText;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import oshi.SystemInfo;
 
 /** What the shipped mapping makes of the real node_exporter is what the collector of this host reports. */
+@Slow
 class NodeExporterIT {
     private static final Duration TTL = Duration.ofSeconds(15);
 

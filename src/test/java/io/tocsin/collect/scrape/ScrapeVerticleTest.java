@@ -48,7 +48,6 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +57,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Targets that behave well and badly, side by side. */
 @ExtendWith(VertxExtension.class)
-@Order(3)
 class ScrapeVerticleTest {
     private static final String TEXT = "text/plain; version=0.0.4";
 

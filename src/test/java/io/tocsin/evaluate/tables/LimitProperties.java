@@ -2,6 +2,7 @@ package io.tocsin.evaluate.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleFault;
 import io.tocsin.evaluate.RuleSession;
 import io.tocsin.evaluate.RuleSet;
@@ -35,8 +36,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** A row of a limit table concludes the same as the DRL that it is shown as. */
+@Tag(Slow.TAG)
 class LimitProperties {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final List<String> METRICS = List.of(

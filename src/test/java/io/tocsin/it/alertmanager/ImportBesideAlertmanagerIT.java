@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
@@ -27,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * of which alert. The system property {@code tocsin.alertmanager.files} names a folder with further files. For those, only a lost
  * alert fails; where Tocsin notifies more, as the import's notes say it may, that is printed.
  */
-@Order(5)
+@Slow
 class ImportBesideAlertmanagerIT {
     private static final Path OWN = Path.of("src/test/resources/io/tocsin/it/alertmanager");
     private static final Pattern SUMMARY = Pattern.compile("played\\d++x");

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tocsin.DebianPackage;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.HttpCaller;
@@ -31,7 +32,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * can move {@code startsAt} and {@code endsAt}. Alertmanager gets the right times, as it shows what is true. {@code
  * PostedAlertsTest} has the exact times.
  */
-@Tag("fault")
+@Slow
 class PrometheusPairIT {
     private static final List<String> ALERTS = List.of("Both", "Disputed", "OnlyB", "EndsMeanwhile", "Late");
 

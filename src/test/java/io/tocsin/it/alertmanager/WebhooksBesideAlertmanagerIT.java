@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.DebianPackage;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
@@ -26,14 +27,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plays the same alerts to a real Alertmanager and to what the import makes of its file, and compares what their webhooks get. */
-@Order(5)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
 class WebhooksBesideAlertmanagerIT {
     private static final List<String> SEVERITIES = List.of("critical", "page", "warning", "info", "none", "");
     private static final String FILE = """

@@ -20,12 +20,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The main path: a reading becomes an alert, which is delivered, escalated, acknowledged and resolved; then Ctrl-C. */
-@Order(4)
 class AlertLifecycleIT {
     @TempDir
     Path folder;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.bench.load.WriteRequests;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeQueryServer;
@@ -165,6 +166,7 @@ class LastingFaultsTest {
     }
 
     @Test
+    @Slow
     void alertsOutlastAFailoverToAMemberThatHasJustJoined() throws Exception {
         PostgresSettings database = PostgresServer.database();
         String store = "store.url=postgresql://%s:any@127.0.0.1:%d/%s"

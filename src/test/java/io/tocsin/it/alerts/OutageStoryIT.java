@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.fake.FakeSlack;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The outages of an ordinary night, seen by Tocsin's scrapes and by a real Prometheus: each is one message to each receiver, and
  * one when it is over.
  */
-@Tag("fault")
+@Slow
 class OutageStoryIT {
     @TempDir
     static Path folder;

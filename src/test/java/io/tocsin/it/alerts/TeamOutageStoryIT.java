@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
 import io.tocsin.it.PackagedJar;
@@ -20,7 +21,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The night of {@link OutageStoryIT} with two teams and a test system. Each team gets one message for an outage and one for its
  * end, and nobody else gets any.
  */
-@Tag("fault")
+@Slow
 class TeamOutageStoryIT {
     private static final List<String> MACHINES = List.of("web-1", "web-2", "test-1", "web-3", "db-1", "db-2");
 

@@ -3,6 +3,7 @@ package io.tocsin.it.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code why} and {@code why-not} explain a firing, a pending and a silent rule, also after a restart and after the
  * rule has changed.
  */
+@Slow
 class WhyIT {
     @TempDir
     Path folder;

@@ -2,6 +2,7 @@ package io.tocsin.it.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Short runs of the benches of one appliance. They take minutes, so they need {@code -Dtocsin.figures=true}. */
+@Slow
 class LoadBenchIT {
     @TempDir
     Path folder;

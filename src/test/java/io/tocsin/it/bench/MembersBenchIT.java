@@ -2,6 +2,7 @@ package io.tocsin.it.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.store.PostgresServer;
 import io.tocsin.store.PostgresSettings;
 import io.vertx.core.json.JsonObject;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * needs {@code -Dtocsin.figures=true}.
  */
 @EnabledIfSystemProperty(named = "tocsin.figures", matches = "true")
+@Slow
 class MembersBenchIT {
     private static final int KILLS = 1;
 

@@ -2,6 +2,7 @@ package io.tocsin.it.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.it.TestClassPath;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jar for other applications has the model, its JSON and the client, and nothing else of Tocsin. */
+@Slow
 class ClientJarIT {
     private static final Path CLIENT = PackagedJar.PROJECT.resolve("target/tocsin-client.jar");
     private static final String ALERT = """

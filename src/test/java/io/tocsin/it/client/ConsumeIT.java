@@ -3,6 +3,7 @@ package io.tocsin.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.docs.CodeBlocks;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.ProcessAppliance;
@@ -17,15 +18,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The application of {@code docs/guides/join-the-bus.md}, in its own process. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(5)
+@Slow
 class ConsumeIT {
     private static final Path DOC = Path.of("docs/guides/join-the-bus.md");
 
@@ -62,14 +61,12 @@ class ConsumeIT {
     }
 
     @Test
-    @Tag("fault")
     void liteMemberWithoutClassesOfTocsinDoesTheSame() {
         applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember("lite");
     }
 
     /** Hazelcast has given it partitions by the time it is killed. */
     @Test
-    @Tag("fault")
     void killedDataMemberAffectsNoOther() {
         applicationReportsReceivesAndAcknowledgesAndItsCrashAffectsNoMember("data");
     }
@@ -115,7 +112,6 @@ class ConsumeIT {
 
     /** The application that joins after the restart has the Vert.x of the first release. */
     @Test
-    @Tag("fault")
     void liteMemberExitsWithoutADataMemberAndAnOldApplicationJoinsTheRestartedOne() {
         try (ShopProcess shop = ShopProcess.plain(folder, tocsin.busPort(), "lite")) {
             awaitOutput(shop, "joined by way of");

@@ -3,6 +3,7 @@ package io.tocsin.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.bench.process.MemberGroup;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.ProcessAppliance;
@@ -18,13 +19,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example application, built by Maven from the release files, stays joined while Tocsin or its own process fails. */
-@Tag("fault")
+@Slow
 class JoinedApplicationIT {
     private static final String VERTX_4 = "4.5.14";
     private static final String MEMORY = "threshold/memory.drl";

@@ -32,12 +32,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application with the client, beside an appliance in the same process. {@code JoinedApplicationIT} has processes. */
-@Order(5)
 class TocsinClientTest {
     private static final String QUERY = "tocsin.query.alerts";
 

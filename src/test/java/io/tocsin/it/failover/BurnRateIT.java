@@ -3,6 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.ProcessAppliance;
 import io.tocsin.store.PostgresServer;
 import io.vertx.core.json.JsonArray;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An alert on the burn rate of an error budget, while its cluster moves between three members. The errors end before the first
  * kill, so an owner that had lost them would find a healthy service and resolve the alert.
  */
-@Tag("fault")
+@Slow
 class BurnRateIT {
     private static final String RULE = """
             package rules;

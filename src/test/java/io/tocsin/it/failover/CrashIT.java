@@ -3,6 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
@@ -33,7 +34,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * other alerts fire at once before each kill, and once during an outage of the store. No stored alert is lost, and only a
  * crash repeats a notification. {@code -Dtocsin.kills=100} sets the number of kills.
  */
-@Tag("fault")
+@Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CrashIT {
     private static final int KILLS = Integer.getInteger("tocsin.kills", 2);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.store.PostgresServer;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member that runs alone on PostgreSQL, whose database has seen other processes. */
 @Timeout(600)
+@Slow
 class LoneMemberTest {
     private static final String LIMITS = "threshold/own.csv";
 

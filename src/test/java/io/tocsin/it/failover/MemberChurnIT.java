@@ -3,6 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.it.EditedRules;
@@ -38,7 +39,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * everything that it needs from the others, no alert is lost, and nothing of the former members remains in the others.
  * {@code -Dtocsin.churn=50} sets the number of joins.
  */
-@Tag("fault")
+@Slow
 class MemberChurnIT {
     private static final int JOINS = Integer.getInteger("tocsin.churn", 3);
     /** Joins before the first measurement, until everything that is created on first use exists. */

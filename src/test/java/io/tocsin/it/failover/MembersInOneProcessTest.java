@@ -8,6 +8,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePushService;
@@ -55,8 +56,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,8 +64,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Two members in one process, one of which is faulty, or a foreign member beside them. */
 @Timeout(600)
-@Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class MembersInOneProcessTest {
     private static final List<String> CLUSTERS =
             IntStream.range(0, 8).mapToObj(number -> "c" + number).toList();
@@ -580,7 +579,6 @@ class MembersInOneProcessTest {
     }
 
     @Test
-    @Tag("fault")
     void allMembersCanStopAndStartInAnotherOrder() throws Exception {
         Path rules = EditedRules.only(folder.resolve("rules"), "threshold/component", "routing/log")
                 .folder();
@@ -599,7 +597,6 @@ class MembersInOneProcessTest {
 
     /** Unlike after a kill, sources need not repeat what they sent last. */
     @Test
-    @Tag("fault")
     void stoppedMemberHandsOverItsLastReadings() throws Exception {
         Path rules = EditedRules.only(folder.resolve("rules"), "threshold/component", "routing/log")
                 .folder();
@@ -633,7 +630,6 @@ class MembersInOneProcessTest {
     }
 
     @Test
-    @Tag("fault")
     void memberWithStuckLanesHandsItsClustersOver() throws Exception {
         Path rules = EditedRules.only(folder.resolve("rules"), "threshold/component", "routing/log")
                 .folder();

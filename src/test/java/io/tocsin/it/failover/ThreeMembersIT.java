@@ -3,6 +3,7 @@ package io.tocsin.it.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.rules.template.RuleKind;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.it.HttpCaller;
@@ -24,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three members of which some are killed or stopped: the others take over, and no notification is lost. {@code
  * -Dtocsin.kills=100} sets the number of kills.
  */
-@Tag("fault")
+@Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ThreeMembersIT {
     private static final int KILLS = Integer.getInteger("tocsin.kills", 2);

@@ -1,12 +1,12 @@
 package io.tocsin.it.failover;
 
+import io.tocsin.Slow;
 import io.tocsin.it.ProcessAppliance;
 import io.tocsin.store.PostgresServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three members, none of which ends: one freezes or is cut off from the others, or their database stops, and later they
  * continue together. All cases share the members, as starting them costs most.
  */
-@Tag("fault")
+@Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UnreachableIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -3,6 +3,7 @@ package io.tocsin.it.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakePushService;
 import io.tocsin.fake.FakeTwilio;
@@ -20,7 +21,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What holds for every message about a bad afternoon of thirty servers. To read them all, open {@code target/fleet-messages.txt}
  * after a run.
  */
-@Order(3)
+@Slow
 class FleetMessagesIT {
     private static final String RECEIVERS = """
             receivers:

@@ -1,7 +1,7 @@
 package io.tocsin.it.fleet;
 
+import io.tocsin.Slow;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The web UI with thirty servers and two teams, as one class in one thread so that all views share an appliance and a browser. One
  * group runs alone with {@code -Dit.test=FleetOutageCases}.
  */
-@Order(3)
+@Slow
 class FleetPageIT extends FleetCases {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)

@@ -5,6 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
 import com.microsoft.playwright.options.ScreenshotScale;
+import io.tocsin.Slow;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.it.web.Browser;
 import io.tocsin.it.web.PageViewCases;
@@ -19,10 +20,11 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes the pictures in {@code docs/images} of a {@link Fleet}: {@code mvn verify -Dit.test=PagePicturesIT -Dtocsin.pictures=true}.
+ * Takes the pictures in {@code docs/images} of a {@link Fleet}: {@code mvn verify -Pall -Dit.test=PagePicturesIT -Dtocsin.pictures=true}.
  * With {@code -Dtocsin.pictures.folder=DIR} they go elsewhere.
  */
 @EnabledIfSystemProperty(named = "tocsin.pictures", matches = "true")
+@Slow
 class PagePicturesIT {
     private static final Path FOLDER =
             PackagedJar.PROJECT.resolve(System.getProperty("tocsin.pictures.folder", "docs/images"));

@@ -3,6 +3,7 @@ package io.tocsin.it.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakeCall;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.fake.Fault;
@@ -19,12 +20,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged program makes one call for a problem: also if it is killed on the way, and in a storm. */
-@Tag("fault")
+@Slow
 class CallsIT {
     private static final int STORM = 20_000;
     private static final String RULES = """

@@ -3,6 +3,7 @@ package io.tocsin.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
@@ -18,14 +19,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./tocsin demo} against a running appliance whose rules have a hold of one second. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(3)
+@Slow
 class DemoIT {
     @TempDir
     static Path folder;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.LauncherFlags;
+import io.tocsin.Slow;
 import io.tocsin.bench.load.WriteRequests;
 import io.tocsin.bench.load.WriteRequests.Sample;
 import io.tocsin.it.HttpCaller;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A sender of ever new series, by remote write: an appliance takes those for which its heap has room and refuses the others
  * quickly, while the existing ones go on. With {@code -Dtocsin.figures=true} it prints what that costs.
  */
-@Tag("fault")
+@Slow
 class HeapLimitIT {
     private static final int SAMPLES = 2000;
     private static final int REFUSALS = 20;

@@ -3,6 +3,7 @@ package io.tocsin.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./tocsin}, from any folder and through a symbolic link. */
 @DisabledOnOs(OS.WINDOWS)
-@Order(5)
+@Slow
 class LauncherIT {
     @TempDir
     Path folder;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
@@ -21,14 +22,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an appliance has only as a process of its own: its host, the JVM's cache of names, and signals. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(4)
+@Slow
 class OwnProcessIT {
     private static final String COMPONENT = "threshold/component.drl";
 

@@ -21,12 +21,10 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Start and end of a process. A failed start prints one clear error, exits with 2 and leaves nothing behind. */
-@Order(3)
 class StartIT {
     @TempDir
     Path folder;

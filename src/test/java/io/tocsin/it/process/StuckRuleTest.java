@@ -3,6 +3,7 @@ package io.tocsin.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.it.EditedRules;
@@ -31,15 +32,14 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** An appliance with rules that do not return: it loses their thread, but monitors all clusters. */
-@Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class StuckRuleTest {
     /** More than there are lanes, so that clusters share them. */
     private static final List<String> CLUSTERS =

@@ -3,6 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.SampleMessages;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator edits a number in a rule file and restarts. */
+@Slow
 class ChangedThresholdIT {
     @TempDir
     Path folder;

@@ -10,11 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** A running appliance whose configuration is edited. */
-@Order(2)
 class ConfigReloadTest extends ConfigReloadFixture {
     @BeforeEach
     void runBesideOtherClasses() {

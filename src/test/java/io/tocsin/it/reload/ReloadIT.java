@@ -3,6 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
@@ -17,12 +18,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator edits rules while telemetry comes in. */
-@Order(5)
+@Slow
 class ReloadIT {
     private static final String MEMORY = "threshold/memory.drl";
     private static final String SCENARIO = """

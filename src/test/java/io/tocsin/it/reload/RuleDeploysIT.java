@@ -3,6 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.config.share.FolderOrigin;
 import io.tocsin.config.share.RuleTree;
 import io.tocsin.fake.FakePagerDuty;
@@ -26,12 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules are deployed to processes on PostgreSQL, and members are replaced. An incident that is open throughout must not notice. */
-@Tag("fault")
+@Slow
 class RuleDeploysIT {
     private static final String TABLE = "orders.csv";
     private static final String ADDED = "refunds.csv";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -25,14 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two members on PostgreSQL, each with a rules folder of its own. */
 @Timeout(600)
-@Order(1)
+@Slow
 class SharedRulesTest {
     private static final String LIMITS = "threshold/own.csv";
     private static final String ROUTES = "routing/teams.csv";

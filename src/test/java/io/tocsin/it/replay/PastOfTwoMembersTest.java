@@ -3,6 +3,7 @@ package io.tocsin.it.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Notes, reports and guards of two members on PostgreSQL are the same, whichever of them has evaluated or sent something. */
 @Timeout(600)
+@Slow
 class PastOfTwoMembersTest {
     private static final String LIMITS = """
             metric,node,direction,limit,clear,hold,severity,runbook

@@ -2,6 +2,7 @@ package io.tocsin.it.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.InstalledProgram;
 import io.tocsin.ProductCommands;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.it.LocalAppliance;
@@ -98,7 +99,8 @@ final class RecordedNights implements AutoCloseable {
 
     /** Applies a diff to the rules with the program {@code patch}, which must find every line as it is. */
     void patch(String diff) throws IOException, InterruptedException {
-        Process patch = new ProcessBuilder("patch", "-p0", "--fuzz=0", "--batch", "-d", rules.toString())
+        Process patch = new ProcessBuilder(
+                        InstalledProgram.find("patch").toString(), "-p0", "--fuzz=0", "--batch", "-d", rules.toString())
                 .redirectErrorStream(true)
                 .start();
         try (OutputStream in = patch.getOutputStream()) {

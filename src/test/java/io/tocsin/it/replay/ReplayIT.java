@@ -3,6 +3,7 @@ package io.tocsin.it.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -23,12 +24,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code replay} with the recordings of an appliance. */
-@Order(5)
+@Slow
 class ReplayIT {
     /** Longer than the delay between changes that are due together, shorter than an escalation level. */
     private static final Duration SAME_MOMENT = Duration.ofMillis(400);

@@ -3,6 +3,7 @@ package io.tocsin.it.replay;
 import static io.tocsin.it.replay.RecordedNights.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.PackagedJar;
 import io.vertx.core.json.JsonArray;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code tune} and {@code new scenario} on limit tables, windows and totals, and on alerts that they cannot use. */
 @Execution(ExecutionMode.SAME_THREAD)
+@Slow
 class TuneTablesTest {
     /** As a spreadsheet saves it. */
     private static final String TABLE = String.join(

@@ -3,6 +3,7 @@ package io.tocsin.it.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of {@code docs/accounts.md} against an appliance. */
+@Slow
 class AccountsIT {
     private static final String PASSWORD = "correct horse battery";
 

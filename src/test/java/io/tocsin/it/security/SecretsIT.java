@@ -3,6 +3,7 @@ package io.tocsin.it.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
@@ -18,12 +19,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The secret of a receiver appears nowhere, whatever the receiver's server answers. */
-@Order(5)
+@Slow
 class SecretsIT {
     private static final String MARK = "SECRETMARK";
 

@@ -3,6 +3,7 @@ package io.tocsin.it.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.LocalAppliance;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Each invalid input is rejected by itself, with where, what was found and what is allowed; nothing else is affected.
  */
+@Slow
 class BadInputIT {
     private static final String TELEMETRY = "/api/v1/telemetry";
 

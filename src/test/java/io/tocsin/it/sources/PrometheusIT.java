@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.DebianPackage;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.HttpCaller;
@@ -22,7 +23,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real Prometheus sends its alerts and its own metrics to an appliance, amtool works with the alerts, and the appliance
  * queries that Prometheus and scrapes a node_exporter.
  */
-@Order(4)
+@Slow
 class PrometheusIT {
     private static final String RULES = """
             package rules;

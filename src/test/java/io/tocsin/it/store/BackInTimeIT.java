@@ -3,6 +3,7 @@ package io.tocsin.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.bench.process.MemberGroup;
 import io.tocsin.it.PagedNodes;
 import io.tocsin.it.ProcessAppliance;
@@ -17,12 +18,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two members meet an old state: a promoted replica that has lagged, or the readings that they once kept for each other. */
-@Tag("fault")
+@Slow
 class BackInTimeIT {
     private static final String GONE_BACK = "the database has gone back";
 

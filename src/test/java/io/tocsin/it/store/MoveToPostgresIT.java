@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.InstalledProgram;
+import io.tocsin.Slow;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.platform.clock.ManualClock;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script and the command of the manual's page on moving a store, so that a new table or column cannot break them unseen. */
+@Slow
 class MoveToPostgresIT {
     private static final Path PAGE = PackagedJar.PROJECT.resolve("docs/operations/move-to-postgresql.md");
     private static final String EXAMPLE_URL = "postgresql://tocsin@db.example.org:5432/tocsin";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
 import io.tocsin.store.PostgresServer;
@@ -63,6 +64,7 @@ class ReleasedStoresTest {
     }
 
     @Test
+    @Slow
     void newMemberTakesOverAlertsAndSharedRules() throws IOException, SQLException {
         PostgresSettings database = PostgresServer.emptyDatabase();
         try (Connection connection = PostgresServer.connect(database);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.bench.process.MemberProcess;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.it.ManualPage;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of the pages on backup and upgrade, with this machine's addresses and folders in place of the examples. The old
  * version is the jar that {@code -Dtocsin.previous} names, or else the present one.
  */
-@Tag("fault")
+@Slow
 class RollbackIT {
     private static final Path JAR = PackagedJar.PROJECT.resolve("target/tocsin.jar");
     private static final Path PREVIOUS = Path.of(System.getProperty("tocsin.previous", JAR.toString()));

@@ -3,6 +3,7 @@ package io.tocsin.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.it.ChildProcess;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.PackagedJar;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of this jar. Otherwise it is a present member whose heartbeat names the previous schema, which is all that the other goes by.
  */
 @Timeout(600)
+@Slow
 class RollingUpgradeTest {
     private static final String PREVIOUS_JAR = System.getProperty("tocsin.previous");
     private static final int PREVIOUS_SCHEMA = 26;

@@ -3,6 +3,7 @@ package io.tocsin.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.it.PackagedJar;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Data, rules and interfaces of a released version still work. {@code src/test/resources/upgrade} describes how its
  * data was made.
  */
+@Slow
 class UpgradeIT {
     private static final Path RELEASED = PackagedJar.PROJECT.resolve("src/test/resources/upgrade/0.1.0");
 
@@ -53,7 +54,6 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("fault")
     void alertsContinueAndNoNotificationIsRepeated() throws IOException {
         Vertx vertx = Vertx.vertx();
         FakeSlack slack = FakeSlack.start(vertx);
@@ -131,7 +131,6 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("fault")
     void recordingsAreReplayedWithTheSameResult() {
         PackagedJar.Result replay = run("replay", "--rules", "rules", "-o", "json", "data/recordings");
         assertThat(replay.code()).as(replay.err()).isZero();
@@ -145,7 +144,6 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("fault")
     void rulesAndScenariosPass() {
         PackagedJar.Result check = run("check", "--config", "tocsin.yaml", "--rules", "rules");
         assertThat(check.code()).as(check.all()).isZero();
@@ -156,7 +154,6 @@ class UpgradeIT {
     /** Together the files have every key. */
     @ParameterizedTest
     @ValueSource(strings = {"one", "two", "three"})
-    @Tag("fault")
     void configurationMeansTheSame(String name) throws IOException {
         keepOnlyRules("routing");
         Path config = folder.resolve("config");

@@ -1,7 +1,7 @@
 package io.tocsin.it.web;
 
+import io.tocsin.Slow;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The tests of live updates and those with a real appliance, as one class in one thread so that they share a browser. They
  * take as long as {@link WebPageIT}, beside which they run.
  */
-@Order(2)
+@Slow
 class LivePageIT {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)

@@ -1,7 +1,7 @@
 package io.tocsin.it.web;
 
+import io.tocsin.Slow;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The tests of lists and views with a fake appliance, as one class in one thread so that they share a browser. One group runs
  * alone with {@code -Dit.test=PageListCases}.
  */
-@Order(1)
+@Slow
 class WebPageIT {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)

@@ -54,12 +54,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lane whose store is slow or fails. */
-@Order(4)
 class SlowStoreTest {
     private static final String NODE_IS_SILENT = """
             rule "node is silent"

@@ -61,7 +61,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +72,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * tests; their lanes, names and store are new for each.
  */
 @Timeout(600)
-@Order(3)
 class TwoMembersTest {
     private static final int LANES = 2;
     private static final String RULE = """

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.ExceptionLookup;
 import io.tocsin.evaluate.RandomFacts;
 import io.tocsin.evaluate.RuleSet;
@@ -51,13 +52,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Explains every shipped rule for a node without data, a healthy node and a node for which it matches. */
-@Order(3)
 class WhyNotAnswerTest {
     private static final RuleSet RULES = load();
 
@@ -78,8 +77,21 @@ class WhyNotAnswerTest {
         return RULES.rules().stream().map(rule -> rule.ref().name());
     }
 
+    static Stream<String> rows() {
+        return rules().filter(rule -> RULES.rule(rule).ref().file().endsWith(".csv"));
+    }
+
+    /** A row is compiled for its first explanation, so both questions are asked in one test. */
     @ParameterizedTest
-    @MethodSource("rules")
+    @MethodSource("rows")
+    @Slow
+    void rowIsExplainedForBothNodes(String row) {
+        nodeWithoutDataIsExplained(row);
+        healthyNodeIsExplained(row);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rulesInFiles")
     void nodeWithoutDataIsExplained(String rule) {
         JsonObject answer = ask(rule, "n9", List.of(), List.of("n1"));
         assertSensible(rule, answer, false);
@@ -91,7 +103,7 @@ class WhyNotAnswerTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rules")
+    @MethodSource("rulesInFiles")
     void healthyNodeIsExplained(String rule) {
         JsonObject answer = ask(rule, "n1", healthy(), List.of("n1"));
         assertSensible(rule, answer, rule.startsWith("cluster health follows from the nodes of"));

@@ -4,6 +4,7 @@ import static io.tocsin.notify.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.connect.Connector;
 import io.tocsin.fake.FakeSlack;
@@ -46,27 +47,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Thousands of alerts at once, from the store to Slack. */
 @ExtendWith(VertxExtension.class)
-@ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@ValueSource(booleans = {false, true})
-@Order(2)
 class StormTest {
     private static final Pattern DIGEST = Pattern.compile("^([\\d,]+) alerts[, ]");
 
-    @Parameter
+    /** {@link StormOnPostgresTest} sets it. */
     boolean postgres;
 
     @TempDir
@@ -308,7 +301,7 @@ class StormTest {
     }
 
     @Test
-    @Tag("fault")
+    @Slow
     void onlyMessagesInProgressAtAKillAreRepeated() {
         slack.play(Fault.slowBody()); // accepted without a response
         happens(ChangeKind.FIRED, Severity.WARNING, 0, 6000);

@@ -7,6 +7,7 @@ import static io.tocsin.notify.phone.PhoneFixture.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.bus.Failure;
 import io.tocsin.fake.FakeCall;
 import io.tocsin.fake.FakeTwilio;
@@ -45,14 +46,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person hears, and what follows from taking a call or not. */
 @ExtendWith(VertxExtension.class)
-@Order(4)
 class CallsTest {
     private static final String N1 = "Critical: n1: memory at 96 %.";
     private static final String KEYS = " Press 1 to acknowledge, 2 for the next person.";
@@ -618,6 +617,7 @@ class CallsTest {
     }
 
     @Test
+    @Slow
     void memberThatTakesOverFollowsTheCallOfTheLastOne() {
         StoreSettings postgres = StoreSettings.of(PostgresServer.database(data), data, StoreSettings.DEGRADED_AFTER);
         with(SqlStore.open(postgres, new SimpleMeterRegistry(), Clock.fixed(SampleNotifications.T0, ZoneOffset.UTC)))

@@ -39,7 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +46,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command {@code replay}: its inputs and reports. */
-@Order(5)
 class ReplayTest {
     private static final Instant BEGIN = Instant.parse("2026-01-05T03:00:00Z");
     private static final String HEADER = "timestamp,type,node,resource_type,usage_percent,labels.rack\n";

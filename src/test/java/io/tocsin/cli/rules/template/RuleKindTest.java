@@ -2,6 +2,7 @@ package io.tocsin.cli.rules.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.cli.rules.test.TestRun;
@@ -18,14 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rules from templates pass the same checks and tests as the shipped rules, beside them. */
-@Order(3)
 class RuleKindTest {
     private static final Path SHIPPED = Path.of("rules");
     private static final Path COOKBOOK = Path.of("docs/cookbook");
@@ -66,6 +65,7 @@ class RuleKindTest {
     }
 
     @Test
+    @Slow
     void everyKindPassesCheckAndTestsBesideTheShippedRules() throws Exception {
         copyShipped("");
         List<String> scenarios = new ArrayList<>();
@@ -110,6 +110,7 @@ class RuleKindTest {
     }
 
     @Test
+    @Slow
     void cookbookExamplesAreWrittenFromTheTemplates() throws Exception {
         copyShipped("");
         Map<RuleKind, String> cookbook = Map.of(
@@ -137,6 +138,7 @@ class RuleKindTest {
     }
 
     @Test
+    @Slow
     void examplesOfWindowsPassCheckAndTestsBesideTheShippedRules() throws Exception {
         copyShipped("");
         Path windows = Files.createDirectory(rules.resolve("site"));
