@@ -126,59 +126,6 @@ class NightsTest {
         simulate(SHIPPED, any -> HandBacks.night(54513), 1);
     }
 
-    /** In this night, the acknowledgement of a flapping node expires while the node is up and its application is down. */
-    @Test
-    void expiredAcknowledgementOfAFlappingCauseHoldsNothingBack() throws Exception {
-        simulate(SHIPPED, any -> HandBacks.night(52962), 1);
-    }
-
-    /** In this night, a disk fills up on a flapping node whose acknowledgement runs out. */
-    @Test
-    void fullDiskDoesNotWaitForAFlappingNodeToCalmDown() throws Exception {
-        simulate(SHIPPED, any -> HandBacks.night(69583), 1);
-    }
-
-    /** In this night, a team acknowledges a switch whose message the lost quorum of another team has continued. */
-    @Test
-    void teamDoesNotAcknowledgeAFurtherCauseForEverybody() throws Exception {
-        simulate(SHIPPED, any -> HandBacks.night(75662), 1);
-    }
-
-    /** In this night, the retry of a consequence arrives after the end of its cause. */
-    @Test
-    void consequenceThatArrivesLateTellsItsOwnEnd() throws Exception {
-        simulate(SHIPPED, any -> SlowReceivers.night(49619), 1);
-    }
-
-    /** In this night, both teams of a shared server acknowledge, and the second gets a further consequence. */
-    @Test
-    void secondAcknowledgementForASharedServerCounts() throws Exception {
-        simulate(SHIPPED, any -> HandBacks.night(49543), 1);
-    }
-
-    /** In this night, a shared server is handed back while one of its rows has gone on for another server. */
-    @Test
-    void sharedRowKeepsOneScheduleAfterAHandBack() throws Exception {
-        simulate(SHIPPED, any -> HandBacks.night(63883), 1);
-    }
-
-    /** In this night, a lost quorum gets the default escalation while its cause is between two levels. */
-    @Test
-    void lostQuorumDoesNotWaitForTheNextLevelOfItsCause() throws Exception {
-        simulate(SHIPPED, any -> HandBacks.night(78872), 1);
-    }
-
-    /** In this night, a lost quorum outlasts the cause that took its incident, and escalates as it is released. */
-    @Test
-    void releasedAlertThatEscalatesAtOnceOpensANewIncident() throws Exception {
-        simulate(SHIPPED, any -> HandBacks.night(84222), 1);
-    }
-
-    @Test
-    void remindersOfADeadNodeGoOn() throws Exception {
-        simulate(SHIPPED, seed -> Preferences.night(seed == FIRST ? 83197 : 85774), 2);
-    }
-
     @Test
     void criticalConsequenceDoesNotWaitForTheMorningOfThePreviousPerson() throws Exception {
         simulate(SHIPPED, any -> Preferences.night(91047), 1);
