@@ -76,7 +76,7 @@ final class AnswersStopTheirOwn implements Invariant {
         return Optional.empty();
     }
 
-    /** An escalation stands still while its alert or a cause flaps. */
+    /** An alert that flaps, or whose cause does, is left to {@link ReturningProblemsEscalate}. */
     private static boolean escalates(
             Manual manual, Acknowledgements acknowledgements, History alert, Set<History> causes, int at) {
         return !ProblemsReachTheirRoute.isQuiet(manual, alert, at)

@@ -18,8 +18,13 @@ sealed interface Event {
     /** A server refuses the connections to its exporter. */
     record LostExporter(Span span, String node, boolean prometheus) implements Event {}
 
+    /** A value on the page of a server's exporter is bad. */
+    sealed interface Gauge extends Event {
+        String node();
+    }
+
     /** A disk is above the limit of a warning, and from a time on above the critical one. */
-    record FullDisk(Span span, String node, int criticalFrom) implements Event {}
+    record FullDisk(Span span, String node, int criticalFrom) implements Gauge {}
 
     /**
      * Prometheus sends an alert.
@@ -27,6 +32,34 @@ sealed interface Event {
      * @param node null if it has no label {@code instance}
      */
     record Firing(Span span, String name, String node, Map<String, String> labels) implements Event {}
+
+    /**
+     * A gauge is above the {@linkplain SiteRules user's limit}.
+     *
+     * @param leaves whether its series leaves the page afterwards, where otherwise it falls
+     */
+    record Backlog(Span span, String node, boolean leaves) implements Gauge {}
+
+    /**
+     * An array lacks a disk, and is whole again afterwards.
+     *
+     * @param leavesAt when it leaves the exporter's page for the rest of the span; may be {@link Span#NEVER}
+     */
+    record DegradedRaid(Span span, String node, int leavesAt) implements Gauge {}
+
+    /** A disk is above the limit of a warning, and will be full in about 200 minutes. */
+    record FillingDisk(Span span, String node) implements Gauge {}
+
+    /** All night, each firing alert and each bad gauge is reported again every few seconds, whether or not it changes. */
+    record SteadyScrapes(Span span, int every) implements Event {}
+
+    /**
+     * A row of the table of exceptions, which applies all night to all alerts of a type.
+     *
+     * @param limitMib null if the limit stays
+     * @param hold in seconds; null if it stays
+     */
+    record RuleException(Span span, String type, Integer limitMib, Integer hold) implements Event {}
 
     record Silence(Span span, List<Match> matchers) implements Event {}
 
@@ -88,6 +121,13 @@ sealed interface Event {
      * @param lasts seconds until the acknowledgement expires; 0 for never
      */
     record Answer(Span span, int choice, int lasts) implements Event {}
+
+    /**
+     * Somebody acknowledges an old message about a critical problem, whose alert has resolved since.
+     *
+     * @param choice picks one of those messages
+     */
+    record LateAnswer(Span span, int choice) implements Event {}
 
     /**
      * Somebody who has acknowledged an alert has second thoughts.

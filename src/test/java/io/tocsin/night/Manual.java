@@ -36,6 +36,9 @@ final class Manual {
 
     final Night night;
     final Transcript transcript;
+    final List<Event.Firing> firings;
+    final Episodes episodes;
+    final Readings readings;
     private final Map<String, List<String>> rotas;
     private final List<Event.Silence> silences;
     private final List<Event.Takeover> takeovers;
@@ -70,11 +73,15 @@ final class Manual {
     Manual(Night night, Transcript transcript) {
         this.night = night;
         this.transcript = transcript;
+        this.firings = night.firings();
+        this.episodes = new Episodes(transcript);
+        this.readings = new Readings(this);
         this.rotas = night.installation().rotas();
         this.silences = night.all(Event.Silence.class);
         this.takeovers = night.all(Event.Takeover.class);
         night.installation().windows().forEach(one -> silences.add(new Event.Silence(one.span(), one.matchers())));
-        night.firings().forEach(firing -> ofPrometheus.add(firing.name()));
+        firings.forEach(firing -> ofPrometheus.add(firing.name()));
+        firings.forEach(firing -> add(firing.span()));
         night.events().forEach(event -> add(event.span()));
         silences.forEach(silence -> add(silence.span()));
         night.installation().rows().forEach(row -> add(row.hours()));
@@ -96,6 +103,16 @@ final class Manual {
     NavigableSet<Integer> moments(int first, int last) {
         TreeSet<Integer> moments = new TreeSet<>(changes.subSet(first, true, Math.max(first, last), true));
         moments.add(first);
+        return moments;
+    }
+
+    /** The moments, and enough seconds between them to see a hold or a wait end. The last is no later than the end of the night. */
+    NavigableSet<Integer> closeMoments(int first, int last) {
+        int end = Math.min(last, night.end());
+        NavigableSet<Integer> moments = moments(first, end);
+        for (int at = first; at < end; at += Scrapes.INTERVAL) {
+            moments.add(at);
+        }
         return moments;
     }
 
@@ -150,7 +167,7 @@ final class Manual {
     }
 
     /** The nodes that an alert about several of them can be about. */
-    private List<String> scope(History alert) {
+    List<String> scope(History alert) {
         String subject = alert.first.subject();
         return alert.type().equals("quorum_lost")
                 ? night.installation().quorum()
@@ -204,7 +221,7 @@ final class Manual {
     }
 
     private Map<String, String> sentLabels(History alert) {
-        return night.firings().stream()
+        return firings.stream()
                 .filter(firing -> is(alert, firing))
                 .findFirst()
                 .orElseThrow()
@@ -369,9 +386,10 @@ final class Manual {
         return alert.node() == null && !isOfPrometheus(alert);
     }
 
-    /** Whether one alert may stand for another, directly or through a third. One of Prometheus never does for another. */
+    /** Whether one alert may stand for another, directly or through a third. One of Prometheus does for another only by a user's rule. */
     boolean mayCause(History cause, History other) {
-        if (cause == other || isOfPrometheus(cause) && isOfPrometheus(other)) {
+        if (cause == other
+                || isOfPrometheus(cause) && isOfPrometheus(other) && !SiteRules.isConsequence(other.type())) {
             return false;
         }
         return consequences.computeIfAbsent(cause, this::findConsequences).contains(other);
@@ -381,12 +399,20 @@ final class Manual {
         List<History> found = new ArrayList<>(List.of(cause));
         for (int i = 0; i < found.size(); i++) {
             for (History other : transcript.alerts.values()) {
-                if (!found.contains(other) && isShippedCause(found.get(i), other)) {
+                History one = found.get(i);
+                if (!found.contains(other)
+                        && (isShippedCause(one, other) || SiteRules.link(one.type(), other.type()) != null)) {
                     found.add(other);
                 }
             }
         }
         return new HashSet<>(found);
+    }
+
+    /** Whether a user's rule without {@code @notify_affected} links two alerts, so that the team of the second hears of neither. */
+    boolean hidesFromItsTeam(History cause, History other) {
+        SiteRules.Link link = SiteRules.link(cause.type(), other.type());
+        return link != null && !link.notifiesAffected();
     }
 
     /** The table of shipped causes. */
@@ -407,6 +433,7 @@ final class Manual {
             case "InstanceDown" -> !isOfPrometheus(other) && !other.type().equals("node_failure");
             case "health_check_failed" -> other.type().equals("health_check_failed");
             case "disk_usage" -> other.type().equals("disk_full");
+            case SiteRules.RAID -> other.type().equals("linux_raid_gone");
             default -> false;
         };
     }
@@ -418,10 +445,11 @@ final class Manual {
                 .toList();
     }
 
-    /** An alert, and those that are open at a time and may be its consequences. */
+    /** An alert, and those that are open at a time and may be consequences whose teams it affects. */
     List<History> withConsequences(History alert, int at) {
         return transcript.alerts.values().stream()
-                .filter(other -> other == alert || other.isOpen(at) && mayCause(alert, other))
+                .filter(other ->
+                        other == alert || other.isOpen(at) && mayCause(alert, other) && !hidesFromItsTeam(alert, other))
                 .toList();
     }
 }

@@ -88,6 +88,36 @@ record Night(long seed, Installation installation, List<Event> events) {
         return !isDead(node, at);
     }
 
+    boolean repeatsAlerts() {
+        return events.stream().anyMatch(Event.SteadyScrapes.class::isInstance);
+    }
+
+    boolean isEverLost(String node) {
+        return events.stream()
+                .anyMatch(event ->
+                        event instanceof Event.Outage outage && outage.nodes().contains(node)
+                                || event instanceof Event.LostExporter lost
+                                        && lost.node().equals(node));
+    }
+
+    /** The seconds of a type's hold, which an exception may have changed. */
+    int hold(String type, int usual) {
+        for (Event event : events) {
+            if (event instanceof Event.RuleException row && row.type().equals(type) && row.hold() != null) {
+                return row.hold();
+            }
+        }
+        return usual;
+    }
+
+    int backlogLimitMib() {
+        return all(Event.RuleException.class).stream()
+                .filter(row -> row.limitMib() != null)
+                .mapToInt(Event.RuleException::limitMib)
+                .findFirst()
+                .orElse(SiteRules.BACKLOG_LIMIT_MIB);
+    }
+
     /** The labels of the scrape targets of a node; the first is the exporter of the machine. */
     List<Map<String, String>> targets(String name, int at) {
         Installation.Node node = installation.node(name);

@@ -4,11 +4,14 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.bus.Limits;
 import io.tocsin.bus.TelemetryJson;
 import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
+import io.tocsin.model.Posting;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.OutputSettings;
 import io.tocsin.monitor.Step;
@@ -56,6 +59,18 @@ final class NightRun {
 
     /** @param rules the rules of a folder, whose tables of routes are replaced */
     static Transcript play(Night night, RuleSet rules) {
+        Map<String, String> exceptions = SiteRules.exceptions(night);
+        if (exceptions.isEmpty()) {
+            return playUnder(night, rules);
+        }
+        try (RuleSet changed = rules.withExceptions(exceptions)) {
+            return playUnder(night, changed);
+        } catch (RuleProblems refused) {
+            throw new IllegalStateException(exceptions.toString(), refused);
+        }
+    }
+
+    private static Transcript playUnder(Night night, RuleSet rules) {
         NightRun run = new NightRun(night, rules);
         try {
             run.play();
@@ -130,6 +145,8 @@ final class NightRun {
             scrapeAllSoon(at);
         } else if (event instanceof Event.Answer answer) {
             responders.answer(answer, at);
+        } else if (event instanceof Event.LateAnswer answer) {
+            responders.answerLate(answer, at);
         } else if (event instanceof Event.HandBack back) {
             responders.handBack(back, at);
         }
@@ -165,12 +182,19 @@ final class NightRun {
         }
         note(at, "send", messages);
         List<Telemetry> batch = new ArrayList<>();
-        messages.forEach(message -> batch.add(decoded(message, Span.instant(at))));
+        messages.forEach(message -> batch.add(asPosted(decoded(message, Span.instant(at)))));
         simulator.monitor().put(batch, Span.instant(at));
         commit();
     }
 
-    private static Telemetry decoded(JsonObject written, Instant now) {
+    /** Tocsin waits a minute longer for an alert that it knows to be repeated. A scenario file cannot say that. */
+    private Telemetry asPosted(Telemetry message) {
+        return message instanceof ExternalAlert alert && night.repeatsAlerts()
+                ? alert.posted(alert.head(), alert.ended(), new Posting(null, true, List.of()))
+                : message;
+    }
+
+    static Telemetry decoded(JsonObject written, Instant now) {
         JsonObject message = new JsonObject(new HashMap<>(written.getMap()));
         Set<String> infoLabels = new HashSet<>();
         if (message.remove("info_labels") instanceof JsonArray names) {

@@ -124,8 +124,9 @@ final class NobodyElseIsNotified implements Invariant {
                 && route.receivers().stream().anyMatch(name -> manual.wentTo(call, name))) {
             reasons.add(new Reason(concerned, route, null));
         }
-        // a team counts from when its first consequence was affected
-        int start = Math.max(Math.min(concerned.firedAt, call.alert().firedAt), inForceSince(manual, concerned, route));
+        // a team counts from when its first consequence was affected, and a problem that returns from its first alert
+        int fired = Math.min(manual.episodes.first(concerned).firedAt, manual.episodes.first(call.alert()).firedAt);
+        int start = Math.max(fired, inForceSince(manual, concerned, route));
         for (Row.Step step : route.steps()) {
             if (call.decidedAt() >= start + step.after()
                     && step.to().stream().anyMatch(name -> manual.wentTo(call, name))) {
@@ -142,7 +143,9 @@ final class NobodyElseIsNotified implements Invariant {
         boolean before = route.shippedSteps()
                 && manual
                         .moments(
-                                Math.min(concerned.firedAt, route.hours().from() - 1),
+                                Math.min(
+                                        manual.episodes.first(concerned).firedAt,
+                                        route.hours().from() - 1),
                                 route.hours().from() - 1)
                         .stream()
                         .flatMap(at -> manual.standing(concerned, at).possibleRoutes().stream())

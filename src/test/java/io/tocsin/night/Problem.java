@@ -21,8 +21,9 @@ record Problem(String name, Span span, IntPredicate lasts, int detection, Predic
         List<Problem> problems = new ArrayList<>();
         for (Event.Outage outage : night.all(Event.Outage.class)) {
             for (String node : outage.nodes()) {
-                problems.add(
-                        new Problem(node + " is dead", outage.span(), at -> true, 70, about("node_failure", node)));
+                int detection = 70 + night.hold("node_failure", 0);
+                problems.add(new Problem(
+                        node + " is dead", outage.span(), at -> true, detection, about("node_failure", node)));
             }
             problems.add(new Problem(
                     "the quorum is lost",
@@ -43,16 +44,35 @@ record Problem(String name, Span span, IntPredicate lasts, int detection, Predic
                             Math.min(disk.criticalFrom(), disk.span().until()),
                             disk.span().until()),
                     at -> night.reports(disk.node(), at),
-                    70,
-                    about("disk_usage", disk.node())));
+                    10 + night.hold("disk_usage", MINUTE),
+                    about("disk_usage", disk.node())
+                            .and(alert -> alert.first.subject().contains("/data"))));
         }
+        night.all(Event.Backlog.class)
+                .forEach(one -> problems.add(measured(night, SiteRules.BACKLOG, one.node(), one.span())));
+        night.all(Event.DegradedRaid.class)
+                .forEach(one -> problems.add(measured(night, SiteRules.RAID, one.node(), one.span())));
         for (Event.Firing firing : night.firings()) {
             if (firing.labels().get("severity").equals("critical")) {
+                int detection = 1 + night.hold(firing.name(), 0);
                 problems.add(new Problem(
-                        firing.name() + " fires", firing.span(), at -> true, 1, alert -> Manual.is(alert, firing)));
+                        firing.name() + " fires",
+                        firing.span(),
+                        at -> true,
+                        detection,
+                        alert -> Manual.is(alert, firing)));
             }
         }
         return problems;
+    }
+
+    private static Problem measured(Night night, String type, String node, Span span) {
+        return new Problem(
+                node + " has " + type,
+                span,
+                at -> night.reports(node, at),
+                10 + night.hold(type, MINUTE),
+                about(type, node));
     }
 
     private static boolean lacksQuorum(Night night, int at) {

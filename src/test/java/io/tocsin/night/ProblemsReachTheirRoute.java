@@ -72,9 +72,15 @@ final class ProblemsReachTheirRoute implements Invariant {
         return manual.night.table(at).stream().mapToInt(Row::groupWait).reduce(Row.DEFAULT_GROUP_WAIT, Math::max);
     }
 
-    /** Whether an alert is silenced, or a cause of it is: a silenced cause notifies nobody. */
+    /** Whether an alert is silenced, or a cause of it is: a silenced cause notifies nobody. Nor does an alert that waits after its cause, or whose cause rule lacks {@code @notify_affected}. */
     static boolean isQuiet(Manual manual, History alert, int at) {
         return manual.standing(alert, at).possiblySilenced()
+                || FlappingCausesHideNothing.mayLagBehind(manual, alert, at)
+                || SiteRules.isConsequence(alert.type())
+                        && manual.transcript.alerts.values().stream()
+                                .anyMatch(cause -> manual.hidesFromItsTeam(cause, alert)
+                                        && cause.isCritical(at)
+                                        && FlappingCausesHideNothing.mayExplain(manual, cause, alert, at))
                 || !alert.type().equals("quorum_lost")
                         && !manual.onlyOtherTeamsAreSilenced(alert, at)
                         && manual.causes(alert, at).stream()

@@ -1,6 +1,8 @@
 package io.tocsin.night;
 
 import io.tocsin.model.Incident;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.night.Transcript.Acknowledgement;
@@ -32,6 +34,45 @@ final class Responders {
             Message call = calls.get(answer.choice() % calls.size());
             acknowledge(call.alert(), call.receiver(), answer.lasts(), answer.lasts() > 0, at);
         }
+    }
+
+    /**
+     * A person acknowledges the message of an alert that has resolved. That counts for the open alert of its episode, or ends the episode
+     * between two returns. It is noted whether or not the product accepts it.
+     */
+    void answerLate(Event.LateAnswer answer, int at) {
+        Episodes episodes = new Episodes(transcript);
+        List<Message> calls = transcript.messages.stream()
+                .filter(one -> one.calls() && one.shown() && !one.alert().isOpen(at))
+                .filter(one -> awaitsResponse(episodes.of(one.alert()), at))
+                .toList();
+        if (calls.isEmpty()) {
+            return;
+        }
+        Message call = calls.get(answer.choice() % calls.size());
+        List<History> episode = episodes.of(call.alert());
+        History last = episode.get(episode.size() - 1);
+        String person = Installation.person(call.receiver());
+        Command command = new Command.Acknowledge(call.alert().first.id(), person, "", null, null);
+        isAccepted(command, "ack", last.fields().put("by", person), at);
+        if (last.isOpen(at)) {
+            transcript.acknowledgements.add(new Acknowledgement(new Span(at, Span.NEVER), last, call.receiver()));
+        } else {
+            transcript.lateAnswers.add(new Transcript.LateAnswer(at, last, call.receiver()));
+        }
+    }
+
+    /** Whether all alerts of an episode were critical and notified for themselves, and it may still go on. */
+    private static boolean awaitsResponse(List<History> episode, int at) {
+        History last = episode.get(episode.size() - 1);
+        return at - last.endedAt < Episodes.RETURN
+                && !last.at(at).acknowledged()
+                && !last.endedAcknowledged()
+                && episode.stream()
+                        .flatMap(alert -> alert.revisions.stream().map(History.Revision::alert))
+                        .allMatch(one -> one.severity() == Severity.CRITICAL
+                                && (one.suppression() == null
+                                        || one.suppression().kind() == Suppression.Kind.FLAPPING));
     }
 
     private void acknowledge(History alert, String receiver, int seconds, boolean setsDuration, int at) {
@@ -78,6 +119,8 @@ final class Responders {
                         new Command.NextPerson(alert.first.id(), person, to), "escalate", written.put("to", to), at)) {
                     end(alert, ack.receiver(), at, at);
                     transcript.passedOn.add(new Transcript.PassedOn(at, alert, person, to));
+                } else {
+                    transcript.refusedPasses.add(new Transcript.PassedOn(at, alert, person, to));
                 }
             }
         }

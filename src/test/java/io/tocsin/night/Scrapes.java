@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The telemetry of a night. A scrape every 15 seconds would make a night slow, so only those around a change are sent, and
@@ -27,6 +28,10 @@ final class Scrapes {
 
     private final Night night;
     private final List<Event.Firing> firings;
+    private final Gauges gauges;
+
+    /** When Prometheus repeats its alerts. */
+    private final Set<Integer> repetitions = new HashSet<>();
 
     /** The nodes that are scraped at each time. */
     private final SortedMap<Integer, List<String>> scraped = new TreeMap<>();
@@ -34,7 +39,7 @@ final class Scrapes {
     /** The nodes that are lost at some time. */
     private final Set<String> lost = new HashSet<>();
 
-    /** The labels of the series that the running process knows. */
+    /** The names and labels of the series that the running process knows. */
     private final Set<String> begun = new HashSet<>();
 
     /** When a node is scraped without a gap. */
@@ -43,6 +48,7 @@ final class Scrapes {
     Scrapes(Night night) {
         this.night = night;
         this.firings = night.firings();
+        this.gauges = new Gauges(night);
         night.installation().nodes().forEach(node -> plan(node.name(), 0));
         for (Event event : night.events()) {
             Span span = event.span();
@@ -54,9 +60,35 @@ final class Scrapes {
                 plan(disk.node(), span.from(), Math.min(disk.criticalFrom(), span.until()), span.until());
             } else if (event instanceof Event.Relabel change) {
                 plan(change.node(), span.from());
+            } else if (event instanceof Event.Backlog backlog) {
+                plan(backlog.node(), span.from(), span.until(), span.until() + Gauges.END_DELAY);
+            } else if (event instanceof Event.DegradedRaid raid) {
+                plan(
+                        raid.node(),
+                        span.from(),
+                        Math.min(raid.leavesAt(), span.until()) + Gauges.END_DELAY,
+                        span.until());
+            } else if (event instanceof Event.FillingDisk disk) {
+                plan(disk.node(), span.from(), span.until());
             }
         }
+        night.all(Event.SteadyScrapes.class).forEach(this::planSteady);
         firings.forEach(firing -> plan(null, firing.span().from(), firing.span().until()));
+    }
+
+    private void planSteady(Event.SteadyScrapes steady) {
+        for (Event.Firing firing : firings) {
+            for (int at : times(firing.span(), steady.every())) {
+                repetitions.add(at);
+                plan(null, at);
+            }
+        }
+        night.all(Event.Gauge.class).forEach(gauge -> plan(gauge.node(), times(gauge.span(), steady.every())));
+    }
+
+    private static int[] times(Span span, int every) {
+        return IntStream.iterate((span.from() / every + 1) * every, span::contains, at -> at + every)
+                .toArray();
     }
 
     /** The last good scrape, failed ones until the hold of a failed check is over, and the first good one. */
@@ -76,8 +108,8 @@ final class Scrapes {
      */
     private void planUntilRestart(String node, int restart) {
         int first = night.events().stream()
-                .filter(event -> event instanceof Event.FullDisk disk
-                        ? disk.node().equals(node)
+                .filter(event -> event instanceof Event.Gauge gauge
+                        ? gauge.node().equals(node)
                         : event instanceof Event.Outage
                                 || !night.reports(node, event.span().from()))
                 .mapToInt(event -> event.span().from() - INTERVAL)
@@ -106,13 +138,15 @@ final class Scrapes {
     /** The process has started again, and knows no series. */
     void restart() {
         begun.clear();
+        gauges.restart();
     }
 
     /** What has changed at a time. */
     List<JsonObject> changes(int at) {
         List<JsonObject> messages = new ArrayList<>();
+        boolean repeats = repetitions.contains(at);
         scraped.getOrDefault(at, List.of()).forEach(node -> addScrape(messages, node, at));
-        addFirings(messages, at, span -> span.from() == at || span.until() == at);
+        addFirings(messages, at, span -> span.from() == at || span.until() == at || repeats && span.contains(at));
         return messages;
     }
 
@@ -145,6 +179,15 @@ final class Scrapes {
                             .put("details", details)
                             .put("info_labels", new JsonArray(List.copyOf(new TreeMap<>(labels).keySet()))));
         }
+        if (reports) {
+            for (JsonObject reading : gauges.scrape(node, at, type -> message(type, node, targets.get(0), ttl))) {
+                if (reading.containsKey("labels")) {
+                    add(messages, node, reading);
+                } else {
+                    messages.add(reading);
+                }
+            }
+        }
         for (Event.FullDisk disk : night.all(Event.FullDisk.class)) {
             if (reports && disk.node().equals(node) && at >= disk.span().from()) {
                 Map<String, String> labels = new TreeMap<>(targets.get(0));
@@ -163,7 +206,7 @@ final class Scrapes {
     }
 
     private void add(List<JsonObject> messages, String node, JsonObject reading) {
-        if (lost.contains(node) && begun.add(reading.getValue("labels").toString())) {
+        if (lost.contains(node) && begun.add(reading.getString("name") + reading.getValue("labels"))) {
             messages.add(reading.copy().put("ttl", TTL + "s"));
         }
         messages.add(reading);

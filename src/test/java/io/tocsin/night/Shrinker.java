@@ -28,9 +28,21 @@ final class Shrinker {
                 .boxed()
                 .flatMap(i -> simpler(events.get(i)).map(event -> with(events, i, event)));
         return Stream.concat(
-                Stream.concat(withoutOne(events), simpler)
+                Stream.of(withoutMany(events), withoutOne(events), simpler)
+                        .flatMap(some -> some)
                         .map(some -> new Night(night.seed(), night.installation(), some)),
                 smaller(night.installation(), events.toString()).map(one -> new Night(night.seed(), one, events)));
+    }
+
+    /** A rhythm has many events, so whole kinds and the later half go first. */
+    private static Stream<List<Event>> withoutMany(List<Event> events) {
+        Stream<List<Event>> kinds = events.stream()
+                .map(Event::getClass)
+                .distinct()
+                .map(kind ->
+                        events.stream().filter(one -> !kind.isInstance(one)).toList());
+        return Stream.concat(Stream.of(events.subList(0, events.size() / 2)), kinds)
+                .filter(some -> some.size() < events.size() - 1);
     }
 
     private static Stream<Event> simpler(Event event) {

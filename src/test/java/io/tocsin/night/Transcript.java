@@ -37,6 +37,8 @@ final class Transcript {
 
     final List<Acknowledgement> acknowledgements = new ArrayList<>();
     final List<PassedOn> passedOn = new ArrayList<>();
+    final List<PassedOn> refusedPasses = new ArrayList<>();
+    final List<LateAnswer> lateAnswers = new ArrayList<>();
 
     /** An action of a scenario's timeline, with its value. */
     record Input(int at, String action, Object value) {}
@@ -86,7 +88,14 @@ final class Transcript {
         }
     }
 
-    /** An escalation to a colleague that the product accepted. */
+    /**
+     * An acknowledgement between two returns of a problem.
+     *
+     * @param ends the last alert before it
+     */
+    record LateAnswer(int at, History ends, String receiver) {}
+
+    /** An escalation to a colleague. */
     record PassedOn(int at, History alert, String by, String to) {}
 
     /** The revisions of an alert from its firing on. */
@@ -128,6 +137,22 @@ final class Transcript {
 
         boolean isCritical(int at) {
             return at(at).severity() == Severity.CRITICAL;
+        }
+
+        boolean isEverCritical() {
+            return revisions.stream().anyMatch(one -> one.alert.severity() == Severity.CRITICAL);
+        }
+
+        /** Whether it was acknowledged when it resolved. */
+        boolean endedAcknowledged() {
+            int last = revisions.size() - 1;
+            return endedAt < Span.NEVER
+                    && last > 0
+                    && revisions.get(last - 1).alert.acknowledged();
+        }
+
+        boolean everFlaps() {
+            return revisions.stream().anyMatch(one -> flaps(one.at));
         }
 
         boolean flaps(int at) {

@@ -1,0 +1,254 @@
+package io.tocsin.night;
+
+import static io.tocsin.night.ProblemsReachTheirRoute.PATIENCE;
+
+import io.tocsin.model.ChangeKind;
+import io.tocsin.night.Manual.Route;
+import io.tocsin.night.Transcript.History;
+import io.tocsin.night.Transcript.Message;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A critical problem escalates until somebody responds, also if it or its cause comes and goes. Steps count from the first alert of an
+ * {@linkplain Episodes episode}, and one that falls due while the readings are normal waits for the next bad reading. So a service that
+ * is down for four minutes in every five reaches a step {@code after 10m}. {@link ReturnsWakeNobodyElse} has the other direction.
+ */
+final class ReturningProblemsEscalate implements Invariant {
+    /** The seconds of bad readings that a step may be late if nothing can be the cause of its alert. */
+    private static final int AT_ONCE = 3;
+
+    @Override
+    public Optional<Violation> check(Manual manual) {
+        return manual.transcript.alerts.values().stream()
+                .filter(alert -> alert.isEverCritical() && manual.episodes.first(alert) == alert)
+                .flatMap(alert -> new Check(manual, manual.episodes.of(alert)).missedStep().stream())
+                .findFirst()
+                .or(() -> refusedPass(manual));
+    }
+
+    /** A flapping alert can be passed on like any other. */
+    private static Optional<Violation> refusedPass(Manual manual) {
+        return manual.transcript.refusedPasses.stream()
+                .filter(pass -> pass.alert().flaps(pass.at())
+                        && pass.alert().isCritical(pass.at())
+                        && manual.readings.isBad(pass.alert(), pass.at())
+                        && !pass.by().equals(pass.to())
+                        && manual.transcript.passedOn.stream()
+                                .noneMatch(other -> Math.abs(other.at() - pass.at()) <= 15))
+                .map(pass -> Violation.missing(
+                        "a flapping alert cannot be passed on",
+                        pass.toString(),
+                        pass.to(),
+                        new Span(pass.at(), pass.at())))
+                .findFirst();
+    }
+
+    /** One name of one step, and when it is due. */
+    private record Call(Route route, Row.Step step, String name, int due) {}
+
+    private static final class Check {
+        private final Manual manual;
+        private final Acknowledgements acknowledgements;
+        private final List<History> episode;
+
+        /** All alerts that may stand for those of the episode. */
+        private final List<History> causes;
+
+        /** The messages that ask somebody to act on the episode, as itself or as a cause. */
+        private final List<Message> calls;
+
+        /** When the steps of each route began to count, at the latest. */
+        private final Map<Route, Integer> since = new HashMap<>();
+
+        /** The seconds for which each call has been due while it could be made. */
+        private final Map<Call, Integer> overdue = new HashMap<>();
+
+        Check(Manual manual, List<History> episode) {
+            this.manual = manual;
+            this.acknowledgements = new Acknowledgements(manual);
+            this.episode = episode;
+            this.causes = manual.transcript.alerts.values().stream()
+                    .filter(cause -> cause.isEverCritical() && manual.mayCause(cause, episode.get(0)))
+                    .toList();
+            this.calls = manual.transcript.messages.stream()
+                    .filter(one -> one.calls() && (episode.contains(one.alert()) || causes.contains(one.alert())))
+                    .toList();
+        }
+
+        Optional<Violation> missedStep() {
+            if (!comesAndGoes()) {
+                return Optional.empty();
+            }
+            int first = episode.get(0).firedAt;
+            List<Object> circumstances = List.of();
+            Integer at = null;
+            for (int next : manual.closeMoments(first, episode.get(episode.size() - 1).endedAt)) {
+                if (at != null) {
+                    History alert = alertAt(at);
+                    List<Object> now = circumstances(at);
+                    if (!now.equals(circumstances) || isInterrupted(alert, at)) {
+                        since.clear();
+                    }
+                    circumstances = now;
+                    Set<Route> routes = manual.standing(alert, at).routes();
+                    since.keySet().retainAll(routes);
+                    Optional<Violation> missed = !isInterrupted(alert, at) && canCall(alert, at)
+                            ? pass(routes, new Span(at, next))
+                            : Optional.empty();
+                    if (missed.isPresent()) {
+                        return missed;
+                    }
+                }
+                at = next;
+            }
+            return Optional.empty();
+        }
+
+        /** A steady problem is left to {@link AnswersStopTheirOwn}, as is the special escalation of a lost quorum under a cause. */
+        private boolean comesAndGoes() {
+            if (episode.get(0).type().equals("quorum_lost") && !causes.isEmpty()) {
+                return false;
+            }
+            return episode.size() > 1
+                    || episode.get(0).everFlaps()
+                    || causes.stream().anyMatch(cause -> cause.everFlaps() || manual.episodes.first(cause) != cause);
+        }
+
+        /** The open alert, or between two returns the one that has ended. */
+        private History alertAt(int at) {
+            return episode.stream()
+                    .filter(one -> one.firedAt <= at)
+                    .reduce((earlier, later) -> later)
+                    .orElseThrow();
+        }
+
+        private boolean isInterrupted(History alert, int at) {
+            return !alert.isCritical(at)
+                    || manual.standing(alert, at).possiblySilenced()
+                    || acknowledgements.mayCover(alert, at)
+                    || causes.stream()
+                            .anyMatch(cause -> cause.isOpen(at)
+                                    && manual.standing(cause, at).possiblySilenced());
+        }
+
+        /**
+         * Steps may count anew when this changes: when the episode of a cause begins, first returns or ends, or gets other routes. The
+         * further returns of a cause change nothing.
+         */
+        private List<Object> circumstances(int at) {
+            List<Object> all = new ArrayList<>();
+            for (History cause : causes) {
+                if (manual.episodes.first(cause) == cause && cause.firedAt <= at) {
+                    List<History> returns = manual.episodes.of(cause);
+                    long firings = returns.stream()
+                            .flatMap(one -> one.revisions.stream())
+                            .filter(one -> one.change() == ChangeKind.FIRED)
+                            .filter(one -> episode.get(0).firedAt < one.at() && one.at() <= at)
+                            .count();
+                    boolean over = returns.get(returns.size() - 1).endedAt <= at;
+                    all.add(
+                            over
+                                    ? cause
+                                    : List.of(
+                                            cause,
+                                            Math.min(2, firings),
+                                            wasReleased(cause, at),
+                                            manual.standing(cause, at).possibleRoutes()));
+                }
+            }
+            return all;
+        }
+
+        private boolean wasReleased(History cause, int at) {
+            return calls.stream()
+                    .anyMatch(one -> episode.contains(one.alert()) && cause.firedAt < one.at() && one.at() <= at);
+        }
+
+        /** Whether the problem is there, and each cause either calls for it or has been normal for long enough. */
+        private boolean canCall(History alert, int at) {
+            return manual.readings.isBad(alert, at)
+                    && causes.stream()
+                            .filter(cause -> FlappingCausesHideNothing.mayExplain(manual, cause, alert, at))
+                            .allMatch(cause -> manual.readings.isBad(cause, at)
+                                    && cause.isCritical(at)
+                                    && !manual.hidesFromItsTeam(cause, alert));
+        }
+
+        /** Lets some seconds pass in which steps can be taken. */
+        private Optional<Violation> pass(Set<Route> routes, Span seconds) {
+            for (Route route : routes) {
+                since.putIfAbsent(route, seconds.from());
+                for (Row.Step step : route.steps()) {
+                    for (String name : step.to()) {
+                        Call call = new Call(route, step, name, due(route, step, name, seconds.from()));
+                        int late = seconds.until() - Math.max(seconds.from(), call.due);
+                        if (late > 0 && overdue.merge(call, late, Integer::sum) > patience()) {
+                            String text =
+                                    episode.get(0) + " is back, and " + name + " is not called by \"" + step + "\"";
+                            return Optional.of(Violation.missing(
+                                    "a returning problem misses a step",
+                                    text,
+                                    name,
+                                    new Span(call.due, seconds.until())));
+                        }
+                    }
+                }
+            }
+            return Optional.empty();
+        }
+
+        /** A pending cause is in no transcript, and holds a critical alert back for a while. */
+        private int patience() {
+            History alert = episode.get(0);
+            boolean alone = causes.isEmpty()
+                    && !SiteRules.isConsequence(alert.type())
+                    && manual.night.installation().nodes().stream()
+                            .map(Installation.Node::name)
+                            .filter(manual.night::isEverLost)
+                            .allMatch(node ->
+                                    node.equals(alert.node()) == alert.type().equals("node_failure"));
+            return alone ? AT_ONCE : PATIENCE;
+        }
+
+        /** When the next call of a step to a name is due; {@link Span#NEVER} if none is. */
+        private int due(Route route, Row.Step step, String name, int at) {
+            int start = since.get(route);
+            int first = Math.max(start + step.after(), afterPreviousLevel(route, step, at));
+            Message last = null;
+            for (Message call : calls) {
+                if (call.at() <= at
+                        && manual.wentTo(call, name)
+                        && (call.change() == ChangeKind.ESCALATED
+                                || call.at() >= episode.get(0).firedAt + step.after())) {
+                    last = call;
+                }
+            }
+            if (!manual.isAlwaysStaffed(name) || last != null && step.every() == 0) {
+                return Span.NEVER;
+            }
+            // a name that several affected teams share is skipped if another team's step has notified it
+            int every = causes.isEmpty() ? step.every() : 2 * step.every();
+            return last == null ? first : Math.max(first, Math.max(last.at(), start) + every);
+        }
+
+        /** A level of the default escalation counts from the previous one, which may have waited for a bad reading. */
+        private int afterPreviousLevel(Route route, Row.Step step, int at) {
+            Row.Step previous = route.steps().get(0);
+            if (!route.shippedSteps() || step == previous) {
+                return 0;
+            }
+            return calls.stream()
+                    .filter(call -> call.change() == ChangeKind.ESCALATED)
+                    .mapToInt(Message::at)
+                    .filter(taken -> since.get(route) + previous.after() <= taken && taken <= at)
+                    .map(taken -> taken + step.after() - previous.after())
+                    .findFirst()
+                    .orElse(0);
+        }
+    }
+}
