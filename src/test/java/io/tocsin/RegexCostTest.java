@@ -35,6 +35,7 @@ class RegexCostTest {
 
     /** Possessive repetitions such as {@code (?:a|b)*+} do not recurse, and {@code (?<!\s)\s++x} tries each run of blanks once. */
     @Test
+    @Slow
     void patternsOfTheProductAreLinear() throws Exception {
         Set<String> known = new TreeSet<>(Files.readAllLines(KNOWN));
         Set<String> faults = new TreeSet<>();

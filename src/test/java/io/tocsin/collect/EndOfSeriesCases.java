@@ -3,6 +3,7 @@ package io.tocsin.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.config.ConfigLoader;
@@ -398,6 +399,7 @@ public abstract class EndOfSeriesCases {
     }
 
     @Test
+    @Slow
     void fiftyThousandSeriesEndAtOnce() {
         scrape(
                 1,

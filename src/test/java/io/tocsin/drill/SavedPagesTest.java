@@ -13,11 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,35 +39,21 @@ class SavedPagesTest {
         rules = RuleSet.of(RuleFolder.read(Path.of("rules"), false).texts());
     }
 
-    static List<Arguments> scraped() throws IOException {
-        return pages(EnumSet.of(Playback.Way.SCRAPED));
-    }
-
-    static List<Arguments> otherWays() throws IOException {
-        return pages(EnumSet.complementOf(EnumSet.of(Playback.Way.SCRAPED)));
-    }
-
-    private static List<Arguments> pages(Set<Playback.Way> ways) throws IOException {
+    static List<Arguments> pages() throws IOException {
         Pattern chosen = Pattern.compile(System.getProperty("tocsin.drills", ""));
         try (Stream<Path> files = Files.walk(SavedPages.FOLDER)) {
             return files.filter(file -> file.toString().endsWith(".pages")
                             && chosen.matcher(file.toString()).find())
                     .sorted()
                     .map(SavedPages::read)
-                    .flatMap(pages -> ways.stream().map(way -> Arguments.of(pages, way)))
+                    .flatMap(pages -> Stream.of(Playback.Way.values()).map(way -> Arguments.of(pages, way)))
                     .toList();
         }
     }
 
     @ParameterizedTest(name = "{0} {1}")
-    @MethodSource("otherWays")
+    @MethodSource("pages")
     @Slow
-    void soIsItByRemoteWriteAndAcrossRestarts(SavedPages pages, Playback.Way way) throws Exception {
-        aFaultIsOneNotificationAndItsRepairAnother(pages, way);
-    }
-
-    @ParameterizedTest(name = "{0} {1}")
-    @MethodSource("scraped")
     void aFaultIsOneNotificationAndItsRepairAnother(SavedPages pages, Playback.Way way) throws Exception {
         SoftAssertions softly = new SoftAssertions();
         try (Playback playback = new Playback(home, rules, pages, way)) {

@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.parse.RuleProblems;
 import io.tocsin.evaluate.why.Explanation;
 import io.tocsin.model.Alert;
@@ -84,6 +85,7 @@ class WhyNotAgreesTest {
     }
 
     @Test
+    @Slow
     void shippedRulesAreExplainedAsTheyFire() {
         checkAgreement(shipped);
     }

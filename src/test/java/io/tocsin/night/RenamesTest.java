@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ class RenamesTest {
     }
 
     @Test
+    @Slow
     void noWrongReceiverIsPagedAndNoAlertIsLost() {
         assertThat(nights(FIRST, NIGHTS).flatMap(one -> violations(one, one.reloads(rules)).stream()))
                 .isEmpty();

@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.rules.test.TestRun;
@@ -103,6 +104,7 @@ class SimulationTest {
     }
 
     @Test
+    @Slow
     void scenarioOfANightHasItsNotifications() throws Exception {
         for (long seed = 1; seed <= 30; seed++) {
             Night night = NightGenerator.night(seed);

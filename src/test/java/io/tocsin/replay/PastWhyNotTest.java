@@ -3,6 +3,7 @@ package io.tocsin.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
@@ -158,6 +159,7 @@ class PastWhyNotTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Slow
     void answerForAnInstantIsWhatTheLiveMonitorSaidThen(long seed) throws IOException {
         List<Said> live = play(seed, true);
 
@@ -170,6 +172,7 @@ class PastWhyNotTest {
     /** No run-up from the file before helps here, so the state at the beginning has to be whole. */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Slow
     void oneFileIsEnoughForItsInstants(long seed) throws IOException {
         List<Said> live = play(-seed, false);
 

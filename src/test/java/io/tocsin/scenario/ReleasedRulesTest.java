@@ -2,6 +2,7 @@ package io.tocsin.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ class ReleasedRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798"})
+    @Slow
     void scenariosFailOnlyWhereAResultWasCorrected(String release) throws Exception {
         Path folder = Path.of("src/test/resources/upgrade", release, "rules");
         List<String> failed = new ArrayList<>();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Suppression;
@@ -215,6 +216,7 @@ class StoredReportsTest {
     }
 
     @Test
+    @Slow
     void fiftyThousandAlertsAreCompleteAndOneMoreIsCutShort() throws SQLException {
         Life life = SampleTransactions.withRules(ended("n0", T0), "memory is high");
         write(life.with(life.alert().labelled(Map.of("team", "db", "env", "prod"), List.of())));

@@ -4,6 +4,7 @@ import static io.tocsin.config.reload.SimulatedMembers.DEFAULTS;
 import static io.tocsin.config.reload.SimulatedMembers.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.config.reload.SimulatedMembers.Member;
 import io.tocsin.config.share.FolderOrigin;
 import io.tocsin.config.share.RuleLedger.Folder;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  *   <li>A member whose edit is not in force says so.
  * </ol>
  */
+@Slow
 class SharingHistoriesTest {
     private static final List<String> FILES = List.of("cpu.drl", "disk.drl", "orders.drl", "queue.drl");
 

@@ -3,6 +3,7 @@ package io.tocsin.evaluate.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.DamagedRuleFile;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.parse.RuleProblem;
@@ -182,6 +183,7 @@ public class BrokenRulesTest {
 
     /** Both the parser and the compiler call themselves for each part of an expression. */
     @Test
+    @Slow
     void expressionThatOverflowsTheStackIsReportedInItsRule() throws Exception {
         String sound = Files.readString(FILES.resolve("unknown-field.drl")).replace("valu > 3", "value > 3");
         String rule = sound.substring(sound.indexOf("rule ")).replace("x is high", "y is high");

@@ -2,6 +2,7 @@ package io.tocsin.evaluate.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.why.WhyNot;
@@ -43,6 +44,7 @@ class LongTablesTest {
     }
 
     @Test
+    @Slow
     void rowOfItsNodeAppliesAmongTwentyThousand() throws Exception {
         String rows = table(19_000, i -> i % 2 == 0 ? "n" + i : "n" + i + "-*");
         String last = "depth,*,max,10,,1m,warning,none: x\n";

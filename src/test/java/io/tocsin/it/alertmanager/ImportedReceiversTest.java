@@ -5,6 +5,7 @@ import static io.tocsin.it.RecordingHooks.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakeOpsgenie;
 import io.tocsin.it.LocalAppliance;
 import io.tocsin.it.RecordingHooks;
@@ -161,6 +162,7 @@ class ImportedReceiversTest {
     }
 
     @Test
+    @Slow
     void groupOfFiveThousandArrivesWholeInFewMessages() {
         JsonObject[] all = IntStream.range(0, 5000)
                 .mapToObj(i -> alert("alertname=Storm pod=p" + i))

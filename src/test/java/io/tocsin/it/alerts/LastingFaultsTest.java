@@ -148,6 +148,7 @@ class LastingFaultsTest {
     }
 
     @Test
+    @Slow
     void alertsOutlastAReloadACrashAndALongStop() throws IOException {
         LocalAppliance tocsin = member("a").start();
         raiseAndAcknowledge(tocsin);

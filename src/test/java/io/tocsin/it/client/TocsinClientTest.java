@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.client.TocsinClient;
 import io.tocsin.docs.EventBusDocTest;
 import io.tocsin.it.EditedRules;
@@ -72,6 +73,7 @@ class TocsinClientTest {
     }
 
     @Test
+    @Slow
     void applicationStartsFirstAndCatchesUpOnTwentyThousandAlertsAfterARestart() {
         Queue<JsonObject> published = new ConcurrentLinkedQueue<>();
         // a member that stops may still publish that it is degraded

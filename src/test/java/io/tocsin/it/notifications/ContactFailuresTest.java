@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.ChatContract;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a whole appliance says about contact methods that fail. It has the rules of the previous release, which know nothing of them. */
+@Slow
 class ContactFailuresTest {
     private static final String ANN_BY_SMS = "ann: {phone: \"+12025550123\", ways: [sms]}";
     private static final String BOB_BY_SMS = "bob: {phone: \"+436601234568\", ways: [sms]}";

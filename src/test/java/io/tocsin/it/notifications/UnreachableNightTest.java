@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakeCall;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nights in which calls and SMS do not get through or are not needed, on a whole appliance with the shipped rules. Ann is on call, and bob is next. */
+@Slow
 class UnreachableNightTest {
     private static final String ANN = "+436601234567";
     private static final String BOB = "+436607654321";

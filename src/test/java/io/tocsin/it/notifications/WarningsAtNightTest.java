@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
+import io.tocsin.Slow;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Kinds;
 import io.tocsin.config.Overrides;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole appliance on a set clock, at 02:00 in Vienna. All alerts go to ann. */
+@Slow
 class WarningsAtNightTest {
     private static final String ANN = "/api/v1/oncall/people/ann";
     private static final Instant MORNING = Instant.parse("2026-03-03T06:00:00Z");

@@ -3,6 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** A running appliance whose configuration is edited while it sends. */
 @Isolated
+@Slow
 class ConfigReloadInAStormTest extends ConfigReloadFixture {
     private static List<String> nodes(int from, int to) {
         return IntStream.range(from, to).mapToObj(number -> "n" + number).toList();

@@ -3,6 +3,7 @@ package io.tocsin.it.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakePagerDuty.State;
 import io.tocsin.fake.Fault;
@@ -15,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A receiver with an open incident is renamed, or gets another key. */
+@Slow
 class RenamedReceiverTest extends ConfigReloadFixture {
     private static final String KEY = "k".repeat(32);
 

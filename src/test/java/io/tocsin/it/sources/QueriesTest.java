@@ -4,6 +4,7 @@ import static io.tocsin.fake.FakeQueryServer.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.fake.FakeQueryServer;
 import io.tocsin.it.EditedRules;
 import io.tocsin.it.LocalAppliance;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries in a whole appliance, from the server's answer to the alert. */
+@Slow
 class QueriesTest {
     private static final String OPEN = "&state=firing";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Appliance;
+import io.tocsin.Slow;
 import io.tocsin.bus.Address;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
@@ -178,6 +179,7 @@ class OutageTest {
     }
 
     @Test
+    @Slow
     void telemetryIsRefusedWhileTheWriteBufferIsFull() throws Exception {
         start("threshold/component");
         http.telemetry(SampleMessages.component("n0", "disk", "unhealthy").put("cluster", EAST));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.Slow;
 import io.tocsin.bus.Address;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.LocalCodec;
@@ -72,6 +73,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * tests; their lanes, names and store are new for each.
  */
 @Timeout(600)
+@Slow
 class TwoMembersTest {
     private static final int LANES = 2;
     private static final String RULE = """

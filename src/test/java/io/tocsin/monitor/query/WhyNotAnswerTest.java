@@ -59,6 +59,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Explains every shipped rule for a node without data, a healthy node and a node for which it matches. */
 class WhyNotAnswerTest {
     private static final RuleSet RULES = load();
+    private static final List<Object> MANY_FACTS = manyFacts();
 
     private static RuleSet load() {
         try {
@@ -81,13 +82,14 @@ class WhyNotAnswerTest {
         return rules().filter(rule -> RULES.rule(rule).ref().file().endsWith(".csv"));
     }
 
-    /** A row is compiled for its first explanation, so both questions are asked in one test. */
+    /** A row is compiled for its first explanation, so all questions are asked in one test. */
     @ParameterizedTest
     @MethodSource("rows")
     @Slow
-    void rowIsExplainedForBothNodes(String row) {
+    void rowIsExplainedToo(String row) {
         nodeWithoutDataIsExplained(row);
         healthyNodeIsExplained(row);
+        answerIsBoundedForManyFacts(row);
     }
 
     @ParameterizedTest
@@ -340,23 +342,24 @@ class WhyNotAnswerTest {
         }
     }
 
-    @Test
-    void answerIsBoundedForManyFacts() {
+    @ParameterizedTest
+    @MethodSource("rulesInFiles")
+    @Slow
+    void answerIsBoundedForManyFacts(String rule) {
+        assertThat(ask(rule, "n1", MANY_FACTS, List.of("n1")).encode()).hasSizeLessThan(64 * 1024);
+    }
+
+    private static List<Object> manyFacts() {
         List<Object> facts = new ArrayList<>();
+        String detail = "y".repeat(2000);
+        String error = "e".repeat(500);
         for (int i = 0; i < 20_000; i++) {
             facts.add(new HealthCheck(
-                    head("n" + i % 3),
-                    "check" + i,
-                    CheckResult.FAIL,
-                    null,
-                    Map.of("x", "y".repeat(2000)),
-                    "e".repeat(500)));
+                    head("n" + i % 3), "check" + i, CheckResult.FAIL, null, Map.of("x", detail), error));
             facts.add(new Source("n" + i % 3, "check" + i, RandomFacts.NOW, false, 0));
         }
         facts.add(new Source("n1", null, RandomFacts.NOW, false, 7000));
-        rules().forEach(rule -> assertThat(ask(rule, "n1", facts, List.of("n1")).encode())
-                .as(rule)
-                .hasSizeLessThan(64 * 1024));
+        return facts;
     }
 
     private static String summary(String rule) {

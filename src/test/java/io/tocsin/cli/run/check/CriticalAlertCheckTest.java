@@ -2,6 +2,7 @@ package io.tocsin.cli.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.cli.CliFixture;
 import io.tocsin.cli.CliFixture.Result;
 import java.io.IOException;
@@ -71,6 +72,7 @@ class CriticalAlertCheckTest {
     }
 
     @Test
+    @Slow
     void editedRouteStillNamesItsMissingReceiver() throws IOException {
         Path route = project.resolve("rules/routing/pagerduty.drl");
         Files.writeString(route, Files.readString(route).replace("\"30s\"", "\"1m\""));
@@ -89,6 +91,7 @@ class CriticalAlertCheckTest {
     }
 
     @Test
+    @Slow
     void editedEscalationStillNamesWhoIsMissing() throws IOException {
         Path ladder = project.resolve("rules/escalation/ladder_warning.drl");
         Files.writeString(ladder, Files.readString(ladder).replace("minutes(15)", "minutes(20)"));
