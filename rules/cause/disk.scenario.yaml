@@ -21,3 +21,9 @@ cases:
   - at: 1m
     expect:
       alerts: [{alert_type: disk_usage, state: firing}, {alert_type: disk_full, state: firing, not_told: null}]
+- name: a disk with room raises neither alert
+  timeline:
+  - at: 0s
+    send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, labels: {mount: data}, ttl: 1h}
+  - at: 10m
+    expect: {alerts: [], notifications: []}
