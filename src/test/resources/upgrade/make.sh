@@ -139,5 +139,5 @@ for file in "$out"/config/*.yaml; do
   (cd "$out/config" && tocsin check --show --config "$(basename "$file")" --rules ../rules) |
     sed -n 's/ *#.*//; / =/s/ *$//p' >"${file%.yaml}.txt"
 done
-java -cp "$release/target/tocsin.jar" "$here/../../java/io/tocsin/it/PublicSurface.java" "$release" "$out/surface"
+java -cp "$release/target/tocsin.jar" "$here/../../java/io/tocsin/it/upgrade/PublicSurface.java" "$release" "$out/surface"
 java -cp "$release/target/tocsin.jar" "$here/../../java/io/tocsin/ClassSurface.java" "$release/target/classes" "$out/surface/classes.txt"

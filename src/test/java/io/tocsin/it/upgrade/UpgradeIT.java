@@ -1,5 +1,6 @@
 package io.tocsin.it.upgrade;
 
+import static io.tocsin.it.upgrade.ReleasedJson.assertContains;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,7 +11,6 @@ import io.tocsin.it.PackagedJar;
 import io.tocsin.it.ProcessAppliance;
 import io.tocsin.it.SampleMessages;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -181,7 +181,7 @@ class UpgradeIT {
     @Test
     void publicInterfacesStillExist() throws IOException {
         Map<String, Set<String>> present = new PublicSurface(PackagedJar.PROJECT).lists();
-        for (String version : List.of("0.1.0", "9947d939")) {
+        for (String version : List.of("0.1.0", "9947d939", "bcbc7798")) {
             for (Map.Entry<String, Set<String>> list : present.entrySet()) {
                 Path file = RELEASED.resolveSibling(version).resolve("surface/" + list.getKey() + ".txt");
                 Set<String> gone = new HashSet<>(Files.readAllLines(file));
@@ -214,21 +214,5 @@ class UpgradeIT {
                 .findFirst()
                 .orElseThrow()
                 .getString("id");
-    }
-
-    /** Every old value is still there; arrays may have more items at the end, objects more fields. */
-    private static void assertContains(Object then, Object now, String address) {
-        if (then instanceof JsonObject fields) {
-            assertThat(now).as(address).isInstanceOf(JsonObject.class);
-            fields.forEach(field -> assertContains(
-                    field.getValue(), ((JsonObject) now).getValue(field.getKey()), address + "." + field.getKey()));
-        } else if (then instanceof JsonArray items) {
-            assertThat((JsonArray) now).as(address).hasSizeGreaterThanOrEqualTo(items.size());
-            for (int i = 0; i < items.size(); i++) {
-                assertContains(items.getValue(i), ((JsonArray) now).getValue(i), address + "[" + i + "]");
-            }
-        } else {
-            assertThat(now).as(address).isEqualTo(then);
-        }
     }
 }
