@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ExternalAlert;
@@ -150,6 +151,7 @@ class FlappingCauseTest extends SharedRulesFixture {
         assertThat(sent("raid")).containsExactly("1150 db FIRED", "1750 ann ESCALATED");
     }
 
+    @Slow
     @Test
     void ofThreeHundredConsequencesOnlyTheOneThatStaysIsNotified() {
         play(

@@ -50,7 +50,7 @@ class RulesUpdateCommandTest {
 
     /** The present rule on disks proves this release, so that all that is missing counts as deleted. */
     private void installOldCpuRule() throws IOException {
-        copy(Path.of("rules"), "threshold/disk", "routing/log");
+        copy(Path.of("rules"), "trend/disk_full", "routing/log");
         copy(RELEASES.resolve("a869089e/rules"), "threshold/cpu");
     }
 
