@@ -170,6 +170,7 @@ class NightsTest {
     @Slow
     void soDoesItWithTheRulesOfThePreviousRelease() throws Exception {
         simulate(Path.of("src/test/resources/upgrade/ccae0988/rules"), NightGenerator::night, Math.max(1, NIGHTS / 4));
+        simulate(Path.of("src/test/resources/upgrade/bcbc7798/rules"), NightGenerator::night, Math.max(1, NIGHTS / 4));
     }
 
     private static void simulate(Path folder, LongFunction<Night> generator, long nights) throws Exception {
@@ -184,7 +185,8 @@ class NightsTest {
         long[] all = played.toArray();
         KeptRules.keep(folder);
         try (RuleSet rules = RuleSet.load(folder)) {
-            Simulation simulation = new Simulation(rules, folder.equals(SHIPPED));
+            String ladder = Files.readString(folder.resolve("escalation/ladder_critical.drl"));
+            Simulation simulation = new Simulation(rules, ladder.contains("oncall/next"));
             long began = System.nanoTime();
             LongStream seeds = LongStream.of(all);
             OptionalLong failing = (ASKED == null ? seeds : seeds.parallel())
