@@ -134,8 +134,22 @@ class ExceptionsTest extends TeamsFixture {
     void alertStillEndsUnderALimitThatIsSmallerThanTheDistanceToItsClearingLevel() throws Exception {
         save("queue_depth_high,warning,db1,,100,0s,");
         queue(15, 101);
-        queue(15, 0);
-        assertThat(fixture.kinds("queue_depth_high")).containsExactly("FIRED", "RESOLVED");
+        queue(15, 81);
+        assertThat(fixture.alert("queue_depth_high").symptom().limit()).isEqualTo(80);
+        queue(15, 80);
+        queue(15, 101);
+        assertThat(fixture.kinds("queue_depth_high")).containsExactly("FIRED", "RESOLVED", "FIRED");
+    }
+
+    @Test
+    void clearingLevelOfARuleKeepsItsProportionUnderASmallLimit() throws Exception {
+        save("memory_usage,warning,db1,,4.25,,");
+        memory(60, 5);
+        memory(60, 4.1);
+        assertThat(fixture.alert("memory_usage").symptom().limit()).isEqualTo(4);
+        memory(60, 3);
+        assertThat(fixture.alerts()).isEmpty();
+        assertThat(whyNot("memory alert stays")).startsWith("usagePercent > limit() - 5: is 3, 1 short of 4");
     }
 
     @Test

@@ -65,4 +65,17 @@ public final class MarkedLimits {
     public static double marked(double written, String alertType, Severity severity, Object about) {
         return inForce(written, alertType, severity, about);
     }
+
+    /** Stands for {@code limit() - 5} in a rule that keeps an alert open, which is a {@link ClearingLevel}. */
+    public static double below(double written, String alertType, Severity severity, Object about, double distance) {
+        return above(written, alertType, severity, about, -distance);
+    }
+
+    /** The same for {@code limit() + 5}. */
+    public static double above(double written, String alertType, Severity severity, Object about, double distance) {
+        double limit = inForce(written, alertType, severity, about);
+        return 2 * Math.abs(distance) <= Math.abs(limit)
+                ? limit + distance
+                : ClearingLevel.under(written, written + distance, limit);
+    }
 }

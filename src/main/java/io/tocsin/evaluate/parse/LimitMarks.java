@@ -1,6 +1,7 @@
 package io.tocsin.evaluate.parse;
 
 import io.tocsin.evaluate.exceptions.MarkedLimits;
+import io.tocsin.model.Alert;
 import io.tocsin.model.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,14 +14,21 @@ import java.util.regex.Pattern;
 /**
  * The limits that the rules of one file mark for exceptions. {@code limit(85)} marks the limit for the type and severity of its
  * rule's finding, and {@code limit()} refers to it in any rule with such a finding. Both become calls of {@link MarkedLimits}.
+ * In a rule that keeps an alert open, {@code limit() - 5} is a clearing level, and becomes one call.
  */
 public final class LimitMarks {
     static final String NAME = "limit";
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d[\\d_]*(\\.\\d+)?([eE][+-]?\\d{1,3})?[dDL]?");
     private static final Pattern ABOUT = Pattern.compile("([\\w$]+)((?:\\.\\w+\\(\\))?)");
-    private static final Pattern COMPILED =
-            Pattern.compile("MarkedLimits\\.(marked|inForce)\\(([^,]+), \"[^\"]*\", [\\w.]+, [\\w$.]+(?:\\(\\))?\\)");
+    private static final Pattern COMPILED = Pattern.compile(
+            "MarkedLimits\\.(marked|inForce|below|above)\\(([^,]+), \"[^\"]*\", [\\w.]+, [\\w$.]+(?:\\(\\))?(?:, ([^,()]+))?\\)");
+
+    /** What follows {@code limit()} in a clearing level. In {@code limit() - 5 * $cores}, the number is no distance. */
+    private static final Pattern DISTANCE = Pattern.compile("\\s*([+-])\\s*(" + NUMBER + ")(?=\\s*[,)&|<>=])");
+
+    /** The characters that may precede a clearing level. In {@code 2 * limit() - 5}, there is none. */
+    private static final String BEFORE_LEVEL = "<>=(,&|";
 
     private final List<Use> uses = new ArrayList<>();
     private final List<RuleProblem> problems = new ArrayList<>();
@@ -192,7 +200,13 @@ public final class LimitMarks {
                             .closing(
                                     code.indexOf('(', call.at()), rule.section().end())
                     + 1;
-            replace(use, call.at(), end, hasNumber(call) ? "marked" : "inForce", edits);
+            Matcher distance = DISTANCE.matcher(code).region(end, rule.section().end());
+            if (!hasNumber(call) && distance.lookingAt() && isClearingLevel(rule, code, call.at())) {
+                String method = distance.group(1).equals("-") ? "below" : "above";
+                replace(use, call.at(), distance.end(), method, ", " + literal(distance.group(2)), edits);
+            } else {
+                replace(use, call.at(), end, hasNumber(call) ? "marked" : "inForce", "", edits);
+            }
         }
         // .max(85) beside limit(85) would show a limit that is not in force
         RightSide.Call shown = use.finding.first(".max", ".min");
@@ -200,17 +214,27 @@ public final class LimitMarks {
                 && value(shown.argument(0)) != null
                 && value(shown.argument(0)).equals(limitOf(rule))) {
             RightSide.Argument number = shown.argument(0);
-            replace(use, number.at(), number.at() + number.written().length(), "inForce", edits);
+            replace(use, number.at(), number.at() + number.written().length(), "inForce", "", edits);
         }
     }
 
-    private void replace(Use use, int from, int to, String method, List<TextEdit> edits) {
+    private static boolean isClearingLevel(RuleOutline rule, String code, int at) {
+        String before = code.substring(rule.when(), at).stripTrailing();
+        return rule.patterns().stream().anyMatch(pattern -> pattern.type() == Alert.class)
+                && BEFORE_LEVEL.indexOf(before.charAt(before.length() - 1)) >= 0;
+    }
+
+    /** A size in bytes is often too large for the literal of an int. */
+    private static String literal(String number) {
+        return number.matches("[+-]?[\\d_]{10,}") ? number + "d" : number;
+    }
+
+    /** @param more further arguments, each after a comma */
+    private void replace(Use use, int from, int to, String method, String more, List<TextEdit> edits) {
         RightSide.Argument number = numbers.get(use.level());
         String written = value(number) == null ? "0" : number.code();
-        // a size in bytes is often too large for the literal of an int
-        String suffix = written.matches("[+-]?[\\d_]{10,}") ? "d" : "";
-        String call = "MarkedLimits.%s(%s, \"%s\", Severity.%s, %s)"
-                .formatted(method, written + suffix, use.alertType, use.severity.name(), about(use, from));
+        String call = "MarkedLimits.%s(%s, \"%s\", Severity.%s, %s%s)"
+                .formatted(method, literal(written), use.alertType, use.severity.name(), about(use, from), more);
         edits.removeIf(edit -> edit.from() >= from && edit.to() <= to);
         edits.add(new TextEdit(
                 from, to, call + use.rule.text().text().substring(from, to).replaceAll("[^\n]", "")));
@@ -218,8 +242,11 @@ public final class LimitMarks {
 
     /** A compiled constraint with its limits as they were written. */
     public static String asWritten(String constraint) {
-        return COMPILED.matcher(constraint)
-                .replaceAll(call -> NAME + "("
-                        + (call.group(1).equals("marked") ? call.group(2).replace("d", "") : "") + ")");
+        return COMPILED.matcher(constraint).replaceAll(call -> switch (call.group(1)) {
+            case "marked" -> NAME + "(" + call.group(2).replace("d", "") + ")";
+            case "below" -> NAME + "() - " + call.group(3).replace("d", "");
+            case "above" -> NAME + "() + " + call.group(3).replace("d", "");
+            default -> NAME + "()";
+        });
     }
 }

@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.tables;
 
+import io.tocsin.evaluate.exceptions.ClearingLevel;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.Finding;
@@ -9,7 +10,6 @@ import io.tocsin.model.RuleRef;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.Window;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -117,14 +117,9 @@ public record LimitRow(
                 message, runbook, text);
     }
 
-    /** The same with another limit; the value at which it clears moves by as much, but not below zero, which most metrics never reach. */
+    /** The same with another limit, which its {@linkplain ClearingLevel clearing level} follows. */
     LimitRow withLimit(double other) {
-        // in decimals, so that 0.3 less a distance of 0.1 is 0.2
-        double moved = BigDecimal.valueOf(other)
-                .add(BigDecimal.valueOf(clear))
-                .subtract(BigDecimal.valueOf(limit))
-                .doubleValue();
-        return with(rule, other, clear >= 0 && other >= 0 ? Math.max(0, moved) : moved);
+        return with(rule, other, ClearingLevel.under(limit, clear, other));
     }
 
     /** The windows that the engine keeps for it; it must have a window. */
