@@ -436,6 +436,8 @@ configuration:
             {type: map, example: {team: shop}, pattern: '[a-zA-Z_]\w*', about: of all results and of its own alerts,
              invalid: "is not a label name; allowed: letters, digits and _"}
           allow_empty: {type: flag, default: false, about: "true: no results are no problem"}
+          harmless_warnings:
+            {list: true, example: [is deprecated], about: "a warning of the server that contains one of these texts does not make its response partial"}
           result_limit: {type: number, default: 1000, min: 1, max: 10000, about: results of a response}
           body_size_limit: {type: number, default: 4194304, min: 1024, max: 67108864, about: bytes}
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Reads one response of {@code /api/v1/query}, in the format of https://prometheus.io/docs/prometheus/latest/querying/api/. Stops
@@ -24,7 +25,15 @@ final class AnswerParser {
     private static final int MAX_WARNINGS = 5;
     private static final int MAX_QUOTED = 300;
 
+    /**
+     * Prometheus begins its remarks about the expression itself with {@code PromQL}. It lists ten of them, and counts the rest in an
+     * eleventh, such as "3 more warning annotations omitted".
+     */
+    private static final Pattern HARMLESS =
+            Pattern.compile("PromQL .*|\\d+ more (warning |info )?annotations omitted", Pattern.DOTALL);
+
     private final int limit;
+    private final List<String> harmless;
     private final SecretFilter secrets;
     private final List<String> warnings = new ArrayList<>();
     private JsonParser json;
@@ -37,9 +46,11 @@ final class AnswerParser {
 
     /**
      * @param limit the most results
+     * @param harmless as {@link QuerySettings#harmlessWarnings}
      * @param secrets what must not be repeated from the server's texts
      */
-    AnswerParser(int limit, SecretFilter secrets) {
+    AnswerParser(int limit, List<String> harmless, SecretFilter secrets) {
+        this.harmless = harmless;
         this.limit = limit;
         this.secrets = secrets;
     }
@@ -97,18 +108,23 @@ final class AnswerParser {
         }
     }
 
-    /** Prometheus begins its remarks about the expression itself with {@code PromQL}; other warnings are about missing data. */
+    /** A warning that is not known to be harmless may be about missing data. */
     private void readWarnings() throws IOException {
         expect(JsonToken.START_ARRAY);
         while (json.nextToken() != JsonToken.END_ARRAY) {
             String warning = text();
-            if (partial == null && !warning.startsWith("PromQL ")) {
-                partial = "the server warns: " + secrets.quote(warning, MAX_QUOTED);
+            if (partial == null && !isHarmless(warning)) {
+                partial = "the server warns: " + secrets.quote(warning, MAX_QUOTED)
+                        + "; if no data is missing, add a part of this text to harmless_warnings of the query";
             }
             if (warnings.size() < MAX_WARNINGS) {
                 warnings.add(secrets.quote(warning, MAX_QUOTED));
             }
         }
+    }
+
+    private boolean isHarmless(String warning) {
+        return HARMLESS.matcher(warning).matches() || harmless.stream().anyMatch(warning::contains);
     }
 
     private void readData() throws IOException {

@@ -68,7 +68,8 @@ record QueryClient(Vertx vertx, Connector connector, CollectorContext collector)
                 .compose(answer -> vertx.executeBlocking(
                         () -> {
                             ScrapeRequest.Body body = request.text(answer);
-                            return new AnswerParser(query.limits().resultLimit(), secrets(query))
+                            return new AnswerParser(
+                                            query.limits().resultLimit(), query.harmlessWarnings(), secrets(query))
                                     .parse(answer.status(), body.bytes(), body.length());
                         },
                         false))

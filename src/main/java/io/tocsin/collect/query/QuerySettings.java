@@ -4,6 +4,7 @@ import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Sha256;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Map;
  * @param labels labels of all results, which replace those of the same name, and of the alerts about this query
  * @param limits what an answer may have; a larger one is refused as a whole
  * @param allowEmpty whether an answer without results is healthy; otherwise it raises {@code query_empty} once there have been some
+ * @param harmlessWarnings a warning of the server that contains one of these texts does not make its answer partial
  */
 public record QuerySettings(
         String name,
@@ -28,7 +30,8 @@ public record QuerySettings(
         Duration offset,
         Map<String, String> labels,
         Limits limits,
-        boolean allowEmpty) {
+        boolean allowEmpty,
+        List<String> harmlessWarnings) {
 
     /**
      * How a server is reached.
@@ -53,6 +56,21 @@ public record QuerySettings(
 
     public QuerySettings {
         labels = Map.copyOf(labels);
+        harmlessWarnings = List.copyOf(harmlessWarnings);
+    }
+
+    /** A query without harmless warnings of its own. */
+    public QuerySettings(
+            String name,
+            Endpoint endpoint,
+            String expr,
+            Duration every,
+            Duration timeout,
+            Duration offset,
+            Map<String, String> labels,
+            Limits limits,
+            boolean allowEmpty) {
+        this(name, endpoint, expr, every, timeout, offset, labels, limits, allowEmpty, List.of());
     }
 
     /** A query that is expected to have results. */

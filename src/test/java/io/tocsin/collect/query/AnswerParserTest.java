@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AnswerParserTest {
     private static QueryAnswer parse(int status, String body) {
         byte[] bytes = body.getBytes(UTF_8);
-        return new AnswerParser(4, new SecretFilter(List.of("SECRETMARK"))).parse(status, bytes, bytes.length);
+        return new AnswerParser(4, List.of(), new SecretFilter(List.of("SECRETMARK")))
+                .parse(status, bytes, bytes.length);
     }
 
     @Test
@@ -53,6 +54,16 @@ class AnswerParserTest {
         assertThat(parse(200, empty.warning("PromQL warning: bad quantile").body()))
                 .matches(answer -> !answer.mayBePartial());
         assertThat(parse(200, empty.warning("store is unreachable").body())).matches(QueryAnswer::mayBePartial);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3 more warning annotations omitted", "1 more annotations omitted"})
+    void warningThatCountsFurtherRemarksIsHarmless(String eleventh) {
+        String warnings =
+                "{\"warnings\": [" + "\"PromQL warning: bad quantile\", ".repeat(10) + "\"" + eleventh + "\"],";
+        assertThat(parse(200, warnings + FakeQueryServer.vector().body().substring(1))
+                        .partial())
+                .isNull();
     }
 
     @Test

@@ -227,7 +227,8 @@ class QueryVerticleTest {
         assertThat(router.all(SystemState.class)).hasSize(1);
         assertThat(router.all(ExternalAlert.class).get(0).message())
                 .isEqualTo("query q gets a partial answer, which neither raises nor resolves alerts;"
-                        + " the server warns: a store is unreachable");
+                        + " the server warns: a store is unreachable; if no data is missing, add a part of this text to"
+                        + " harmless_warnings of the query");
         assertThat(alerts()).isEmpty();
     }
 
@@ -246,6 +247,19 @@ class QueryVerticleTest {
 
         assertThat(course()).containsExactly("500", "500");
         assertThat(alerts().get("query_failed{query=q}")).contains("gets a partial answer");
+    }
+
+    @Test
+    void warningThatTheQueryListsAsHarmlessLosesNoResult() throws Exception {
+        server.answer(
+                "q",
+                vector("s=a 1").warning("the flag x is deprecated since 2.0"),
+                vector("s=a 2").warning("a store is unreachable"));
+        start("q, harmless_warnings: [slow query, is deprecated]");
+        awaitMoreRuns("q");
+
+        assertThat(course()).containsExactly("1");
+        assertThat(alerts().get("query_failed{query=q}")).contains("a store is unreachable");
     }
 
     @Test
