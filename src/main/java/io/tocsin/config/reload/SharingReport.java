@@ -137,6 +137,10 @@ record SharingReport(SharingState state) {
         if (RuleLedger.objects(state.checks().open().get(view().self()))) {
             return waiting();
         }
+        String leftOut = leftOut();
+        if (leftOut != null) {
+            return leftOut;
+        }
         // all members see this, and one alert is enough
         return view().self().equals(Collections.min(view().members().roster().ready())) ? commonFolder() : null;
     }

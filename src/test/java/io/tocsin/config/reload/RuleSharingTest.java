@@ -39,6 +39,44 @@ class RuleSharingTest {
         assertThat(members.all).extracting(Member::alert).containsOnlyNulls();
     }
 
+    private void editLikeALateDeploy() {
+        for (int limit : List.of(100, 110)) {
+            a.save(orders(limit));
+            assertQuietWith(orders(limit));
+        }
+        b.save(orders(100));
+        assertThat(b.alert()).as("a deploy has two minutes to catch up").isNull();
+        assertAllRun(orders(110));
+        assertThat(b.alert()).contains("your change of orders.drl is not in force", "rules pull", "reload --force");
+        assertThat(a.alert()).isNull();
+    }
+
+    @Test
+    void editThatLooksLikeALateDeployRaisesAnAlertUntilAPull() {
+        editLikeALateDeploy();
+        b.kill();
+        assertAllRun(orders(110));
+        assertThat(b.alert()).contains("late deploy");
+        b.save(orders(110));
+        assertQuietWith(orders(110));
+    }
+
+    @Test
+    void alertAboutALateDeployEndsWhenTheEditIsForced() {
+        editLikeALateDeploy();
+        b.save(b.folder, Mode.FORCED);
+        assertQuietWith(orders(100));
+    }
+
+    @Test
+    void alertAboutALateDeployEndsWhenAnotherMemberSharesThatVersion() {
+        editLikeALateDeploy();
+        a.save(orders(100));
+        assertQuietWith(orders(100));
+        a.save(orders(120));
+        assertQuietWith(orders(120));
+    }
+
     @Test
     void wholeEditOfAReinstalledMemberIsHeldBackUntilTheRulesAreDeployed() {
         a.replace(with(DEFAULTS, "new.drl", "// new"), FolderOrigin.INSTALLED);

@@ -220,7 +220,7 @@ class SharingHistoriesTest {
                                 .get(member.name)
                                 .hashes()
                                 .equals(member.folder.hashes());
-                assertThat(merged || warns(member))
+                assertThat(merged && member.status().getString("left_out") == null || warns(member))
                         .as(member.name + " warns of its edit")
                         .isTrue();
             }
