@@ -216,6 +216,11 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         return !findings.keysOf(series).isEmpty();
     }
 
+    /** Whether a critical finding is on the absence of a series, and its rule matches the open alert of that finding too. */
+    boolean keepsCriticalAlertOpen(String series) {
+        return findings.keepsCriticalAlertOpen(series);
+    }
+
     /** The rule whose right side runs, as the engine names it; null if none does. Any thread may ask. */
     String firing() {
         Match now = match;

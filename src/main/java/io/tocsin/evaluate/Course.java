@@ -26,7 +26,7 @@ final class Course extends Savable implements ExpiryWheel.Target {
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     final String metric;
-    final String key;
+    String key;
 
     /** Its windows and groups, and at the same positions its shares in the groups; a share is null for a window. */
     Tally[] tallies = {};

@@ -257,7 +257,7 @@ public final class FactLookup {
     private Instant lastReport(Object fact) {
         if (fact instanceof Reading reading) {
             Series one = series(reading.key());
-            return one == null ? reading.receivedAt() : Instant.ofEpochMilli(one.lastReport);
+            return one == null ? reading.receivedAt() : Instant.ofEpochMilli(facts.lastNews(one));
         }
         Tally tally = fact instanceof Statistics statistics ? facts.windows().tally(statistics) : null;
         if (tally != null) {

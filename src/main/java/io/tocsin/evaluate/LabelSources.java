@@ -108,6 +108,11 @@ final class LabelSources {
         return (source + " ").startsWith(CHECK + check + " ");
     }
 
+    /** The name of the source that the check of a scrape target is. */
+    static String ofTarget(String check, Map<String, String> labels) {
+        return CHECK + check + process(labels);
+    }
+
     /** Whether a source has the labels that its series happen to share, and not those of a target, probe or check-in. */
     static boolean isInferred(String source) {
         return source.startsWith(SERIES);
@@ -150,8 +155,12 @@ final class LabelSources {
 
     /** Tells the processes of a node apart; empty for a series without {@code job}. */
     private static String process(Reading reading) {
-        String job = reading.labels().get(JOB);
-        return job == null ? "" : " " + job + " " + reading.labels().getOrDefault(INSTANCE, "");
+        return process(reading.labels());
+    }
+
+    private static String process(Map<String, String> labels) {
+        String job = labels.get(JOB);
+        return job == null ? "" : " " + job + " " + labels.getOrDefault(INSTANCE, "");
     }
 
     /** Whether series without a target on their node come from a Pushgateway, or from an exporter that runs elsewhere. */

@@ -185,6 +185,22 @@ public final class NodeLabelTable {
         }
     }
 
+    /** The labels of those sources of a node that are health checks of a name. */
+    List<Map<String, String>> ofCheck(String name, String check) {
+        return stored(name).entrySet().stream()
+                .filter(source -> LabelSources.isCheck(source.getKey(), check))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Ends a source at the moment at which its successor is found, so that the node is never without labels. */
+    void sourceReplaced(String name, String source) {
+        Node node = nodes.get(name);
+        if (node != null && node.sources.remove(source) != null) {
+            due.add(node);
+        }
+    }
+
     private Reading readingWith(String node, Map<String, String> labels) {
         Head head = new Head(settings.cluster(), node, null, null, labels, null, false, null, labels.keySet());
         return new HealthCheck(head, "", null, null, null, null);

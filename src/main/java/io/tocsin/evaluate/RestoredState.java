@@ -31,6 +31,11 @@ final class RestoredState extends Savable {
         header = new Header(header.kind(), header.key(), header.node(), header.metric(), header.updatedAt() + byMs);
     }
 
+    void rename(String key) {
+        header = new Header(header.kind(), key, header.node(), header.metric(), header.updatedAt());
+        markUnsaved();
+    }
+
     /** Whether a reading that was received at an instant is part of the state, as one of the previous owner may be. */
     boolean includes(long receivedAt) {
         return receivedAt <= header.updatedAt();

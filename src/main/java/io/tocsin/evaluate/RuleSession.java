@@ -657,6 +657,11 @@ public final class RuleSession implements AutoCloseable {
         return facts.sources();
     }
 
+    /** What continues the series of a scrape target under other labels. */
+    public RelabelledSeries relabelledSeries() {
+        return new RelabelledSeries(facts);
+    }
+
     /** The series, and which of them have changed. */
     public SeriesMap series() {
         return facts.series();

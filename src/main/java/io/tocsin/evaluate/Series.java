@@ -68,7 +68,9 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
         }
     }
 
-    final String key;
+    /** Changes only by {@link SeriesMap#rename}. */
+    String key;
+
     boolean fresh;
 
     /** Whether it has had a fresh reading in this session. */

@@ -49,6 +49,14 @@ public final class SeriesMap {
         removed.add(one.key);
     }
 
+    /** Continues a series under a key that no other has. */
+    void rename(Series one, String key) {
+        series.remove(one.key);
+        removed.add(one.key);
+        one.key = key;
+        add(one);
+    }
+
     /** Notes that a series has another reading. */
     void markChanged(Series one) {
         if (changed != null && !one.changed) {

@@ -279,7 +279,17 @@ final class SessionFacts {
 
     /** When a series is removed if it does not report again. */
     private long removalOf(Series one) {
-        return one.lastReport + settings.staleAfter().toMillis();
+        return lastNews(one) + settings.staleAfter().toMillis();
+    }
+
+    /**
+     * When a series last reported. If its absence keeps a critical alert open, as that of a degraded array does, each report of its node
+     * says that it is still missing. The alert then does not resolve for want of news.
+     */
+    long lastNews(Series one) {
+        return one.node != null && !one.fresh && conclusions.keepsCriticalAlertOpen(one.key)
+                ? Math.max(one.lastReport, one.node.lastSeen)
+                : one.lastReport;
     }
 
     /** Replaces a reading that is not fresh by a newer one that is not either. */
@@ -325,6 +335,34 @@ final class SessionFacts {
             conclusions.markKeysOf(one.key);
         } else {
             sources.evidenceChanged(one, evidence, before);
+        }
+    }
+
+    /**
+     * Continues a series with other labels, unless another series has these already.
+     *
+     * @param relabelled its newest reading with these labels, or a stand-in if only restored windows or trends know the series
+     */
+    void relabel(String key, Reading relabelled) {
+        Series one = series.get(key);
+        if (!key.equals(relabelled.key())) {
+            if (series.get(relabelled.key()) != null) {
+                return;
+            }
+            windows.rename(key, relabelled);
+            trends.rename(key, one, relabelled);
+            formerSeries.remove(key);
+            if (one != null) {
+                series.rename(one, relabelled.key());
+            }
+        }
+        if (one != null) {
+            readings.delete(one);
+            one.changeHead(head -> relabelled.head());
+            one.takeLabels();
+            one.exceptions = null;
+            readings.insert(one);
+            series.markChanged(one);
         }
     }
 

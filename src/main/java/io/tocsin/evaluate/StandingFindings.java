@@ -1,6 +1,7 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.AccumulatedFacts;
+import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Because;
 import io.tocsin.model.CountedSeries;
@@ -8,6 +9,7 @@ import io.tocsin.model.Finding;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.RuleRef;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.Statistics;
@@ -175,6 +177,17 @@ final class StandingFindings {
 
     Set<AlertKey> keysOf(String series) {
         return keysBySeries.get(series);
+    }
+
+    /** See {@link Conclusions#keepsCriticalAlertOpen}. */
+    boolean keepsCriticalAlertOpen(String series) {
+        return keysOf(series).stream()
+                .flatMap(key -> findings.get(key).stream())
+                .filter(one -> one.finding.severity() == Severity.CRITICAL && one.isOn(series))
+                .filter(one -> rules.asksForStaleReadings(one.rule.name()))
+                .anyMatch(one -> one.match.getObjects().stream()
+                        .anyMatch(fact ->
+                                fact instanceof Alert alert && alert.key().equals(one.key)));
     }
 
     /**

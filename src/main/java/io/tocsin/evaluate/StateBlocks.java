@@ -224,6 +224,24 @@ public final class StateBlocks {
         return now >= Math.max(header.updatedAt() + staleAfterMs, restoredAt + MIN_WAIT.toMillis());
     }
 
+    /** The keys of a node's restored state of one kind that is not decoded yet. */
+    List<String> restoredKeys(Savable.Kind kind, String node) {
+        return restored.values().stream()
+                .map(Savable::header)
+                .filter(header -> header.kind() == kind && node.equals(header.node()))
+                .map(Savable.Header::key)
+                .toList();
+    }
+
+    /** Gives restored state that is not decoded yet another key, unless that is taken. */
+    void renameRestored(Savable.Kind kind, String key, String other) {
+        RestoredState saved = restored.containsKey(new Id(kind, other)) ? null : restored.remove(new Id(kind, key));
+        if (saved != null) {
+            saved.rename(other);
+            restored.put(id(saved), saved);
+        }
+    }
+
     /** Removes the restored state that passes a test and is not decoded yet. */
     void removeRestored(Predicate<Savable.Header> obsolete) {
         takeRestored(obsolete, this::remove);

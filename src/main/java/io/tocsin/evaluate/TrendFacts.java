@@ -143,6 +143,19 @@ final class TrendFacts {
         }
     }
 
+    /** Continues a trend under the key of a reading. Its series is null if that has not reported since the restore. */
+    void rename(String key, Series series, Reading renamed) {
+        state.renameRestored(Savable.Kind.TREND, key, renamed.key());
+        if (series != null && series.trend != null) {
+            Trend newest = series.trend.newest;
+            withdraw(series);
+            if (newest != null) {
+                put(series.trend, LabelChange.ofSeries(newest, renamed));
+            }
+            series.trend.markUnsaved();
+        }
+    }
+
     /** Takes the trend of a series out of the session until its next reading. */
     void withdraw(Series series) {
         if (series.trend != null && series.trend.handle != null) {

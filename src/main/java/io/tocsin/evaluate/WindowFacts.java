@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.kie.api.runtime.KieSession;
@@ -447,6 +448,40 @@ final class WindowFacts {
             if (gone.test(new Metric(head, tally.owner.spec.metric(), Double.NaN))) {
                 remove(tally);
                 forgotten.accept(about.id());
+            }
+        }
+    }
+
+    /** Stand-ins for those series of a node that have restored windows, and have not reported again. */
+    List<Reading> restoredSeries(String node) {
+        return restored.get(node).stream()
+                .map(tally -> LabelChange.standIn(tally.about.id(), tally.about.labels()))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Continues the windows of a series under the key of a reading. It stays in its totals until its next reading. */
+    void rename(String key, Reading renamed) {
+        for (NamedMetric metric : byMetric.values()) {
+            Course course = metric.courses().get(key);
+            if (course != null && metric.courses().putIfAbsent(renamed.key(), course) == null) {
+                metric.courses().remove(key);
+                course.key = renamed.key();
+                course.markUnsaved();
+            }
+        }
+        for (Tallies tallies : bySpec.values()) {
+            Tally tally = tallies.spec.total() ? null : tallies.byId.get(key);
+            if (tally != null && tallies.byId.putIfAbsent(renamed.key(), tally) == null) {
+                tallies.byId.remove(key);
+                tally.about = tallies.about(renamed);
+                if (tally.handle != null) {
+                    session.delete(tally.handle);
+                }
+                tally.handle = null;
+                tally.fact = null;
+                tally.markUnsaved();
+                markChanged(tally);
             }
         }
     }

@@ -20,6 +20,8 @@ final class AlertNumbers {
     /** The day of the last check, UTC, counted from 1970; -1 before the first. */
     private long day = -1;
 
+    private boolean retired;
+
     /**
      * Continues with stored numbers.
      *
@@ -38,8 +40,18 @@ final class AlertNumbers {
     /** Uses up the number of an alert. */
     void fired(AlertKey key, long number) {
         if (number > floor) {
-            counters.put(key, number);
+            // an alert that has moved here from another key brings a number of its own
+            counters.merge(key, number, Math::max);
         }
+    }
+
+    /**
+     * Uses up the number of a pending alert that takes its id to another key. The store counts it only under that key, so the next
+     * {@link #forget} raises the floor.
+     */
+    void retire(AlertKey key, long number) {
+        fired(key, number);
+        retired |= number > floor;
     }
 
     /**
@@ -49,12 +61,13 @@ final class AlertNumbers {
      */
     long forget(Instant now) {
         long today = now.getEpochSecond() / Duration.ofDays(1).toSeconds();
-        boolean due = counters.size() > MOST_COUNTERS || day >= 0 && today > day;
+        boolean due = retired || counters.size() > MOST_COUNTERS || day >= 0 && today > day;
         day = Math.max(day, today);
         if (!due || counters.isEmpty()) {
             return 0;
         }
         floor = Collections.max(counters.values());
+        retired = false;
         counters.clear();
         return floor;
     }

@@ -421,6 +421,7 @@ public final class AlertRegistry {
 
     /** Has an alert with other labels stored, routed and compared with silences. No transition does that. */
     private void labelsChanged(Life life, Cause cause, Instant now) {
+        step.labelsChange(life.alert().id(), routes(life));
         record(life, List.of(), false);
         showRules(life.alert());
         suppressor.nodesChanged(life, cause, now);
@@ -458,6 +459,21 @@ public final class AlertRegistry {
             showRules(renamed.alert());
         }
         record(renamed, List.of(), false);
+    }
+
+    /** Goes on with a muted or open alert whose series have other labels, and so maybe under another key. */
+    void continueAs(Life before, Life after, Instant now) {
+        step.labelsChange(before.alert().id(), routes(before));
+        move(before.alert().key(), after);
+        if (after.alert().state() == AlertState.PENDING
+                && !after.alert().key().equals(before.alert().key())) {
+            numbers.retire(before.alert().key(), before.tracking().life());
+        }
+        if (after.alert().open()) {
+            notifications.changed(before, after);
+            schedule(after.alert().key(), now);
+            suppressor.nodesChanged(after, Cause.READING, now);
+        }
     }
 
     private void open(AlertKey key, List<Standing> standing, Cause cause, Instant now) {

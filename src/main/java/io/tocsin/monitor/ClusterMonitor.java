@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.evaluate.LabelChange;
 import io.tocsin.evaluate.PutResult;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.evaluate.RuleFault;
@@ -24,6 +25,7 @@ import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Source;
 import io.tocsin.model.Standing;
 import io.tocsin.model.SystemState;
+import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.model.Timing;
@@ -434,6 +436,11 @@ public final class ClusterMonitor implements AutoCloseable {
             endSeries(end);
             return;
         }
+        TargetLabels target = TargetLabels.of(state);
+        if (target != null) {
+            followLabels(target);
+            return;
+        }
         if (state.snapshotType().equals(SystemState.NO_OPERATIONS)
                 && state.stateData().get("operation") instanceof String operation) {
             endLatency(state, operation);
@@ -446,6 +453,15 @@ public final class ClusterMonitor implements AutoCloseable {
                 && (!state.labels().isEmpty() || state.stateData().containsKey(SystemState.SERIES))
                 && !late.isOutdated(state)) {
             forgetSeries(state);
+        }
+    }
+
+    private void followLabels(TargetLabels target) {
+        LabelChange change = session.relabelledSeries()
+                .changeOf(target, nodeResolver.nodeOf(target.head().node()));
+        if (change != null) {
+            settleReadings();
+            new RelabelledAlerts(session, alerts, settings.session().defaultTtl()).follow(change, now);
         }
     }
 

@@ -9,6 +9,7 @@ import io.tocsin.model.Transition;
 import io.tocsin.monitor.plan.Addressing;
 import io.tocsin.monitor.plan.IncidentTable;
 import io.tocsin.monitor.plan.MessageGroups;
+import io.tocsin.monitor.plan.NewLabelNotices;
 import io.tocsin.monitor.plan.Notices;
 import io.tocsin.monitor.plan.NotificationPlanner;
 import io.tocsin.monitor.plan.PagingUpdate;
@@ -88,6 +89,7 @@ final class NotificationPipeline {
             Predicate<String> isPhone = one -> outputs.traitsOf(one).filter().goesToPhone();
             new TeamNotifications(notices, incidentReceivers, isPhone).plan(transitions, step.teamChanges(id));
         }
+        NewLabelNotices.plan(notices, step.routesBeforeLabels(id), incidentReceivers);
         SilenceNotices.plan(notices, transitions, incidentReceivers);
         if (!transitions.isEmpty() && StandIns.concern(alert.life, recipients)) {
             new StandIns(notices, incidentReceivers).plan();

@@ -93,6 +93,9 @@ final class StepBuilder {
     /** By alert that has ended, the names that the rules routed it to until then. */
     private final Map<String, Set<String>> lastRoutes = new HashMap<>();
 
+    /** By alert that has got other labels, the names that it was routed to before. */
+    private final Map<String, Set<String>> routesBeforeLabels = new HashMap<>();
+
     /** The alerts that rules have escalated. */
     private final Set<String> escalatedByRules = new HashSet<>();
 
@@ -199,6 +202,16 @@ final class StepBuilder {
     /** The routes with which an alert has ended; the present ones if it has not. */
     Set<String> lastRoutes(String alertId, Set<String> present) {
         return lastRoutes.getOrDefault(alertId, present);
+    }
+
+    /** Notes the routes of an alert that gets other labels, before the rules see these. */
+    void labelsChange(String alertId, Set<String> routes) {
+        routesBeforeLabels.putIfAbsent(alertId, Set.copyOf(routes));
+    }
+
+    /** Null unless the alert has got other labels. */
+    Set<String> routesBeforeLabels(String alertId) {
+        return routesBeforeLabels.get(alertId);
     }
 
     /** Notes what a team that a cause affects has to be told. */

@@ -24,6 +24,7 @@
  *       know when its holds, resolve delays and escalations are due.
  *   <li>{@link AlertLabels} gives an alert the labels of its nodes.
  *   <li>{@link FormerSubjects} continues a restored alert whose series has another subject now.
+ *   <li>{@link RelabelledAlerts} continues the alerts of a scrape target that has other labels now.
  *   <li>{@link EscalationPlanner} decides when the next level is due or is passed over, and {@link Reminders} when a
  *       contact method repeats.
  *   <li>{@link RecoveryPlanner} decides when a recovery action begins.

@@ -7,6 +7,7 @@ import io.tocsin.bus.LocalCodec;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.SystemState;
+import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Telemetry;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.serve.Routes;
@@ -110,7 +111,7 @@ public final class FakeClusterRouter {
     /** The messages that a target or a node is gone, without those about single series that have left a page. */
     public List<SystemState> departures() {
         return all(SystemState.class).stream()
-                .filter(state -> !SeriesEnd.isOne(state))
+                .filter(state -> !SeriesEnd.isOne(state) && !TargetLabels.isOne(state))
                 .toList();
     }
 }

@@ -87,6 +87,9 @@ final class PageCollector implements AutoCloseable {
         /** Null while it refuses connections. */
         volatile Map<String, Double> page;
 
+        /** Further labels of its target, which a collector reads when it starts. */
+        Map<String, String> labels = Map.of();
+
         Exporter(String job, String instance, Map<String, String> types, Map<String, Double> page) {
             this.job = job;
             this.instance = instance;
@@ -144,7 +147,8 @@ final class PageCollector implements AutoCloseable {
                             "targets",
                             JsonArray.of("db1:" + exporter.port),
                             "labels",
-                            JsonObject.of("instance", exporter.instance))));
+                            JsonObject.of("instance", exporter.instance)
+                                    .mergeIn(new JsonObject(Map.copyOf(exporter.labels))))));
             Path file = Files.writeString(home.resolve(job + ".json"), targets.encode());
             jobs.put(
                     job,

@@ -36,8 +36,14 @@ final class Playback implements AutoCloseable {
         /** By remote write, every 30 seconds. */
         REMOTE_WRITE,
         /** Scraped every minute, and Tocsin restarts after each notification of a fault. */
-        RESTARTED
+        RESTARTED,
+        /** Scraped every minute, and the targets get other labels after each notification of a fault. Every other time, Tocsin restarts too. */
+        RELABELLED
     }
+
+    /** Labels are added, changed and removed in turn. Samples have a {@code version} of their own. */
+    private static final List<Map<String, String>> LABELS =
+            List.of(Map.of("team", "web", "version", "1"), Map.of("team", "db", "env", "prod"), Map.of());
 
     private final Path home;
     private final Way way;
@@ -48,11 +54,12 @@ final class Playback implements AutoCloseable {
     private Map<String, Double> before = Map.of();
     private PageCollector collector;
     private Instant now;
+    private int relabellings;
 
     Playback(Path home, RuleSet rules, SavedPages pages, Way way) throws Exception {
         this.home = home;
         this.way = way;
-        interval = Duration.ofSeconds(way == Way.RESTARTED ? 60 : 30);
+        interval = Duration.ofSeconds(way == Way.RESTARTED || way == Way.RELABELLED ? 60 : 30);
         cluster = new ClusterSimulator(rules);
         now = pages.begins();
         String program = pages.name().split("/")[0];
@@ -90,10 +97,22 @@ final class Playback implements AutoCloseable {
             if (way == Way.RESTARTED && news.stream().anyMatch(one -> one.change() == ChangeKind.FIRED)) {
                 collector.close();
                 start();
+            } else if (way == Way.RELABELLED && news.stream().anyMatch(one -> one.change() == ChangeKind.FIRED)) {
+                relabel();
             }
         }
         before = step.samples();
         return all;
+    }
+
+    private void relabel() throws Exception {
+        collector.close();
+        exporters.forEach(exporter -> exporter.labels = LABELS.get(relabellings % LABELS.size()));
+        if (++relabellings % 2 == 0) {
+            start();
+        } else {
+            collector = new PageCollector(home, exporters, now, interval, false);
+        }
     }
 
     private List<Notification> scrape() throws InterruptedException {

@@ -321,6 +321,15 @@ public final class MonitorFixture implements AutoCloseable {
         open(at(second));
     }
 
+    /** The same after an orderly stop, which saves windows, totals and trends. */
+    void restartWithState(double second) {
+        ClusterSnapshot stored =
+                storage.claim().withState(monitor.session().state().copy());
+        monitor.close();
+        monitor = new ClusterMonitor(rules, settings, stored, this::rulesChanged, at(second));
+        commitStep();
+    }
+
     /**
      * The clock jumps, and the monitor is succeeded as a lane does it.
      *

@@ -8,6 +8,7 @@ import io.tocsin.collect.ZfsPools;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
 import io.tocsin.model.ScrapeSign;
+import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,11 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /** Converts the samples of all metrics protocols of this process to telemetry. Thread-safe. */
 public final class MetricsMapper {
     /** Labels that tell which process a sample came from. */
-    private static final Set<String> PROCESS = Set.of("job", "instance", "target");
+    private static final Set<String> PROCESS = TargetLabels.PROCESS;
 
     private static final String BUCKET = "_bucket";
     private static final String SUM = "_sum";
@@ -197,6 +199,19 @@ public final class MetricsMapper {
         List.of(infoLabels, mapping.node(), mapping.cluster()).forEach(added::removeAll);
         added.forEach(label -> former.put(label, ""));
         return former;
+    }
+
+    /** The names of the labels that distinguish no series. */
+    public Set<String> infoLabels() {
+        return infoLabels;
+    }
+
+    /** The names of the metrics and throughputs that the mappings compute. */
+    public Set<String> computedNames() {
+        return exporters.settings().computed().stream()
+                .filter(one -> !one.type().ofNode())
+                .map(ExporterSettings.Computed::name)
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.tocsin.collect.MappingSettings;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.SystemState;
+import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Telemetry;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ record ScrapeTarget(String job, TargetAddress address, Map<String, String> label
     static final String PROBE_MODULE = "probe_module";
 
     /** The labels that tell the targets of a job apart. */
-    static final Set<String> IDENTITY = Set.of("instance", "metrics_path", PROBED_BY, PROBE_MODULE);
+    static final Set<String> IDENTITY = TargetLabels.IDENTITY;
 
     // labels of a source that say how its target is requested; the last one is a prefix
     static final String SCHEME = "__scheme__";

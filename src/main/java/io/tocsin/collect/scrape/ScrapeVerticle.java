@@ -23,7 +23,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -290,11 +289,11 @@ public final class ScrapeVerticle extends VerticleBase {
             return;
         }
         Set<ScrapeTarget> present = new HashSet<>(job.targets());
-        Map<List<String>, Integer> nodes = new HashMap<>();
-        job.targets().forEach(target -> nodes.merge(target.about(), 1, Integer::sum));
+        JobTargets all = new JobTargets(job.targets());
         for (ScrapeTarget target : job.targets()) {
             if (isScrapedHere(target)) {
-                scrapers.computeIfAbsent(target, any -> start(job, target)).sharesNode(nodes.get(target.about()) > 1);
+                scrapers.computeIfAbsent(target, any -> start(job, target))
+                        .shares(all.sharesNode(target), all.sharesSeries(target));
             }
         }
         for (TargetScraper scraper : scrapersOf(job)) {
@@ -315,7 +314,11 @@ public final class ScrapeVerticle extends VerticleBase {
                             ScrapeTarget::seriesKey, Collectors.mapping(ScrapeTarget::labels, Collectors.toList())));
             for (ScrapeTarget target : gone) {
                 List<Map<String, String>> successors = labels.getOrDefault(target.seriesKey(), List.of());
-                job.reported(target, reportGone(target, successors, !nodes.containsKey(target.about())));
+                job.reported(
+                        target,
+                        all.continues(target)
+                                ? Future.succeededFuture()
+                                : reportGone(target, successors, !all.hasNodeOf(target)));
             }
         }
         job.store();
@@ -328,7 +331,7 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     /**
-     * Reports the series of a target as gone; if it goes on with other labels, only the series with its former labels.
+     * Reports the series of a target as gone; if other targets have its identity, only the series with its former labels.
      *
      * @param successors the labels of the targets that go on with its series
      * @param last whether its job has no other target on its node

@@ -18,6 +18,7 @@ import io.tocsin.model.Connection;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.RuleCoverage;
+import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.vertx.core.AsyncResult;
@@ -58,6 +59,10 @@ final class TargetScraper {
     private Stage stage = Stage.IDLE;
     private boolean stopped;
     private boolean sharesNode;
+    private boolean sharesSeries;
+
+    /** Whether the cluster has taken the {@link TargetLabels} of this scraper. */
+    private boolean announced;
 
     /** The series of the check that the cluster may know: the present one, and former ones until it knows that they are gone. */
     private final Set<String> checkSeries = new HashSet<>();
@@ -145,9 +150,15 @@ final class TargetScraper {
         return target;
     }
 
-    /** Says whether the job has several targets that report about this node. */
-    void sharesNode(boolean several) {
-        sharesNode = several;
+    /**
+     * Says which other targets the job has.
+     *
+     * @param node whether another one reports about the same node
+     * @param series whether another one has the same {@link ScrapeTarget#seriesKey} too, so that only further labels tell them apart
+     */
+    void shares(boolean node, boolean series) {
+        sharesNode = node;
+        sharesSeries = series;
     }
 
     private ExpositionParser<MetricSeries> newParser() {
@@ -336,9 +347,28 @@ final class TargetScraper {
     private void sendAlone(HealthCheck check) {
         if (!stopped) {
             checkSeries.add(check.key());
-            HealthCheck marked = markedIfBehind(check, lastEvaluated);
-            scope.intake().take(any -> new Decoded(List.of(marked), List.of()), false);
+            List<Telemetry> telemetry = announcement(check);
+            telemetry.add(markedIfBehind(check, lastEvaluated));
+            scope.intake().take(any -> new Decoded(telemetry, List.of()), false);
         }
+    }
+
+    /** Begins the messages of a scrape. The first has the labels of the target, so that its series go on if it had others before. */
+    private List<Telemetry> announcement(HealthCheck check) {
+        List<Telemetry> telemetry = new ArrayList<>();
+        if (!announced && !sharesSeries) {
+            Head head = Head.of(target.cluster(), target.node(), check.receivedAt(), null);
+            telemetry.add(new TargetLabels(
+                            head.labelled(check.labels()),
+                            job.job(),
+                            target.address().shown(),
+                            sharesNode,
+                            job.honorLabels(),
+                            scope.mapper().infoLabels(),
+                            scope.mapper().computedNames())
+                    .message());
+        }
+        return telemetry;
     }
 
     /**
@@ -365,7 +395,8 @@ final class TargetScraper {
     }
 
     private Future<Void> take(List<Telemetry> scraped, ParsedScrape page, HealthCheck check, Instant readingsAt) {
-        List<Telemetry> telemetry = new ArrayList<>(scraped);
+        List<Telemetry> telemetry = announcement(check);
+        telemetry.addAll(scraped);
         List<Telemetry> ends = pages.finish(page, check.receivedAt(), ttl);
         telemetry.addAll(ends);
         telemetry.add(markedIfBehind(check, readingsAt));
@@ -376,6 +407,7 @@ final class TargetScraper {
         former.forEach(series -> telemetry.add(target.recheckedAs(series, check.timestamp())));
         return scope.intake()
                 .take(any -> new Decoded(telemetry, List.of()), false)
+                .onSuccess(taken -> announced = true)
                 .onSuccess(taken -> former.forEach(checkSeries::remove))
                 .onSuccess(taken -> lastEvaluated = readingsAt.isAfter(lastEvaluated) ? readingsAt : lastEvaluated)
                 .onFailure(cause -> pages.undelivered(ends))

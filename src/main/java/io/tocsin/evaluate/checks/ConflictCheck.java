@@ -52,8 +52,14 @@ public final class ConflictCheck {
         return twoMeanings;
     }
 
+    /** Returns whether the rule is in the file of its type, and so is compared with the other rules there. */
     private boolean checkFile(RuleOutline rule, String alertType, RightSide.Call finding) {
         RuleRef here = rule.info().ref();
+        if (rule.continuesAlert(alertType)) {
+            // it opens no alert, so it adds no meaning: a rule may keep the alert of a row open when its disk has
+            // vanished
+            return alertTypes.getOrDefault(alertType, here).file().equals(here.file());
+        }
         RuleRef first = alertTypes.putIfAbsent(alertType, here);
         if (first == null || first.file().equals(here.file())) {
             return true;

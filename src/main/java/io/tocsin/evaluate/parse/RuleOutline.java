@@ -1,6 +1,7 @@
 package io.tocsin.evaluate.parse;
 
 import io.tocsin.evaluate.parse.FactPattern.Role;
+import io.tocsin.model.Alert;
 import io.tocsin.model.RuleInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -124,5 +125,14 @@ public record RuleOutline(
     /** A problem at an offset of the file. */
     public RuleProblem problem(int at, String what, String hint) {
         return text.problem(at, what, hint);
+    }
+
+    /** Whether it matches only while an alert of a type is open, so that its findings of that type cannot open one. */
+    public boolean continuesAlert(String alertType) {
+        return patterns().stream()
+                .filter(pattern -> pattern.type() == Alert.class)
+                .filter(pattern -> pattern.role() == FactPattern.Role.EACH || pattern.role() == FactPattern.Role.EXISTS)
+                .flatMap(pattern -> pattern.comparisons("alertType"))
+                .anyMatch(type -> type.operator().equals("==") && alertType.equals(type.literal()));
     }
 }

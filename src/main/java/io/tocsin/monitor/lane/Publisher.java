@@ -19,6 +19,7 @@ import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.Severity;
 import io.tocsin.model.SystemState;
+import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Telemetry;
 import io.tocsin.model.ThroughputMetric;
 import io.tocsin.monitor.Step;
@@ -88,7 +89,7 @@ final class Publisher {
      */
     void telemetry(List<? extends Telemetry> messages) {
         for (Telemetry message : messages) {
-            if (!(message instanceof ClusterHealth) && !SeriesEnd.isOne(message)) {
+            if (!(message instanceof ClusterHealth) && !SeriesEnd.isOne(message) && !TargetLabels.isOne(message)) {
                 queue(message);
             }
         }

@@ -128,7 +128,7 @@ public final class TeamNotifications {
             receivers.removeAll(own);
             add(untold, receivers, affected(released), Occasion.CHANGE);
         } else {
-            receivers.retainAll(leastDisturbing(routed));
+            receivers.retainAll(leastDisturbing(routed, recipients, incidentReceivers));
             add(
                     untold,
                     receivers,
@@ -158,7 +158,7 @@ public final class TeamNotifications {
      * The receivers by which a team hears of a cause that is acknowledged already. The later ways of a person, and all calls, are
      * there to get an acknowledgement. An incident can wake somebody too, so it is only for a team that has nothing else.
      */
-    private Set<String> leastDisturbing(Audience routed) {
+    static Set<String> leastDisturbing(Audience routed, Recipients recipients, Set<String> incidentReceivers) {
         Map<String, String> byPerson = new HashMap<>();
         routed.receivers().stream()
                 .filter(one -> WayKind.of(one).orElse(null) != WayKind.CALL && !incidentReceivers.contains(one))

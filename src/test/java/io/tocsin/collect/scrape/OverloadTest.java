@@ -12,6 +12,7 @@ import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
+import io.tocsin.model.TargetLabels;
 import io.tocsin.platform.clock.ManualClock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -138,7 +139,8 @@ class OverloadTest {
         scrape("web-1");
         clock.passing(STEP)
                 .until(() -> router.batches().stream()
-                        .anyMatch(batch -> batch.messages().stream().allMatch(HealthCheck.class::isInstance)));
+                        .anyMatch(batch -> batch.messages().stream()
+                                .allMatch(one -> one instanceof HealthCheck || TargetLabels.isOne(one))));
         assertThat(checks("web-1")).containsOnly(CheckResult.PASS);
     }
 

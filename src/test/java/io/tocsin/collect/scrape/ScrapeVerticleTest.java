@@ -20,6 +20,7 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.SeriesEnd;
 import io.tocsin.model.SystemState;
+import io.tocsin.model.TargetLabels;
 import io.tocsin.platform.call.TestPorts;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.serve.BodyLimit;
@@ -557,18 +558,16 @@ class ScrapeVerticleTest {
         await().until(() -> check("good") != null);
         write(file, "- targets: [\"" + url("good") + "\"]\n  labels: {rack: r9, team: web, cluster: default}\n");
         await().until(() -> check("good").labels().get("rack").equals("r9"));
-        await().until(() -> !router.departures().isEmpty());
-        assertThat(router.departures())
-                .singleElement()
-                .satisfies(gone -> assertThat(gone.stateData())
-                        .containsEntry("former_labels", Map.of("rack", "r1", "team", ""))
-                        .extractingByKey("reason")
-                        .asString()
-                        .startsWith("web-1:" + port + " of job app had other labels before: {"));
+        assertThat(router.all(SystemState.class).stream()
+                        .filter(TargetLabels::isOne)
+                        .map(one -> one.labels().get("rack"))
+                        .distinct())
+                .containsExactly("r1", "r9");
+        assertThat(router.departures()).as("other labels end no series").isEmpty();
 
         write(file, "[]");
-        await().until(() -> router.departures().size() == 2);
-        SystemState series = router.departures().get(1);
+        await().until(() -> router.departures().size() == 1);
+        SystemState series = router.departures().get(0);
         assertThat(series.snapshotType()).isEqualTo(SystemState.SERIES_GONE);
         assertThat(series.labels()).isEqualTo(Map.of("job", "app", "instance", "web-1:" + port));
         assertThat(series.stateData())

@@ -1,11 +1,9 @@
 package io.tocsin.evaluate.rules;
 
-import io.tocsin.evaluate.parse.FactPattern;
 import io.tocsin.evaluate.parse.RuleFile;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.tables.LimitRow;
 import io.tocsin.evaluate.tables.RaisedAlert;
-import io.tocsin.model.Alert;
 import io.tocsin.model.Text;
 import java.time.Duration;
 import java.util.Comparator;
@@ -89,14 +87,7 @@ final class DefaultAlertsPage {
     /** A rule that needs an alert of its own type only keeps that open. */
     private boolean opens(RaisedAlert alert) {
         RuleOutline rule = outlines.get(alert.rule().name());
-        return rule == null
-                || rule.patterns().stream()
-                        .filter(pattern -> pattern.type() == Alert.class)
-                        .filter(pattern ->
-                                pattern.role() == FactPattern.Role.EACH || pattern.role() == FactPattern.Role.EXISTS)
-                        .flatMap(pattern -> pattern.comparisons("alertType"))
-                        .noneMatch(type -> type.operator().equals("==")
-                                && alert.alertType().equals(type.literal()));
+        return rule == null || !rule.continuesAlert(alert.alertType());
     }
 
     private String line(RaisedAlert alert) {

@@ -57,7 +57,7 @@ class IncompleteRulesTest {
         Files.copy(shipped, folder.resolve("network.drl"));
         Files.writeString(folder.resolve("mine.drl"), copy);
         assertThat(check(folder))
-                .hasSize(2)
+                .hasSize(1)
                 .allMatch(problem -> problem.contains("are concluded in mine.drl too"))
                 .first()
                 .asString()
