@@ -104,7 +104,11 @@ final class CauseFinder {
         Suppression waiting = recovered == null
                 ? null
                 : wait.afterRecovery(
-                        life, consequenceOf(recovered, links, now), flapping.recoveredSince(recovered, now), now);
+                        life,
+                        consequenceOf(recovered, links, now),
+                        recovered,
+                        flapping.recoveredSince(recovered, now),
+                        now);
         return waiting == null ? forPendingCause(alert, all, now) : waiting;
     }
 
@@ -126,7 +130,7 @@ final class CauseFinder {
         Instant normalSince = linked ? flapping.recoveredSince(cause, now) : null;
         return normalSince == null
                 ? wait.afterParting(life, trigger == Cause.READING && !linked, now)
-                : wait.afterRecovery(life, life.alert().suppression(), normalSince, now);
+                : wait.afterRecovery(life, life.alert().suppression(), cause, normalSince, now);
     }
 
     private static Suppression forPendingCause(Alert alert, List<Life> causes, Instant now) {

@@ -48,7 +48,7 @@ final class ConsequenceWait {
     Suppression afterTheEnd(Life life, Instant now) {
         Suppression before = life.alert().suppression();
         return before.waitAfter() == null
-                ? forReading(life, before, ended.normalSince(before.id()), now)
+                ? forReading(life, before, ended.normalSince(before.id()), now, now)
                 : fixedWait(life, before, now, now);
     }
 
@@ -58,10 +58,13 @@ final class ConsequenceWait {
      * @param held what makes the alert its consequence; it need not be one yet, as Prometheus may report an outage after its end
      * @param normalSince since when the readings of the cause are normal
      */
-    Suppression afterRecovery(Life life, Suppression held, Instant normalSince, Instant now) {
+    Suppression afterRecovery(Life life, Suppression held, Life cause, Instant normalSince, Instant now) {
+        // the wait counts from when a steady cause would have resolved, also for an alert that fires later
+        Instant resolved =
+                Deadlines.earliest(normalSince.plus(cause.alert().symptom().quietFor()), now);
         return held.waitAfter() == null
-                ? forReading(life, held, normalSince, now)
-                : fixedWait(life, held, normalSince, now);
+                ? forReading(life, held, normalSince, resolved, now)
+                : fixedWait(life, held, resolved, now);
     }
 
     /**
@@ -70,11 +73,16 @@ final class ConsequenceWait {
      * @param byReading whether a reading has just ended what made it the cause, such as a node that answers again
      */
     Suppression afterParting(Life life, boolean byReading, Instant now) {
-        return forReading(life, life.alert().suppression(), byReading ? now : null, now);
+        return forReading(life, life.alert().suppression(), byReading ? now : null, now, now);
     }
 
-    /** @param normalSince from when a reading confirms the alert; null if any fresh one does */
-    private Suppression forReading(Life life, Suppression before, Instant normalSince, Instant now) {
+    /**
+     * The wait for a reading that confirms the alert.
+     *
+     * @param normalSince from when a reading that is there already confirms it; null if any fresh one does
+     * @param from when the wait begins, unless it is running
+     */
+    private Suppression forReading(Life life, Suppression before, Instant normalSince, Instant from, Instant now) {
         if (life.tracking().clearSince() != null) {
             return before;
         }
@@ -86,7 +94,7 @@ final class ConsequenceWait {
         boolean stands = normalSince == null
                 ? !life.alert().stale()
                 : evidence.confirmedSince(life, normalSince.plus(lag), TOGETHER);
-        return stands ? null : waiting(before, now, now.plus(longest(life)), now);
+        return stands ? null : waiting(before, from, now.plus(longest(life)), now);
     }
 
     /**

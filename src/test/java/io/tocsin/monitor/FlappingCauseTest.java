@@ -201,7 +201,7 @@ class FlappingCauseTest extends SharedRulesFixture {
         assertThat(sent("InstanceDown")).isEmpty();
 
         play(1400, repeated);
-        assertThat(sent("InstanceDown")).containsExactly((from == 1040 ? 1170 : 1180) + " db FIRED");
+        assertThat(sent("InstanceDown")).containsExactly("1170 db FIRED");
     }
 
     @Test
