@@ -36,7 +36,7 @@ public enum Feature {
     SHARED_RULES(26, "shared rules"),
     HAND_BACK(27, "withdrawing, changing or passing on an acknowledgement"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
-    RULE_LANGUAGE(27, "the rules of this release");
+    RULE_LANGUAGE(28, "the rules of this release");
 
     private final int schema;
     private final String words;

@@ -72,7 +72,8 @@ final class Schema {
             "V24__series_state.sql -994180533",
             "V25__note.sql 1602328548",
             "V26__reports.sql 1556196904",
-            "V27__rule_language.sql 665591629");
+            "V27__rule_language.sql 665591629",
+            "V28__kept_alerts.sql -119545190");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

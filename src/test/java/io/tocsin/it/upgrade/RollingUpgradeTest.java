@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class RollingUpgradeTest {
     private static final String PREVIOUS_JAR = System.getProperty("tocsin.previous");
-    private static final int PREVIOUS_SCHEMA = 26;
+    private static final int PREVIOUS_SCHEMA = 27;
     private static final Path RELEASED = Path.of("src/test/resources/upgrade/a869089e/rules");
     private static final String DISK = "threshold/disk.drl";
     private static final String EXCEPTIONS = "exceptions.csv";

@@ -1,0 +1,2 @@
+-- No table changes. From this version on, a rule that keeps an alert open may stand in another file than the one that raises it,
+-- which earlier releases refuse. Members tell by this version who understands such rules.
