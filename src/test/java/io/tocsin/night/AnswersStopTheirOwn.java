@@ -95,7 +95,7 @@ final class AnswersStopTheirOwn implements Invariant {
         for (Message call : manual.transcript.messages) {
             if (call.at() < at
                     && call.calls()
-                    && (call.change() == ChangeKind.ESCALATED || call.at() >= alert.firedAt + step.after())
+                    && manual.mayBeStep(call, alert, step)
                     && manual.wentTo(call, name)
                     && (call.alert() == alert || manual.mayCause(call.alert(), alert))) {
                 last = call.at();

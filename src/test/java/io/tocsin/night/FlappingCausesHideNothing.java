@@ -142,7 +142,10 @@ final class FlappingCausesHideNothing implements Invariant {
                 || alert.isCritical(decided) && !cause.isCritical(from)) {
             return false;
         }
-        return manual.moments(Math.max(from, alert.firedAt), decided).stream()
+        // a flapping alert that fires again after its cause is like a new one
+        return manual
+                .moments(Math.max(from, Math.max(alert.firedAt, manual.readings.since(alert, decided))), decided)
+                .stream()
                 .anyMatch(at -> manual.readings.isBad(cause, at - 1) && manual.readings.isBad(cause, at));
     }
 }

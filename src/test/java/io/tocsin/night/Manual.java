@@ -2,6 +2,7 @@ package io.tocsin.night;
 
 import static io.tocsin.night.Span.MINUTE;
 
+import io.tocsin.model.ChangeKind;
 import io.tocsin.night.Transcript.History;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -368,6 +369,14 @@ final class Manual {
     boolean wentTo(Transcript.Message message, String name) {
         return leadsTo(name, message.receiver(), message.decidedAt())
                 || leadsTo(name, message.receiver(), message.decidedAt() - 1);
+    }
+
+    /** Whether a call may be that of a step for an alert. A step that is due when an alert fires or returns goes out with that news. */
+    boolean mayBeStep(Transcript.Message call, History alert, Row.Step step) {
+        int fired = Math.min(
+                episodes.first(alert).firedAt,
+                call.at() == call.alert().firedAt ? episodes.first(call.alert()).firedAt : Span.NEVER);
+        return call.change() == ChangeKind.ESCALATED || call.at() >= fired + step.after();
     }
 
     /** Whether some routes name a receiver, its person, or a rota to which that person belongs. */

@@ -54,7 +54,7 @@ final class NightRun {
         this.scrapes = new Scrapes(night);
         this.settings = new ProductSettings(night);
         this.simulator = new ClusterSimulator(withTable(night.installation().rows(), 0));
-        this.responders = new Responders(night.installation(), simulator, transcript);
+        this.responders = new Responders(night, simulator, transcript);
     }
 
     /** @param rules the rules of a folder, whose tables of routes are replaced */

@@ -61,7 +61,8 @@ final class NobodyElseIsNotified implements Invariant {
     /** A colleague to whom an alert was passed on is on its route from then on, and the route hears of that at once. */
     static boolean wasAskedFor(Manual manual, Message call) {
         return manual.transcript.passedOn.stream()
-                .filter(request -> request.alert() == call.alert() && request.at() <= call.decidedAt())
+                .filter(request -> manual.episodes.first(request.alert()) == manual.episodes.first(call.alert())
+                        && request.at() <= call.decidedAt())
                 .anyMatch(request -> manual.wentTo(call, request.to())
                         || request.at() == call.decidedAt()
                                 && (isInvolved(manual, call, request.at()) || wasEscalatedTo(manual, call)));
@@ -120,7 +121,7 @@ final class NobodyElseIsNotified implements Invariant {
     }
 
     private static void addReasons(Manual manual, Message call, History concerned, Route route, List<Reason> reasons) {
-        if ((call.change() != ChangeKind.ESCALATED || call.sent().first() || route.shippedSteps())
+        if ((call.change() != ChangeKind.ESCALATED || call.sent().first() || route.shippedSteps() || isRelease(call))
                 && route.receivers().stream().anyMatch(name -> manual.wentTo(call, name))) {
             reasons.add(new Reason(concerned, route, null));
         }
@@ -133,6 +134,12 @@ final class NobodyElseIsNotified implements Invariant {
                 reasons.add(new Reason(concerned, route, step));
             }
         }
+    }
+
+    /** A step that is due when a suppression or the flapping ends is one message with that news, which all receivers get. */
+    private static boolean isRelease(Message call) {
+        return call.alert().at(call.decidedAt() - 1).suppression() != null
+                && call.alert().at(call.decidedAt()).suppression() == null;
     }
 
     /** When hours have put the steps of a route in force. The shipped ones may have been in force before, or by an edit. */
@@ -176,6 +183,10 @@ final class NobodyElseIsNotified implements Invariant {
                     && !wasAnsweredForOthers(manual, previous, call);
         }
         int before = previous.decidedAt();
+        // a step that has waited for a bad reading or a release does not move its next repetition
+        if (isRelease(previous) || manual.readings.normalFor(call.alert(), before - 1) >= 0) {
+            return false;
+        }
         // the overdue steps of a new row are sent with the change, as when a further node changes the labels of an
         // alert
         if (changes(manual).anyMatch(at -> at == before || at == call.decidedAt())

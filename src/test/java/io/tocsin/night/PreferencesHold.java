@@ -53,7 +53,7 @@ final class PreferencesHold implements Invariant {
                     && !isCriticalFor(method.person(), message)) {
                 return "a warning comes in quiet hours";
             }
-            return isFirstPlanned(message) && message.at() < message.decidedAt() + method.after()
+            return isFirstPlanned(message) && message.at() < waitsSince(message) + method.after()
                     ? "a method does not wait"
                     : null;
         }
@@ -77,6 +77,18 @@ final class PreferencesHold implements Invariant {
                     .anyMatch(hours -> hours.person().equals(method.person())
                             && hours.span().contains(message.at())
                             && hours.span().contains(Math.min(message.at(), message.decidedAt() + method.after())));
+        }
+
+        /** The alert of a problem that has returned takes over the time that a method has waited. */
+        private int waitsSince(Message message) {
+            List<History> episode = manual.episodes.of(message.alert());
+            return manual.transcript.planned.stream()
+                    .filter(one -> Installation.person(one.receiver()).equals(Installation.person(message.receiver())))
+                    .filter(one -> episode.stream()
+                            .anyMatch(alert ->
+                                    alert != message.alert() && alert.first.id().equals(one.alertId())))
+                    .mapToInt(one -> Span.second(one.createdAt()))
+                    .reduce(message.decidedAt(), Math::min);
         }
 
         private boolean isFirstPlanned(Message message) {

@@ -43,6 +43,11 @@ final class Readings {
                         .anyMatch(one -> one.change() == ChangeKind.FIRED && since <= one.at() && one.at() <= at);
     }
 
+    /** Since when the readings have been as they are at a time. */
+    int since(History alert, int at) {
+        return state(alert, at).getKey();
+    }
+
     /** For how many seconds the readings have been normal; -1 if they may be bad. */
     int normalFor(History alert, int at) {
         Map.Entry<Integer, State> state = state(alert, at);

@@ -14,12 +14,14 @@ import java.util.List;
 
 /** Plays what people do about their messages, and notes in the transcript how long each acknowledgement is meant to last. */
 final class Responders {
+    private final Night night;
     private final Installation installation;
     private final ClusterSimulator simulator;
     private final Transcript transcript;
 
-    Responders(Installation installation, ClusterSimulator simulator, Transcript transcript) {
-        this.installation = installation;
+    Responders(Night night, ClusterSimulator simulator, Transcript transcript) {
+        this.night = night;
+        this.installation = night.installation();
         this.simulator = simulator;
         this.transcript = transcript;
     }
@@ -37,14 +39,19 @@ final class Responders {
     }
 
     /**
-     * A person acknowledges the message of an alert that has resolved. That counts for the open alert of its episode, or ends the episode
+     * Somebody on its own route acknowledges the message of an alert that has resolved. That counts for the open alert of its episode, or ends the episode
      * between two returns. It is noted whether or not the product accepts it.
      */
     void answerLate(Event.LateAnswer answer, int at) {
-        Episodes episodes = new Episodes(transcript);
+        Manual manual = new Manual(night, transcript);
+        Episodes episodes = manual.episodes;
         List<Message> calls = transcript.messages.stream()
                 .filter(one -> one.calls() && one.shown() && !one.alert().isOpen(at))
                 .filter(one -> awaitsResponse(episodes.of(one.alert()), at))
+                .filter(one -> manual.moments(one.decidedAt(), at).stream()
+                        .allMatch(since -> manual.standing(one.alert(), since).routes().stream()
+                                .anyMatch(route -> route.receivers().stream()
+                                        .anyMatch(name -> manual.leadsTo(name, one.receiver(), since)))))
                 .toList();
         if (calls.isEmpty()) {
             return;

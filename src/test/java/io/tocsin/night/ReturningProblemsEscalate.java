@@ -221,10 +221,7 @@ final class ReturningProblemsEscalate implements Invariant {
             int first = Math.max(start + step.after(), afterPreviousLevel(route, step, at));
             Message last = null;
             for (Message call : calls) {
-                if (call.at() <= at
-                        && manual.wentTo(call, name)
-                        && (call.change() == ChangeKind.ESCALATED
-                                || call.at() >= episode.get(0).firedAt + step.after())) {
+                if (call.at() <= at && manual.wentTo(call, name) && manual.mayBeStep(call, episode.get(0), step)) {
                     last = call;
                 }
             }
@@ -243,7 +240,7 @@ final class ReturningProblemsEscalate implements Invariant {
                 return 0;
             }
             return calls.stream()
-                    .filter(call -> call.change() == ChangeKind.ESCALATED)
+                    .filter(call -> previous.to().stream().anyMatch(name -> manual.wentTo(call, name)))
                     .mapToInt(Message::at)
                     .filter(taken -> since.get(route) + previous.after() <= taken && taken <= at)
                     .map(taken -> taken + step.after() - previous.after())
