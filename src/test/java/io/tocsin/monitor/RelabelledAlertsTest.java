@@ -10,9 +10,12 @@ import io.tocsin.model.CheckResult;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
+import io.tocsin.model.Notification;
+import io.tocsin.model.NotificationState;
 import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Telemetry;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.store.outbox.ChangeFilter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -172,6 +175,40 @@ class RelabelledAlertsTest extends SharedRulesFixture {
         assertThat(notified()).isEmpty();
         scrape(15, "lag", 0);
         assertThat(notified()).containsExactlyInAnyOrder("slack resolved", "db-chat resolved");
+    }
+
+    private void bringInTeamAfterAcknowledgement() {
+        scrape(120, "lag", 20);
+        fixture.acknowledge(second, fixture.alert("lagging").id(), "5m");
+        notified();
+        relabel("team=db");
+        scrape(60, "lag", 20);
+    }
+
+    @Test
+    void teamThatIsReachedByPhoneGetsAnSmsAndNoCall() {
+        bringInTeamAfterAcknowledgement();
+
+        assertThat(fixture.notifications).singleElement().satisfies(one -> {
+            assertThat(ChangeFilter.SMS.skips(one, "unknown")).isEmpty();
+            assertThat(ChangeFilter.CALLS.skips(one, "unknown")).isPresent();
+        });
+    }
+
+    @Test
+    void teamWithOnlyAPagerGetsItsIncidentWhenTheAcknowledgementEnds() {
+        fixture.keepIncidents(0, "db-chat");
+        bringInTeamAfterAcknowledgement();
+        assertThat(fixture.notifications).singleElement().satisfies(one -> {
+            assertThat(one.state()).isEqualTo(NotificationState.SKIPPED);
+            assertThat(one.stateDetail()).contains("would page");
+        });
+
+        scrape(300, "lag", 20);
+        assertThat(fixture.notifications)
+                .filteredOn(one -> one.receiver().equals("db-chat") && one.state() == NotificationState.PENDING)
+                .extracting(Notification::change)
+                .containsExactly(ChangeKind.ACK_EXPIRED);
     }
 
     @Test

@@ -1,16 +1,19 @@
 package io.tocsin.monitor.plan;
 
-import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.store.outbox.ChangeFilter;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * Tells a team of an acknowledged alert that a new label routes to it. Somebody is working on the alert, so it goes out as that
- * acknowledgement, which calls nobody. Of an alert that is not acknowledged, {@link NotificationPlanner} notifies new routes as usual.
+ * acknowledgement, which calls nobody and opens no incident. Of an alert that is not acknowledged,
+ * {@link NotificationPlanner} notifies new routes as usual.
  */
 public final class NewLabelNotices {
+    private static final String WOULD_PAGE = "the alert is acknowledged, and a new incident would page";
+
     private NewLabelNotices() {}
 
     /**
@@ -35,11 +38,12 @@ public final class NewLabelNotices {
         Set<String> receivers = new TreeSet<>(added.receivers());
         receivers.retainAll(TeamNotifications.leastDisturbing(routed, notices.recipients, incidentReceivers));
         receivers.removeAll(notices.heard());
-        Ack ack = alert.ack();
         Notice.News news = new Notice.News(
-                ChangeKind.ACKNOWLEDGED,
-                "a new label routes the alert to this receiver; " + ack.by() + " has acknowledged it");
-        receivers.forEach(receiver -> notices.add(new Notice(receiver, added, news, Notice.Occasion.CHANGE)));
-        notices.countAsTold(added, receivers);
+                ChangeKind.ACKNOWLEDGED, ChangeFilter.BY_NEW_LABEL + alert.ack().by() + " has acknowledged it");
+        for (String receiver : receivers) {
+            Notice notice = new Notice(receiver, added, news, Notice.Occasion.CHANGE);
+            notices.add(incidentReceivers.contains(receiver) ? notice.skipped(WOULD_PAGE) : notice);
+        }
+        notices.countAsTold(added, notices.heard());
     }
 }

@@ -36,6 +36,9 @@ public enum ChangeFilter implements Wire {
     /** What opens, repeats or closes an alert there. */
     OPSGENIE;
 
+    /** Begins the detail of an acknowledgement that is the first that a team hears of an alert with a new label. Stored. */
+    public static final String BY_NEW_LABEL = "a new label routes the alert to this receiver; ";
+
     /**
      * Why a notification is not needed; empty if it is.
      *
@@ -85,8 +88,10 @@ public enum ChangeFilter implements Wire {
         if (acknowledges && ack != null && way.receiver(ack.by()).equals(one.receiver())) {
             return ack.by() + " has acknowledged it";
         }
-        // for a team that is affected late, the SMS is the only word of its outage
-        boolean onlyWord = this == SMS && Incident.isTaken(one);
+        // for a team that is affected late or brought in by a label, the SMS is the only word of its outage
+        boolean onlyWord = this == SMS
+                && (Incident.isTaken(one)
+                        || one.detail() != null && one.detail().startsWith(BY_NEW_LABEL));
         boolean needless = acknowledges ? one.first() && !onlyWord : this == CALLS && !asks(one);
         return needless ? "nobody is woken for this change" : message(one, unknown);
     }
