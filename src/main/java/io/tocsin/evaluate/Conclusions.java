@@ -216,7 +216,10 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         return !findings.keysOf(series).isEmpty();
     }
 
-    /** Whether a critical finding is on the absence of a series, and its rule matches the open alert of that finding too. */
+    /**
+     * Whether a finding is on the absence of a series, and its rule matches the open, critical alert of that finding too. The severity
+     * of the alert counts, as an exception may have changed that of the finding.
+     */
     boolean keepsCriticalAlertOpen(String series) {
         return findings.keepsCriticalAlertOpen(series);
     }

@@ -183,11 +183,11 @@ final class StandingFindings {
     boolean keepsCriticalAlertOpen(String series) {
         return keysOf(series).stream()
                 .flatMap(key -> findings.get(key).stream())
-                .filter(one -> one.finding.severity() == Severity.CRITICAL && one.isOn(series))
-                .filter(one -> rules.asksForStaleReadings(one.rule.name()))
+                .filter(one -> one.isOn(series) && rules.asksForStaleReadings(one.rule.name()))
                 .anyMatch(one -> one.match.getObjects().stream()
-                        .anyMatch(fact ->
-                                fact instanceof Alert alert && alert.key().equals(one.key)));
+                        .anyMatch(fact -> fact instanceof Alert alert
+                                && alert.key().equals(one.key)
+                                && alert.severity() == Severity.CRITICAL));
     }
 
     /**

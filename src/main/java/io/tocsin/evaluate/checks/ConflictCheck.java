@@ -56,8 +56,7 @@ public final class ConflictCheck {
     private boolean checkFile(RuleOutline rule, String alertType, RightSide.Call finding) {
         RuleRef here = rule.info().ref();
         if (rule.continuesAlert(alertType)) {
-            // it opens no alert, so it adds no meaning: a rule may keep the alert of a row open when its disk has
-            // vanished
+            // it opens no alert, so it may be in any file, as the rule for a failing disk that has vanished is
             return alertTypes.getOrDefault(alertType, here).file().equals(here.file());
         }
         RuleRef first = alertTypes.putIfAbsent(alertType, here);
