@@ -1,6 +1,6 @@
-description: an alert that fires and resolves again and again is notified a few times
+description: an alert that fires and resolves again and again is notified a few times, and still escalates if it is critical
 cases:
-- name: an hour of 40 s down and 40 s up is notified four times, and once when it is stable
+- name: an hour of 40 s down and 40 s up is notified four times, escalates, and resolves when it is stable
   timeline:
   - at: 1h
     every: {from: 0s, to: 58m40s, step: 80s, send: {type: component_health, node: n1, component: store, status: unhealthy, ttl: 3h}}
@@ -20,6 +20,10 @@ cases:
       - {receiver: pagerduty, change: fired}
       - {receiver: pagerduty, change: resolved}
       - {receiver: pagerduty, change: fired}
+      - {receiver: pagerduty, change: escalated}
+      - {receiver: pagerduty, change: escalated}
+      - {receiver: pagerduty, change: escalated}
+      - {receiver: pagerduty, change: escalated}
       - {receiver: slack, change: fired}
       - {receiver: slack, change: resolved}
       - {receiver: slack, change: fired}
@@ -27,6 +31,10 @@ cases:
       - {receiver: slack, change: fired}
       - {receiver: slack, change: resolved}
       - {receiver: slack, change: fired}
+      - {receiver: slack, change: escalated}
+      - {receiver: slack, change: escalated}
+      - {receiver: slack, change: escalated}
+      - {receiver: slack, change: escalated}
       - {receiver: log, change: fired}
       - {receiver: log, change: resolved}
       - {receiver: log, change: fired}
@@ -34,6 +42,10 @@ cases:
       - {receiver: log, change: fired}
       - {receiver: log, change: resolved}
       - {receiver: log, change: fired}
+      - {receiver: log, change: escalated}
+      - {receiver: log, change: escalated}
+      - {receiver: log, change: escalated}
+      - {receiver: log, change: escalated}
   - at: 1h14m
     expect: {notifications: []}
   - at: 1h15m
@@ -47,7 +59,7 @@ cases:
   - at: 8m
     every: {from: 40s, to: 7m20s, step: 80s, send: {type: component_health, node: n1, component: store, status: healthy, ttl: 3h}}
   - at: 8m1s
-    expect: {escalations: []}
+    expect: {escalations: [{level: 1}]}
   - at: 10m44s
     expect: {alerts: [], notifications: []}
   - at: 10m46s
@@ -79,7 +91,7 @@ cases:
     every: {from: 40s, to: 12m40s, step: 80s, send: {type: component_health, node: n1, component: store, status: healthy, ttl: 12h}}
   - at: 13m
     ack: {alert_type: component_unhealthy, by: ann, message: "looking into the restarts"}
-    expect: {escalations: []}
+    expect: {escalations: [{level: 1}]}
   - at: 19m59s
     expect: {alerts: [], notifications: []}
   - at: 20m

@@ -44,6 +44,7 @@ import java.util.Optional;
 final class AnswerRoutes {
     private static final String PATH = AnswerLinks.PATH + ":token";
     private static final String NEWER = " A newer message has another link.";
+    private static final String BEGINS_ANEW = "If the problem comes back, its escalation starts from the beginning.";
 
     /** The most characters of an alert that a notice repeats. */
     private static final int QUOTED = 80;
@@ -119,10 +120,15 @@ final class AnswerRoutes {
      * The state of a link and its alert.
      *
      * @param stored whether the store is available, so that it has every alert
-     * @param alert null if it is unknown
+     * @param alert that of the link, or the latest one that has taken over its escalation; null if it is unknown
+     * @param mayReturn whether it has resolved, and its escalation goes on if it comes back
      * @param use null if the link was not used
      */
-    private record LinkState(boolean stored, Alert alert, UsedLink use) {
+    private record LinkState(boolean stored, Alert alert, boolean mayReturn, UsedLink use) {
+        private LinkState with(UsedLink other) {
+            return new LinkState(stored, alert, mayReturn, other);
+        }
+
         /** Whether the answer by the link never reached the alert, as when the process ended at that moment. */
         private boolean lost(Instant now) {
             return use != null
@@ -161,9 +167,19 @@ final class AnswerRoutes {
             if (alert == null) {
                 return stored ? "This alert is no longer stored." : null;
             }
-            return alert.open()
-                    ? null
-                    : "This alert is resolved: " + alert.resolution().because() + ".";
+            return alert.open() || mayReturn ? null : resolved();
+        }
+
+        private String resolved() {
+            return "This alert is resolved: " + alert.resolution().because() + ".";
+        }
+
+        /** What the page says above an alert that can be responded to; null for nothing. */
+        private String notice(Link link) {
+            if (mayReturn) {
+                return resolved() + " If it comes back soon, its escalation goes on, unless you acknowledge it.";
+            }
+            return alert.id().equals(link.alertId()) ? null : "The problem has come back since this message.";
         }
     }
 
@@ -207,20 +223,28 @@ final class AnswerRoutes {
 
     /** Never fails: people can answer while the store is unavailable. */
     private Future<LinkState> read(Link link) {
-        return reads.read(() -> new LinkState(
-                        sources.readiness().get().store(),
-                        sources.history().life(link.alertId()).map(Life::alert).orElse(null),
-                        uses.find(link).orElse(null)))
+        return reads.read(() -> stored(link))
                 .compose(state -> state.lost(clock.instant())
-                        ? uses.release(link).map(free -> new LinkState(true, state.alert, null))
+                        ? uses.release(link).map(free -> new LinkState(true, state.alert, state.mayReturn, null))
                         : Future.succeededFuture(state))
                 .compose(state -> state.alert == null ? Future.succeededFuture(state) : present(state))
-                .otherwise(unavailable -> new LinkState(false, null, null));
+                .otherwise(unavailable -> new LinkState(false, null, false, null));
+    }
+
+    private LinkState stored(Link link) {
+        boolean stored = sources.readiness().get().store();
+        Optional<Life> life = sources.history().latestReturn(link.alertId());
+        return new LinkState(
+                stored,
+                life.map(Life::alert).orElse(null),
+                life.filter(one -> one.awaitsReturn(clock.instant())).isPresent(),
+                uses.find(link).orElse(null));
     }
 
     private Future<LinkState> present(LinkState state) {
         JsonObject alert = AlertJson.encode(state.alert);
-        return figures.update(alert, List.of(alert)).map(now -> new LinkState(true, AlertJson.decode(now), state.use));
+        return figures.update(alert, List.of(alert))
+                .map(now -> new LinkState(true, AlertJson.decode(now), state.mayReturn, state.use));
     }
 
     private void show(RoutingContext ctx, Link link, LinkState state) {
@@ -241,7 +265,7 @@ final class AnswerRoutes {
                     Answer.ACK,
                     Answer.RESOLVE);
         } else {
-            page(ctx, 200, Tone.PLAIN, null, state.alert, choices(state.alert, link, state.use != null));
+            page(ctx, 200, Tone.PLAIN, state.notice(link), state.alert, choices(state.alert, link, state.use != null));
         }
     }
 
@@ -263,6 +287,9 @@ final class AnswerRoutes {
             return;
         }
         String end = state.whyClosed(clock.instant());
+        if (end == null && state.mayReturn && response.answer() != Answer.ACK) {
+            end = state.resolved();
+        }
         if (end == null
                 && response.answer() == Answer.ACK
                 && !response.setsDuration()
@@ -277,7 +304,7 @@ final class AnswerRoutes {
         Instant now = clock.instant();
         uses.use(link, response.answer(), now).onSuccess(earlier -> {
             if (earlier.isPresent()) {
-                LinkState late = new LinkState(state.stored, state.alert, earlier.get());
+                LinkState late = state.with(earlier.get());
                 conflict(ctx, link, late, response.answer(), by, late.whyClosed(now));
             } else {
                 carryOut(ctx, link, state, response, by);
@@ -301,7 +328,7 @@ final class AnswerRoutes {
 
     private void carryOut(RoutingContext ctx, Link link, LinkState state, LinkResponse response, Responder by) {
         Answer answer = response.answer();
-        answers.give(response, link.alertId(), by)
+        answers.give(response, state.alert == null ? link.alertId() : state.alert.id(), by)
                 .onSuccess(result -> {
                     Alert after = answer == Answer.SILENCE ? state.alert : AlertJson.decode(result);
                     if (answer == Answer.SILENCE && result.containsKey("acknowledged_for")) {
@@ -316,6 +343,8 @@ final class AnswerRoutes {
                                 Tone.BAD,
                                 acknowledged(after.ack().by()),
                                 after);
+                    } else if (answer == Answer.ACK && !after.open()) {
+                        page(ctx, 200, Tone.GOOD, "Acknowledged by " + by.name() + ". " + BEGINS_ANEW, after);
                     } else if (answer == Answer.ACK && after.ack().by().equals(by.name())) {
                         page(ctx, 200, Tone.GOOD, done(answer, by, after), after, choices(after, link, true));
                     } else {

@@ -1,6 +1,7 @@
 package io.tocsin.bus;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.Because;
 import io.tocsin.model.CountedSeries;
 import io.tocsin.model.Notification;
@@ -35,20 +36,32 @@ public final class LifeJson {
     private static final String NO_REASON = "none";
     private static final String PROGRESS = "progress";
     private static final String COUNTED = "counted";
+    private static final String NEXT = "next_escalation_at";
+    private static final String NEXT_WHILE_FLAPPING = "next_escalation_while_flapping_at";
 
-    /** The alert document. */
+    /**
+     * The alert document. The next escalation of an alert that flaps is in a field that earlier releases ignore: they do not escalate
+     * such an alert, so they would find that deadline overdue again and again.
+     */
     public String alert(Alert alert) {
         JsonObject json = AlertJson.encode(alert);
         if (alert.suppression() != null && alert.suppression().waitAfter() != null) {
             json.getJsonObject("suppression")
                     .put(AlertJson.WAIT_AFTER, Times.text(alert.suppression().waitAfter()));
         }
+        if (alert.nextEscalationAt() != null && AlertPhase.of(alert).flaps()) {
+            json.put(NEXT_WHILE_FLAPPING, json.getValue(NEXT)).putNull(NEXT);
+        }
         return json.encode();
     }
 
     /** The inverse of {@link #alert(Alert)}. */
     public Alert alert(String text) {
-        return read("alert", text, () -> AlertJson.decode(new JsonObject(text)));
+        return read("alert", text, () -> {
+            JsonObject json = new JsonObject(text);
+            Object next = json.remove(NEXT_WHILE_FLAPPING);
+            return AlertJson.decode(next == null ? json : json.put(NEXT, next));
+        });
     }
 
     /** The state that the alert lifecycle keeps. */
@@ -166,7 +179,8 @@ public final class LifeJson {
                     reminders(json.getJsonObject("reminders")),
                     ScheduleJson.schedule(f),
                     ScheduleJson.affected(f),
-                    PagingJson.read(f));
+                    PagingJson.read(f),
+                    ScheduleJson.episode(f));
         });
     }
 

@@ -24,20 +24,32 @@ final class PagingJson {
         JsonArray people = new JsonArray();
         new TreeMap<>(paging.people())
                 .forEach((name, person) -> people.add(JsonObject.of("name", name, "person", person)));
-        JsonArray waiting = new JsonArray();
-        new TreeMap<>(paging.waiting())
-                .forEach((receiver, wait) -> waiting.add(JsonObject.of("receiver", receiver, "person", wait.person())
-                        .put("from", Times.text(wait.from()))
-                        .put("due", Times.text(wait.due()))));
         JsonArray reported = new JsonArray();
         paging.reported().stream()
                 .sorted(Comparator.comparing(Paging.Report::receiver).thenComparing(Paging.Report::person))
                 .forEach(one -> reported.add(JsonObject.of("receiver", one.receiver(), "person", one.person())));
         tracking.put(
                 "paging",
-                JsonObject.of("people", people, "waiting", waiting, "reported", reported)
+                JsonObject.of("people", people, "waiting", json(paging.waiting()), "reported", reported)
                         .put("passed_over", List.copyOf(new TreeSet<>(paging.passedOver())))
                         .put("relieved", List.copyOf(new TreeSet<>(paging.relieved()))));
+    }
+
+    static JsonArray json(Map<String, Paging.Wait> waits) {
+        JsonArray waiting = new JsonArray();
+        new TreeMap<>(waits)
+                .forEach((receiver, wait) -> waiting.add(JsonObject.of("receiver", receiver, "person", wait.person())
+                        .put("from", Times.text(wait.from()))
+                        .put("due", Times.text(wait.due()))));
+        return waiting;
+    }
+
+    static Map<String, Paging.Wait> waiting(Fields owner) {
+        Map<String, Paging.Wait> waiting = new HashMap<>();
+        for (Fields one : owner.objects("waiting")) {
+            waiting.put(one.text("receiver"), new Paging.Wait(one.text("person"), one.time("from"), one.time("due")));
+        }
+        return waiting;
     }
 
     static Paging read(Fields tracking) {
@@ -47,17 +59,13 @@ final class PagingJson {
         Fields paging = tracking.object("paging");
         Map<String, String> people = new HashMap<>();
         paging.objects("people").forEach(one -> people.put(one.text("name"), one.text("person")));
-        Map<String, Paging.Wait> waiting = new HashMap<>();
-        for (Fields one : paging.objects("waiting")) {
-            waiting.put(one.text("receiver"), new Paging.Wait(one.text("person"), one.time("from"), one.time("due")));
-        }
         Set<Paging.Report> reported = new HashSet<>();
         for (Fields one : paging.objects("reported")) {
             reported.add(new Paging.Report(one.text("receiver"), one.text("person")));
         }
         return new Paging(
                 people,
-                waiting,
+                waiting(paging),
                 reported,
                 new HashSet<>(paging.names("passed_over")),
                 new HashSet<>(paging.names("relieved")));

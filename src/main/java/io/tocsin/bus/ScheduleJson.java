@@ -2,6 +2,7 @@ package io.tocsin.bus;
 
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Tracking;
@@ -15,13 +16,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The stored form of an alert's {@link Schedule} and affected teams. Alerts of earlier releases have neither. */
+/** The stored form of an alert's {@link Schedule}, affected teams and {@link Episode}. Alerts of earlier releases may lack each. */
 final class ScheduleJson {
     private static final Choices<Severity> SEVERITY = Choices.of(Severity.values());
 
     private ScheduleJson() {}
 
-    /** Adds both to the stored form of the tracking, unless there is nothing to say. */
+    /** Adds them to the stored form of the tracking, unless there is nothing to say. */
     static void write(Tracking tracking, JsonObject json) {
         if (!tracking.schedule().equals(Schedule.NONE)) {
             json.put("schedule", json(tracking.schedule()));
@@ -32,6 +33,26 @@ final class ScheduleJson {
                     new JsonArray(
                             tracking.affected().stream().map(ScheduleJson::json).toList()));
         }
+        if (tracking.episode() != null) {
+            json.put("episode", json(tracking.episode()));
+        }
+    }
+
+    private static JsonObject json(Episode episode) {
+        JsonObject json = new JsonObject()
+                .put("first_id", episode.firstId())
+                .put("earlier_incident", episode.earlierIncident())
+                .put("repeats", episode.repeats())
+                .put("resumed_at", Times.text(episode.resumedAt()));
+        Episode.Interruption kept = episode.interruption();
+        return kept == null
+                ? json
+                : json.put("interrupted_at", Times.text(kept.at()))
+                        .put("level", kept.level())
+                        .put("level_since", Times.text(kept.levelSince()))
+                        .put("schedule", json(kept.schedule()))
+                        .put("escalated_to", sorted(kept.escalatedTo()))
+                        .put("waiting", PagingJson.json(kept.waiting()));
     }
 
     private static JsonObject json(Schedule schedule) {
@@ -67,6 +88,9 @@ final class ScheduleJson {
                 .put("level_since", Times.text(team.levelSince()))
                 .put("schedule", json(team.schedule()))
                 .put("acked_from", sorted(team.ackedFrom()));
+        if (team.interruptedAt() != null) {
+            json.put("interrupted_at", Times.text(team.interruptedAt()));
+        }
         Ack ack = team.ack();
         return ack == null
                 ? json
@@ -137,7 +161,27 @@ final class ScheduleJson {
                 f.time("level_since"),
                 schedule(f),
                 f.get("ack") == null ? null : ack(f.object("ack")),
-                Set.copyOf(f.names("acked_from")));
+                Set.copyOf(f.names("acked_from")),
+                f.time("interrupted_at"));
+    }
+
+    /** The episode in the stored form of a tracking; null if it has none. */
+    static Episode episode(Fields tracking) {
+        if (tracking.get("episode") == null) {
+            return null;
+        }
+        Fields f = tracking.object("episode");
+        Episode.Interruption kept = f.get("interrupted_at") == null
+                ? null
+                : new Episode.Interruption(
+                        f.time("interrupted_at"),
+                        f.required("level").intValue(),
+                        f.time("level_since"),
+                        schedule(f),
+                        Set.copyOf(f.names("escalated_to")),
+                        PagingJson.waiting(f));
+        return new Episode(
+                f.text("first_id"), f.text("earlier_incident"), f.flag("repeats"), f.time("resumed_at"), kept);
     }
 
     private static Ack ack(Fields f) {

@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
  * @param schedule the progress of its rows
  * @param ack what has stopped its escalation; null if nothing has
  * @param ackedFrom the receivers of the person who acknowledged for this team; empty if the cause is acknowledged as a whole
+ * @param interruptedAt when it stopped running because its consequences went away; null if it runs, or has stopped for another reason
  */
 public record AffectedTeam(
         String key,
@@ -29,9 +30,23 @@ public record AffectedTeam(
         Instant levelSince,
         Schedule schedule,
         Ack ack,
-        Set<String> ackedFrom) {
+        Set<String> ackedFrom,
+        Instant interruptedAt) {
     public AffectedTeam {
         ackedFrom = Set.copyOf(ackedFrom);
+    }
+
+    /** One that is not interrupted. */
+    public AffectedTeam(
+            String key,
+            TeamRoute route,
+            boolean running,
+            int level,
+            Instant levelSince,
+            Schedule schedule,
+            Ack ack,
+            Set<String> ackedFrom) {
+        this(key, route, running, level, levelSince, schedule, ack, ackedFrom, null);
     }
 
     /**
@@ -100,6 +115,19 @@ public record AffectedTeam(
         return new AffectedTeam(key, route, false, level, levelSince, schedule, ack, ackedFrom);
     }
 
+    /** The same, no longer running, as its consequences went away at an instant. */
+    public AffectedTeam interrupted(Instant at) {
+        return new AffectedTeam(key, route, false, level, levelSince, schedule, ack, ackedFrom, at);
+    }
+
+    /** Whether its escalation would go on if its consequences came back at an instant; see {@link Episode}. */
+    public boolean awaitsReturn(Instant now) {
+        return interruptedAt != null
+                && ack == null
+                && route.severity == Severity.CRITICAL
+                && Episode.isWithinGap(interruptedAt, now);
+    }
+
     /** The same with other progress of its rows. */
     public AffectedTeam with(Schedule other) {
         return new AffectedTeam(key, route, running, level, levelSince, other, ack, ackedFrom);
@@ -123,7 +151,8 @@ public record AffectedTeam(
     /** The same with the instants replaced from which something lasts, as after a jump of the clock. */
     public AffectedTeam moved(UnaryOperator<Instant> move) {
         Ack same = ack == null || ack.expiresAt() == null ? ack : ack.movedTo(move.apply(ack.at()));
+        Instant since = interruptedAt == null ? null : move.apply(interruptedAt);
         return new AffectedTeam(
-                key, route, running, level, move.apply(levelSince), schedule.moved(move), same, ackedFrom);
+                key, route, running, level, move.apply(levelSince), schedule.moved(move), same, ackedFrom, since);
     }
 }

@@ -63,4 +63,23 @@ public record AlertKey(String cluster, String alertType, String subject) {
         hash ^= hash >>> 33;
         return HexFormat.of().toHexDigits(hash >>> 16, 12) + "-" + life;
     }
+
+    /** What the ids of all alerts of one key have in common: {@code 3f2a9c01d7e4-} for {@code 3f2a9c01d7e4-7}. */
+    public static String idPrefix(String alertId) {
+        return alertId.substring(0, alertId.lastIndexOf('-') + 1);
+    }
+
+    /** Whether two ids are those of alerts with the same key. */
+    public static boolean haveSameKey(String oneId, String otherId) {
+        return idPrefix(oneId).equals(idPrefix(otherId));
+    }
+
+    /** The number at the end of an id; 0 for a text that is no id. */
+    static long number(String alertId) {
+        try {
+            return Long.parseLong(alertId.substring(alertId.lastIndexOf('-') + 1));
+        } catch (NumberFormatException noId) {
+            return 0;
+        }
+    }
 }

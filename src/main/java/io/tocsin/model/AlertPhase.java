@@ -9,11 +9,12 @@ package io.tocsin.model;
  * PENDING          nothing    no                              no
  * ACTIVE           all        yes                             yes
  * RECOVERING       all        with the next bad reading       yes
- * FLAPPING         only news  no                              yes
- * FLAPPING_NORMAL  only news  no                              yes
- * SUPPRESSED       nothing    no                              yes
+ * FLAPPING         only news  if critical                     yes
+ * FLAPPING_NORMAL  only news  the same, with the next return  yes, until it has recovered
+ * SUPPRESSED       nothing    no                              yes, until it has recovered
  * </pre>
  *
+ * A cause that flaps stays open after it has recovered; {@code monitor.FlappingCauses} says when that is.
  * An acknowledgement is no phase, because it can hold for one team and not for another. In every phase, the receivers that know
  * an alert are notified of its acknowledgement and of its end.
  */
@@ -25,9 +26,9 @@ public enum AlertPhase {
     /** Its readings are normal, and its resolve delay is running. */
     RECOVERING(Notifies.ALL, Escalates.YES, true),
     /** It flaps, and its problem is present. */
-    FLAPPING(Notifies.NEWS, Escalates.NO, true),
+    FLAPPING(Notifies.NEWS, Escalates.IF_CRITICAL, true),
     /** It flaps, and its readings are normal, or have not been bad again for as long as its hold. */
-    FLAPPING_NORMAL(Notifies.NEWS, Escalates.NO, true),
+    FLAPPING_NORMAL(Notifies.NEWS, Escalates.IF_CRITICAL, true),
     /** A silence, a maintenance window or another alert holds it back, whether it flaps or not. */
     SUPPRESSED(Notifies.NOTHING, Escalates.NO, true);
 
@@ -39,6 +40,7 @@ public enum AlertPhase {
 
     private enum Escalates {
         NO,
+        IF_CRITICAL,
         YES
     }
 
@@ -92,14 +94,18 @@ public enum AlertPhase {
         return notifies == Notifies.NEWS;
     }
 
-    /** Whether its steps and reminders are planned. One that falls due while the readings are normal waits for a bad one. */
-    public boolean mayEscalate() {
-        return escalates == Escalates.YES;
+    /**
+     * Whether its steps and reminders are planned. One that falls due while the readings are normal waits for a bad one.
+     *
+     * @param severity that of the alert, or for an affected team that of its consequences
+     */
+    public boolean mayEscalate(Severity severity) {
+        return escalates == Escalates.YES || escalates == Escalates.IF_CRITICAL && severity == Severity.CRITICAL;
     }
 
-    /** Whether a person may pass it on to a colleague. */
+    /** Whether a person may pass it on to a colleague. The problem of an alert that flaps is expected back at any moment. */
     public boolean mayBePassedOn() {
-        return this == ACTIVE;
+        return this == ACTIVE || flaps();
     }
 
     /**

@@ -36,6 +36,24 @@ public record Life(Alert alert, Tracking tracking, List<Because> because) {
         return AlertPhase.of(alert.state(), alert.suppression(), tracking.isNormal());
     }
 
+    /** Whether it has resolved, and an alert of its key that fired at an instant would take over its escalation. */
+    public boolean awaitsReturn(Instant now) {
+        return !alert.open() && tracking.episode() != null && tracking.episode().awaitsReturn(now);
+    }
+
+    /** Whether an id is its own, or that of an earlier alert of its {@link Episode}. */
+    public boolean follows(String alertId) {
+        return alert.id().equals(alertId)
+                || tracking.episode() != null
+                        && tracking.episode().covers(alertId)
+                        && AlertKey.number(alertId) <= tracking.life();
+    }
+
+    /** Whether it went on with an interrupted escalation at exactly this instant. */
+    public boolean resumedAt(Instant at) {
+        return tracking.episode() != null && at.equals(tracking.episode().resumedAt());
+    }
+
     /** The same for another revision of the alert. */
     public Life with(Alert other) {
         return new Life(other, tracking, because);

@@ -38,15 +38,26 @@ public record Paging(
      *
      * @param from from when the delay of the contact method counts
      */
-    public record Wait(String person, Instant from, Instant due) {}
+    public record Wait(String person, Instant from, Instant due) {
+        Wait moved(Duration by) {
+            return new Wait(person, from.plus(by), due.plus(by));
+        }
+    }
 
     /** A receiver has been told that a person cannot be reached. */
     public record Report(String receiver, String person) {}
 
+    /** The same with further {@link #waiting} notifications, which replace those of the same receivers. */
+    public Paging alsoWaiting(Map<String, Wait> others) {
+        Map<String, Wait> all = new HashMap<>(waiting);
+        all.putAll(others);
+        return new Paging(people, all, reported, passedOver, relieved);
+    }
+
     /** The same after the clock has jumped by some time. */
     public Paging moved(Duration by) {
         Map<String, Wait> moved = new HashMap<>(waiting);
-        moved.replaceAll((receiver, wait) -> new Wait(wait.person, wait.from.plus(by), wait.due.plus(by)));
+        moved.replaceAll((receiver, wait) -> wait.moved(by));
         return new Paging(people, moved, reported, passedOver, relieved);
     }
 }

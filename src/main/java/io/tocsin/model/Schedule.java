@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -168,6 +169,25 @@ public record Schedule(
                 .orElse(now);
         return new Schedule(
                 origin == null ? null : earliest, waiting, escalated, left, new Ladder(ladder.behind, null), rise);
+    }
+
+    /**
+     * The same as far as an interrupted schedule had got. A row that has gone on meanwhile, as it also applies to a warning, keeps
+     * its progress.
+     *
+     * @param names those that the interrupted one had escalated to
+     */
+    public Schedule resuming(Schedule interrupted, Set<String> names) {
+        Map<String, Row> byKey = new LinkedHashMap<>();
+        interrupted.rows.forEach(row -> byKey.put(row.key, row));
+        rows.forEach(row -> byKey.merge(row.key, row, (old, own) -> own.doneMillis > old.doneMillis ? own : old));
+        Map<String, Instant> all = new HashMap<>(interrupted.escalated);
+        all.putAll(escalated);
+        Map<String, Instant> stillLeft = new HashMap<>(interrupted.left);
+        stillLeft.putAll(left);
+        stillLeft.keySet().removeAll(names);
+        interrupted.rows.forEach(row -> stillLeft.keySet().removeAll(row.names));
+        return new Schedule(interrupted.origin, List.copyOf(byKey.values()), all, stillLeft, interrupted.ladder, rise);
     }
 
     /** The same with another {@link #origin}. */

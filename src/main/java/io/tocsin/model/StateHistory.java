@@ -128,7 +128,7 @@ public record StateHistory(List<Change> changes, Instant since, Severity worst, 
         Instant next = at.plusMillis(1);
         for (int i = changes.size() - 1; i >= 0; i--) {
             // the states without a change between this one and the next
-            newer += Duration.between(changes.get(i).at, next).minusMillis(1).dividedBy(PERIOD);
+            newer += Duration.between(changes.get(i).at, next).minusMillis(1).toMillis() / PERIOD.toMillis();
             if (newer >= STATES) {
                 break;
             }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Why receivers are not notified of an alert. Its escalation stands still meanwhile.
+ * Why receivers are not notified of an alert. {@link AlertPhase} says what it may still do meanwhile.
  *
  * @param kind what suppresses it
  * @param id identifies the cause: the id of a silence, the name of a maintenance window

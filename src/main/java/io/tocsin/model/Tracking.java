@@ -21,6 +21,7 @@ import java.util.Set;
  * @param schedule how far the escalation of its own route has got
  * @param affected the teams that are or were notified of it because it is the cause of their alerts
  * @param paging the people on call whom it counts on
+ * @param episode how it belongs to a critical problem that comes and goes; null if it does not
  */
 public record Tracking(
         long life,
@@ -35,7 +36,8 @@ public record Tracking(
         Map<String, Instant> reminders,
         Schedule schedule,
         List<AffectedTeam> affected,
-        Paging paging) {
+        Paging paging,
+        Episode episode) {
     public Tracking {
         holds = List.copyOf(holds);
         heard = NameSets.once(heard);
@@ -44,6 +46,38 @@ public record Tracking(
         reportTo = Set.copyOf(reportTo);
         reminders = Map.copyOf(reminders);
         affected = List.copyOf(affected);
+    }
+
+    /** For an alert that belongs to no {@link Episode}. */
+    public Tracking(
+            long life,
+            List<Hold> holds,
+            Instant clearSince,
+            Set<String> heard,
+            Set<String> escalatedTo,
+            Set<String> passedOver,
+            RecoveryLog recovery,
+            StateHistory history,
+            Set<String> reportTo,
+            Map<String, Instant> reminders,
+            Schedule schedule,
+            List<AffectedTeam> affected,
+            Paging paging) {
+        this(
+                life,
+                holds,
+                clearSince,
+                heard,
+                escalatedTo,
+                passedOver,
+                recovery,
+                history,
+                reportTo,
+                reminders,
+                schedule,
+                affected,
+                paging,
+                null);
     }
 
     /** For an alert without rows of routes and affected teams. */
@@ -140,7 +174,8 @@ public record Tracking(
                 due,
                 schedule,
                 affected,
-                paging);
+                paging,
+                episode);
     }
 
     /** The same with other people whom the alert counts on. */
@@ -158,7 +193,8 @@ public record Tracking(
                 reminders,
                 schedule,
                 affected,
-                other);
+                other,
+                episode);
     }
 
     Tracking withEnd(Instant clear, Set<String> toTell) {
@@ -175,7 +211,8 @@ public record Tracking(
                 reminders,
                 schedule,
                 affected,
-                paging);
+                paging,
+                episode);
     }
 
     /**

@@ -19,7 +19,8 @@
  *   <li>{@link LabelSets} merges labels when sources disagree.
  *   <li>{@link Severity} lists the words that other systems use for severities, and {@link UnknownImpact} the warnings
  *       that do not wait for the morning.
- *   <li>{@link StateHistory} decides whether an alert flaps.
+ *   <li>{@link AlertPhase} says what an alert may do at present. {@link StateHistory} decides whether it flaps, and
+ *       {@link Episode} joins the alerts of a problem that comes and goes.
  *   <li>{@link FailedNode} recognizes an alert that names a {@code failed_node}.
  *   <li>{@link Headline} is the one line that names an alert on a locked phone.
  *   <li>{@link Limit} marks a constant as one of the documented limits.

@@ -4,6 +4,7 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Cause;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.TeamAcks;
@@ -72,6 +73,25 @@ final class Acknowledgements {
         return answered;
     }
 
+    /**
+     * Acknowledges a resolved alert whose escalation waits for a return, as if that had happened just before it resolved.
+     *
+     * @param source null for a response that holds for everybody in any case
+     */
+    Answered giveBetweenReturns(Life ended, Signal.Acknowledge signal, AnswerSource source, Instant now) {
+        List<AffectedTeam> teams = source == null ? List.of() : teamsOf(ended, signal.by(), source, null);
+        if (teams.isEmpty()) {
+            return new Answered(
+                    new Decision.NothingToStore(alerts.respondBetweenReturns(ended, signal, now)), null, List.of());
+        }
+        Ack ack = signal.at(now);
+        List<AffectedTeam> all = ended.tracking().affected().stream()
+                .map(team -> teams.contains(team) ? team.acknowledged(ack, Set.of(signal.by())) : team)
+                .toList();
+        Life after = alerts.respondBetweenReturns(ended, new Signal.Teams(all, false, Cause.COMMAND, null), now);
+        return new Answered(new Decision.NothingToStore(after), ack, AffectedTeam.names(teams));
+    }
+
     /** The cause that is acknowledged with an alert, as it has continued its messages; null if there is none. */
     private Life continuing(Alert alert) {
         return alert.state() == AlertState.FIRING && alert.suppression() != null
@@ -118,7 +138,7 @@ final class Acknowledgements {
     void withdraw(Life life, Set<Ack> acks, Signal.Withdraw signal, Instant now) {
         for (String id : sharingMessages(life)) {
             alerts.affected().withdrawAcks(alerts.life(id), acks, signal, now);
-            if (hasOneOf(id, acks) && alerts.life(id).tracking().isNormal()) {
+            if (hasOneOf(id, acks) && alerts.life(id).tracking().isNormal() && !signal.atOnce()) {
                 alerts.commandQuietly(alerts.life(id), signal, now);
             } else if (hasOneOf(id, acks)) {
                 alerts.command(alerts.life(id), signal, now);

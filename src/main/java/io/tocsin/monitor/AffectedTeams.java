@@ -226,7 +226,7 @@ final class AffectedTeams {
             return;
         }
         for (AffectedTeam team : covered) {
-            if (update.isOverFor(team)) {
+            if (update.isOverFor(team) && !signal.atOnce()) {
                 update.teams.put(team.key(), team.acknowledged(team.ack().until(now), team.ackedFrom()));
             } else {
                 update.teams.put(team.key(), update.resumed(team));
@@ -258,7 +258,9 @@ final class AffectedTeams {
     EscalationPlanner.Progress progress(Life cause, String key, Instant now) {
         Update update = new Update(cause, now);
         AffectedTeam team = update.teams.get(key);
-        return team == null ? null : update.progress(team.ack() == null ? team : team.resumed(now));
+        return team == null || !cause.phase().mayBePassedOn()
+                ? null
+                : update.waitingProgress(team.ack() == null ? team : team.resumed(now));
     }
 
     /** The progress of the team for which a consequence stands; null if it stands for none that waits for an answer. */
@@ -370,8 +372,7 @@ final class AffectedTeams {
                     index.show(sample.alert().id(), 0);
                     continue;
                 }
-                AffectedTeam team =
-                        before == null ? AffectedTeam.begin(members.key, route, now) : before.as(members.key, route);
+                AffectedTeam team = before == null ? begin(members, route, stored) : before.as(members.key, route);
                 if (!runs) {
                     team = withEarlierAck(withSharedRows(team, team.schedule().rows()), stored);
                     begun.add(team);
@@ -382,7 +383,7 @@ final class AffectedTeams {
                 running.add(members.key);
                 teams.put(members.key, answered(team));
             }
-            teams.replaceAll((key, team) -> running.contains(key) ? team : stopped(team));
+            teams.replaceAll((key, team) -> running.contains(key) ? team : stopped(team, announced));
             if (!begun.isEmpty()) {
                 details.add("its consequences affect " + names(begun));
             }
@@ -397,14 +398,33 @@ final class AffectedTeams {
             deadlines.set(alert.key(), next);
         }
 
-        /** A team without consequences keeps its acknowledgement until that expires, and is not told then. */
-        private AffectedTeam stopped(AffectedTeam team) {
+        /** A critical team whose consequence was only away for a short time goes on with its escalation. */
+        private AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route, AffectedTeam stored) {
+            boolean isBack = stored != null
+                    && stored.awaitsReturn(now)
+                    && members.consequences.stream()
+                            .anyMatch(id ->
+                                    AlertKey.haveSameKey(id, stored.route().consequenceId()));
+            return isBack ? stored.as(members.key, route) : AffectedTeam.begin(members.key, route, now);
+        }
+
+        /**
+         * A team without consequences keeps its acknowledgement until that expires, and is not told then.
+         *
+         * @param announced whether the cause may notify
+         */
+        private AffectedTeam stopped(AffectedTeam team, boolean announced) {
             if (team.hasOwnAck() && team.ack().hasExpired(now)) {
                 details.add("acknowledgement by " + team.ack().by() + " expired for " + names(List.of(team)));
                 return team.stopped().resumed(now);
             }
             next = Deadlines.earliest(next, team.hasOwnAck() ? team.ack().expiresAt() : null);
-            return team.stopped();
+            // a return of the cause may first wait for a pending cause of its own, and still goes on with its teams
+            boolean waits = !announced && !team.running() && alert.suppression().isByAlert();
+            if (team.ack() != null || !announced && !waits) {
+                return team.stopped();
+            }
+            return team.running() ? team.interrupted(now) : team;
         }
 
         /** Follows {@link SharedCauses}. A pause does not end while the problem of the cause is gone. */
@@ -613,14 +633,14 @@ final class AffectedTeams {
 
         /** Null if the team does not escalate at present. */
         EscalationPlanner.Progress progress(AffectedTeam team) {
+            return cause.phase().mayEscalate(team.route().severity()) ? waitingProgress(team) : null;
+        }
+
+        /** Null if the team does not wait for a response. */
+        EscalationPlanner.Progress waitingProgress(AffectedTeam team) {
             ConsequenceIndex.Team members = index.team(alert.id(), team.key());
             Life sample = alerts.life(team.route().consequenceId());
-            return members == null
-                            || sample == null
-                            || !team.waitsForAnswer()
-                            || !cause.phase().mayEscalate()
-                    ? null
-                    : progress(team, members, sample);
+            return members == null || sample == null || !team.waitsForAnswer() ? null : progress(team, members, sample);
         }
 
         private EscalationPlanner.Progress progress(AffectedTeam team, ConsequenceIndex.Team members, Life sample) {

@@ -220,6 +220,11 @@ final class AlertNotifications {
         sharedIncidents.changed(before, after);
     }
 
+    /** Notes that the problem of an alert that flaps is back, so that the reminders which have waited for it are due. */
+    void returned(Life life) {
+        reminders.planned(life);
+    }
+
     /** Notes that the routes or the people of an alert, which may be null, may have changed. */
     void review(Life life) {
         paging.changed(life);

@@ -66,6 +66,7 @@ public final class AlertRegistry {
     private final Map<String, Integer> levelsForRules = new HashMap<>();
 
     private final EndedAlerts ended = new EndedAlerts();
+    private final Episodes episodes;
     private final Deadlines deadlines = new Deadlines();
     private final AlertSuppressor suppressor;
     private final AlertNotifications notifications;
@@ -104,6 +105,7 @@ public final class AlertRegistry {
         this.evidence = evidence;
         this.counters = counters;
         this.numbers = new AlertNumbers(restored.lives(), restored.lifeFloor());
+        this.episodes = new Episodes(open::get, restored);
         for (ClusterSnapshot.Fired one : restored.fired()) {
             session.countFiring(one.key(), one.node(), one.at());
             if (one.ended() != null) {
@@ -246,6 +248,7 @@ public final class AlertRegistry {
         finished = step;
         step = new StepBuilder();
         ended.endStep();
+        episodes.expire(now);
         escalations.endStep();
         return finished;
     }
@@ -264,6 +267,24 @@ public final class AlertRegistry {
     public Life life(String alertId) {
         AlertKey key = keysById.get(alertId);
         return key == null ? null : open.get(key);
+    }
+
+    /** See {@link Episodes#latest}. */
+    Life latestOfEpisode(String alertId, Instant now) {
+        return episodes.latest(alertId, now);
+    }
+
+    /** A copy of the resolved alerts whose escalation waits for a return. */
+    public List<Life> interruptedLives() {
+        return episodes.waiting();
+    }
+
+    /** Passes a response to a resolved alert whose escalation waits for a return; returns the alert after it. */
+    Life respondBetweenReturns(Life ended, Signal signal, Instant now) {
+        Life after = notifications.withReport(preview(ended, signal, now));
+        episodes.changed(after);
+        storeEnded(after);
+        return after;
     }
 
     /** Why an alert that is not open has ended; null if it is unknown here. */
@@ -374,7 +395,8 @@ public final class AlertRegistry {
     void reassess(AlertKey key, Cause cause, Instant now) {
         Life life = open.get(key);
         if (life != null) {
-            apply(labels.label(life, lifecycle.decide(life, evidence.findings(life, cause, now), now)), cause, now);
+            Signal.Findings findings = evidence.findings(life, cause, now);
+            apply(labels.label(life, lifecycle.decide(life, findings, episodes.earlier(key, now), now)), cause, now);
             if (open.containsKey(key)
                     && labels.differ(life.alert(), open.get(key).alert())) {
                 labelsChanged(open.get(key), cause, now);
@@ -456,6 +478,7 @@ public final class AlertRegistry {
             session.awaited().stop(former);
             open.put(key, renamed);
             keysById.put(renamed.alert().id(), key);
+            episodes.changed(renamed);
             showRules(renamed.alert());
         }
         record(renamed, List.of(), false);
@@ -478,8 +501,8 @@ public final class AlertRegistry {
 
     private void open(AlertKey key, List<Standing> standing, Cause cause, Instant now) {
         Signal.Findings findings = evidence.findings(standing, cause);
-        Lifecycle.Predecessors predecessors =
-                new Lifecycle.Predecessors(numbers.next(key), ended.lapsedRevision(key), ended.history(key, now));
+        Lifecycle.Predecessors predecessors = new Lifecycle.Predecessors(
+                numbers.next(key), ended.lapsedRevision(key), ended.history(key, now), episodes.earlier(key, now));
         apply(labels.label(null, lifecycle.open(key, predecessors, findings, now)), now);
     }
 
@@ -640,14 +663,22 @@ public final class AlertRegistry {
             keysById.put(alert.id(), key);
             ended.reopened(alert.id());
             // what became due while the problem was gone follows from the conclusions about the alert
-            if (!changed.transitions().isEmpty()
-                    || before.tracking().isNormal() && !life.tracking().isNormal()) {
+            boolean isBack = before != null
+                    && before.tracking().isNormal()
+                    && !life.tracking().isNormal();
+            if (!changed.transitions().isEmpty() || isBack) {
                 showRules(alert);
+            }
+            if (isBack && life.phase().flaps()) {
+                notifications.returned(life);
             }
             if (alert.state() != AlertState.PENDING) {
                 numbers.fired(key, life.tracking().life());
             }
             schedule(key, now);
+        }
+        if (!changed.discarded()) {
+            episodes.changed(life);
         }
         record(life, changed.transitions(), changed.discarded());
         for (Transition transition : changed.transitions()) {
@@ -697,7 +728,7 @@ public final class AlertRegistry {
         if (life == null
                 || life.alert().state() != AlertState.FIRING
                 || life.alert().escalationPaused()
-                || !life.phase().mayEscalate()) {
+                || !life.phase().mayEscalate(life.alert().severity())) {
             return false;
         }
         Alert alert = life.alert();

@@ -229,15 +229,16 @@ public final class ClusterMonitor implements AutoCloseable {
                         life.because().stream().map(Because::withDerivedAsText).toList()))
                 .toList();
         return new ClusterSnapshot(
-                stored.epoch(),
-                open,
-                stored.lives(),
-                stored.sources(),
-                stored.fired(),
-                stored.muted(),
-                stored.recovered(),
-                stored.lifeFloor(),
-                stored.unreported());
+                        stored.epoch(),
+                        open,
+                        stored.lives(),
+                        stored.sources(),
+                        stored.fired(),
+                        stored.muted(),
+                        stored.recovered(),
+                        stored.lifeFloor(),
+                        stored.unreported())
+                .withInterrupted(stored.interrupted());
     }
 
     private void reassess(List<Life> restored, Predicate<Life> rulesChanged) {

@@ -74,9 +74,22 @@ final class CommandExecutor {
             settleLoop.settle(Cause.COMMAND, now);
         }
         Life life = alerts.life(id);
-        if (life == null) {
-            return notOpen(id);
-        } else if (command instanceof Command.Acknowledge ack) {
+        if (life != null) {
+            return onOpen(life, command, now);
+        }
+        Life latest = command.followsReturns() ? alerts.latestOfEpisode(id, now) : null;
+        if (latest != null && latest.alert().open()) {
+            return onOpen(latest, command, now);
+        }
+        return latest != null && command instanceof Command.Acknowledge ack
+                ? acknowledgeBetweenReturns(latest, ack, now)
+                : notOpen(id);
+    }
+
+    /** @param life the alert of the command, or the one that has taken over its escalation */
+    private CommandResult onOpen(Life life, Command command, Instant now) {
+        String id = life.alert().id();
+        if (command instanceof Command.Acknowledge ack) {
             return acknowledge(life, ack, now).comparedWith(life.alert());
         } else if (command instanceof Command.AcknowledgeForTeam team) {
             return answersForTeam(life, team.ack(), now)
@@ -119,21 +132,41 @@ final class CommandExecutor {
                 && !alerts.affected().answeringTeams(life, source, null).isEmpty();
     }
 
-    /** An application that acknowledges by itself belongs to no team. */
     private CommandResult acknowledge(Life life, Command.Acknowledge ack, Instant now) {
-        String via = ack.via() == null ? null : name(ack.via());
-        Duration lasts = ack.lasts() != null || ack.setsDuration()
-                ? ack.lasts()
-                : monitor.recipients().settings().ackFor();
-        Signal.Acknowledge signal =
-                new Signal.Acknowledge(name(ack.by()), message(ack.message()), lasts, ack.auto(), via);
-        AnswerSource source = ack.auto() ? null : new AnswerSource(signal.by(), ack.via(), monitor.recipients(), now);
+        String id = life.alert().id();
+        Signal.Acknowledge signal = signal(ack);
+        AnswerSource source = source(ack, now);
         if (ack.setsDuration() && source != null) {
             acknowledgements.change(
                     life, new Signal.ChangeAck(signal.by(), signal.message(), ack.lasts()), source, now);
         }
-        Acknowledgements.Answered answered = acknowledgements.give(alerts.life(ack.alertId()), signal, source, now);
-        CommandResult result = result(life, answered.decision(), ack.answeredAt());
+        Acknowledgements.Answered answered = acknowledgements.give(alerts.life(id), signal, source, now);
+        // somebody who has acknowledged the incident of an earlier alert at PagerDuty has left that of this one paging
+        String answeredAt = id.equals(ack.alertId()) ? ack.answeredAt() : null;
+        return forTeams(result(life, answered.decision(), answeredAt), answered);
+    }
+
+    private CommandResult acknowledgeBetweenReturns(Life ended, Command.Acknowledge ack, Instant now) {
+        Acknowledgements.Answered answered =
+                acknowledgements.giveBetweenReturns(ended, signal(ack), source(ack, now), now);
+        Life after = ((Decision.NothingToStore) answered.decision()).life();
+        return forTeams(CommandResult.done(after.alert()), answered);
+    }
+
+    private Signal.Acknowledge signal(Command.Acknowledge ack) {
+        String via = ack.via() == null ? null : name(ack.via());
+        Duration lasts = ack.lasts() != null || ack.setsDuration()
+                ? ack.lasts()
+                : monitor.recipients().settings().ackFor();
+        return new Signal.Acknowledge(name(ack.by()), message(ack.message()), lasts, ack.auto(), via);
+    }
+
+    /** Null for an application that acknowledges by itself, as it belongs to no team. */
+    private AnswerSource source(Command.Acknowledge ack, Instant now) {
+        return ack.auto() ? null : new AnswerSource(name(ack.by()), ack.via(), monitor.recipients(), now);
+    }
+
+    private static CommandResult forTeams(CommandResult result, Acknowledgements.Answered answered) {
         return answered.teamAck() == null
                 ? result
                 : CommandResult.acknowledgedFor(result.alert(), answered.teamAck(), answered.teams());

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Moves the instants of a snapshot when the clock has jumped: holds, quiet times, escalations and times to live last as
@@ -35,7 +36,7 @@ final class MovedInstants {
      */
     static ClusterSnapshot notInFuture(ClusterSnapshot restored, Instant now) {
         boolean any = restored.sources().stream().anyMatch(one -> one.lastSeen().isAfter(now))
-                || restored.open().stream()
+                || Stream.concat(restored.open().stream(), restored.interrupted().stream())
                         .anyMatch(life -> life.alert().updatedAt().isAfter(now));
         return any ? new MovedInstants(Duration.ZERO, now).replace(restored) : restored;
     }
@@ -62,27 +63,29 @@ final class MovedInstants {
 
     private ClusterSnapshot replace(ClusterSnapshot restored) {
         return new ClusterSnapshot(
-                restored.epoch(),
-                restored.open().stream().map(this::replace).toList(),
-                restored.lives(),
-                restored.sources().stream()
-                        .map(one -> new SeenSource(
-                                one.node(),
-                                one.check(),
-                                replace(one.lastSeen()),
-                                one.silent(),
-                                one.ttlMillis(),
-                                one.transientNodesId(),
-                                one.labels()))
-                        .toList(),
-                restored.fired().stream()
-                        .map(one -> new ClusterSnapshot.Fired(
-                                one.key(), one.node(), shown(one.at()), one.severity(), shown(one.ended())))
-                        .toList(),
-                restored.muted().stream().map(this::replace).toList(),
-                restored.recovered().stream().map(this::replace).toList(),
-                restored.lifeFloor(),
-                restored.unreported());
+                        restored.epoch(),
+                        restored.open().stream().map(this::replace).toList(),
+                        restored.lives(),
+                        restored.sources().stream()
+                                .map(one -> new SeenSource(
+                                        one.node(),
+                                        one.check(),
+                                        replace(one.lastSeen()),
+                                        one.silent(),
+                                        one.ttlMillis(),
+                                        one.transientNodesId(),
+                                        one.labels()))
+                                .toList(),
+                        restored.fired().stream()
+                                .map(one -> new ClusterSnapshot.Fired(
+                                        one.key(), one.node(), shown(one.at()), one.severity(), shown(one.ended())))
+                                .toList(),
+                        restored.muted().stream().map(this::replace).toList(),
+                        restored.recovered().stream().map(this::replace).toList(),
+                        restored.lifeFloor(),
+                        restored.unreported())
+                .withInterrupted(
+                        restored.interrupted().stream().map(this::replace).toList());
     }
 
     private Life replace(Life life) {
@@ -112,7 +115,8 @@ final class MovedInstants {
                         tracking.affected().stream()
                                 .map(team -> team.moved(this::replace))
                                 .toList(),
-                        tracking.paging().moved(by)),
+                        tracking.paging().moved(by),
+                        tracking.episode() == null ? null : tracking.episode().moved(this::replace, by)),
                 life.because().stream().map(this::replace).toList());
     }
 

@@ -38,15 +38,16 @@ public record PresentState(ClusterSnapshot snapshot, List<Telemetry> readings) {
         monitor.session()
                 .eachFiring((key, node, at) -> fired.add(new ClusterSnapshot.Fired(key, node, at, null, null)));
         return new ClusterSnapshot(
-                monitor.epoch(),
-                open,
-                monitor.registry().lifeNumbers(),
-                monitor.session().sources().all(),
-                fired,
-                monitor.registry().mutedLives(),
-                List.of(),
-                monitor.registry().lifeFloor(),
-                monitor.registry().notifications().unreportedLives());
+                        monitor.epoch(),
+                        open,
+                        monitor.registry().lifeNumbers(),
+                        monitor.session().sources().all(),
+                        fired,
+                        monitor.registry().mutedLives(),
+                        List.of(),
+                        monitor.registry().lifeFloor(),
+                        monitor.registry().notifications().unreportedLives())
+                .withInterrupted(monitor.registry().interruptedLives());
     }
 
     /**

@@ -23,6 +23,9 @@ import java.util.function.Function;
  * Decides when a receiver that a person wants repeated, such as {@code call every 10m}, is notified again. When it is due for one
  * alert, it is reminded of all that it knows, so that a person is reminded once in an interval, however many alerts there are. If
  * the person is no longer on call by then, the one who is gets the reminder.
+ *
+ * <p>The reminder of an alert that flaps waits for its next return. It also waits for the end of the interval in which the receiver
+ * was last reminded, or a thousand alerts that return one after the other would be a thousand calls.
  */
 final class Reminders {
     /** How often a reminder is looked at that cannot be sent: the readings under its alert are normal, or no one is there for it. */
@@ -31,6 +34,9 @@ final class Reminders {
     private final Function<Life, Set<String>> routes;
     /** No reminder is due before; null if none is planned. */
     private Instant next;
+
+    /** By receiver, when the interval of its last reminder ends. */
+    private final Map<String, Instant> intervalEnds = new HashMap<>();
 
     /** @param routes the names that the rules route an alert to */
     Reminders(Function<Life, Set<String>> routes) {
@@ -47,7 +53,16 @@ final class Reminders {
 
     /** Takes note of the reminders that are planned for an alert. */
     void planned(Life life) {
-        life.tracking().reminders().values().forEach(at -> next = Deadlines.earliest(next, at));
+        life.tracking()
+                .reminders()
+                .keySet()
+                .forEach(receiver -> next = Deadlines.earliest(next, dueAt(life, receiver)));
+    }
+
+    private Instant dueAt(Life life, String receiver) {
+        Instant at = life.tracking().reminders().get(receiver);
+        Instant end = life.phase().flaps() ? intervalEnds.get(receiver) : null;
+        return end != null && end.isAfter(at) ? end : at;
     }
 
     /** When {@link #due} has to be called next; null if never. */
@@ -63,7 +78,7 @@ final class Reminders {
         List<Planned> wanted = open.stream()
                 .filter(life -> !life.tracking().reminders().isEmpty()
                         && life.alert().state() == AlertState.FIRING
-                        && life.phase().mayEscalate())
+                        && life.phase().mayEscalate(life.alert().severity()))
                 .flatMap(life -> wanted(life, recipients, now).stream())
                 .toList();
         Set<String> dueReceivers = new HashSet<>();
@@ -73,6 +88,7 @@ final class Reminders {
         Map<String, Signal.Remind> due = new TreeMap<>();
         Instant lookAgain = now.plus(WHILE_HELD);
         next = null;
+        intervalEnds.values().removeIf(end -> !end.isAfter(now));
         for (Planned one : wanted) {
             Instant again = one.every == null ? null : now.plus(one.every);
             if (one.to.isEmpty()) {
@@ -80,6 +96,7 @@ final class Reminders {
                 next = Deadlines.earliest(next, one.at.isAfter(lookAgain) ? one.at : lookAgain);
             } else if (dueReceivers.contains(one.receiver) && (again == null || one.at.isBefore(again))) {
                 due.compute(one.life.alert().id(), (id, others) -> with(others, one, again));
+                intervalEnds.compute(one.receiver, (any, before) -> again);
                 next = Deadlines.earliest(next, again);
             } else {
                 // also if the receiver's last notification of the alert is not due yet, or due just now
@@ -109,22 +126,28 @@ final class Reminders {
         Map<String, Duration> intervals = new HashMap<>();
         Set<String> present = new HashSet<>();
         Set<String> names = new HashSet<>();
+        Set<String> escalating = new HashSet<>();
         for (Audience audience : new Audiences(life, routes.apply(life), recipients, now).waiting()) {
             Audience people = audience.people();
             names.addAll(people.names());
             people.intervals().forEach(intervals::putIfAbsent);
             present.addAll(people.receivers());
+            if (life.phase().mayEscalate(audience.severity())) {
+                escalating.addAll(people.receivers());
+            }
         }
         boolean normal = life.tracking().isNormal();
         List<Planned> wanted = new ArrayList<>();
-        life.tracking().reminders().forEach((receiver, at) -> {
+        life.tracking().reminders().keySet().forEach(receiver -> {
+            Instant at = dueAt(life, receiver);
             Duration every = intervals.get(receiver);
             if (every != null) {
-                wanted.add(new Planned(life, receiver, at, normal ? Set.of() : Set.of(receiver), every));
+                boolean held = normal || !escalating.contains(receiver);
+                wanted.add(new Planned(life, receiver, at, held ? Set.of() : Set.of(receiver), every));
                 return;
             }
-            Set<String> addressed = new HashSet<>(present);
-            if (!names.isEmpty() && !addressed.contains(receiver)) {
+            Set<String> addressed = new HashSet<>(escalating);
+            if (!names.isEmpty() && !present.contains(receiver)) {
                 addressed.removeIf(one -> !recipients.isPersonal(one) || needsNoReminder(life, one, intervals));
                 wanted.add(new Planned(life, receiver, at, normal ? Set.of() : addressed, null));
             }

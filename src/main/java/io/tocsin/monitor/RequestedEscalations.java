@@ -5,6 +5,7 @@ import io.tocsin.evaluate.RuleSession;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertPhase;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Cause;
 import io.tocsin.model.DidYouMean;
@@ -125,6 +126,7 @@ final class RequestedEscalations {
         private final Instant now;
         private final Recipients present = recipients.get();
         private final Set<String> heard;
+        private final Signal.Withdraw withdrawal;
 
         Request(String alertId, String team, String by, Set<Ack> acks, Instant now) {
             this.acks = acks;
@@ -133,6 +135,7 @@ final class RequestedEscalations {
             this.by = by;
             this.now = now;
             this.heard = alerts.life(alertId).tracking().heard();
+            this.withdrawal = new Signal.Withdraw(by, "", alerts.life(alertId).phase() == AlertPhase.FLAPPING_NORMAL);
         }
 
         /** Where the route stands without the acknowledgements; null if it does not escalate even then. */
@@ -140,7 +143,7 @@ final class RequestedEscalations {
             if (alerts.life(alertId) == null) {
                 return null;
             }
-            Life life = alerts.preview(alerts.life(alertId), new Signal.Withdraw(by, ""), now);
+            Life life = alerts.preview(alerts.life(alertId), withdrawal, now);
             return team == null
                     ? alerts.escalations().of(life)
                     : alerts.affected().progress(life, team, now);
@@ -256,7 +259,7 @@ final class RequestedEscalations {
 
         private void withdrawAcks() {
             if (!acks.isEmpty()) {
-                acknowledgements.withdraw(alerts.life(alertId), acks, new Signal.Withdraw(by, ""), now);
+                acknowledgements.withdraw(alerts.life(alertId), acks, withdrawal, now);
                 settleLoop.settle(Cause.COMMAND, now);
             }
         }

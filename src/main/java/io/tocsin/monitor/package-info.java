@@ -27,6 +27,7 @@
  *   <li>{@link RelabelledAlerts} continues the alerts of a scrape target that has other labels now.
  *   <li>{@link EscalationPlanner} decides when the next level is due or is passed over, and {@link Reminders} when a
  *       contact method repeats.
+ *   <li>{@link Episodes} knows from which resolved alert a critical one takes over its escalation.
  *   <li>{@link RecoveryPlanner} decides when a recovery action begins.
  * </ul>
  *

@@ -336,6 +336,7 @@ public final class NotificationText {
                             .strip()
                             .replaceFirst("^; ", "")
                             .replaceFirst("^\\((.*)\\)$", "$1")
+                            .replace(") (", "; ")
                     : detail;
         }
         return detail.equals(alert.message().strip()) ? "" : detail;

@@ -55,6 +55,7 @@ final class ClusterSnapshotJson {
                 .put("muted", encodeLives(snapshot.muted()))
                 .put("recovered", encodeLives(snapshot.recovered()))
                 .put("unreported", encodeLives(snapshot.unreported()))
+                .put("interrupted", encodeLives(snapshot.interrupted()))
                 .put("lives", lives)
                 .put("life_floor", snapshot.lifeFloor())
                 .put("sources", sources)
@@ -95,16 +96,17 @@ final class ClusterSnapshotJson {
                     firing.size() < 6 || firing.getString(5) == null ? null : Instant.parse(firing.getString(5))));
         }
         return new ClusterSnapshot(
-                json.getLong("epoch"),
-                decodeLives(json.getJsonArray("open")),
-                lives,
-                sources,
-                fired,
-                decodeLives(json.getJsonArray("muted")),
-                // recordings of earlier versions have none
-                decodeLives(json.getJsonArray("recovered", new JsonArray())),
-                json.getLong("life_floor", 0L),
-                decodeLives(json.getJsonArray("unreported", new JsonArray())));
+                        json.getLong("epoch"),
+                        decodeLives(json.getJsonArray("open")),
+                        lives,
+                        sources,
+                        fired,
+                        decodeLives(json.getJsonArray("muted")),
+                        // recordings of earlier versions have none
+                        decodeLives(json.getJsonArray("recovered", new JsonArray())),
+                        json.getLong("life_floor", 0L),
+                        decodeLives(json.getJsonArray("unreported", new JsonArray())))
+                .withInterrupted(decodeLives(json.getJsonArray("interrupted", new JsonArray())));
     }
 
     /** A detail without its settings and readings. */

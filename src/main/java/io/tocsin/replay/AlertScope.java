@@ -168,7 +168,8 @@ final class AlertScope {
                 own(all.recovered().stream()),
                 all.lifeFloor(),
                 own(all.unreported().stream()),
-                StateBlocks.ofNodes(all.state(), nodes, metrics));
+                StateBlocks.ofNodes(all.state(), nodes, metrics),
+                own(all.interrupted().stream()));
     }
 
     private List<Life> own(Stream<Life> lives) {

@@ -1,10 +1,15 @@
 package io.tocsin.report;
 
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.Episode;
+import io.tocsin.model.Severity;
 import io.tocsin.store.AlertSummary;
 import io.tocsin.store.Note;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +79,14 @@ final class TypeNoise {
             }
         }
         Map<String, TypeNoise> types = new TreeMap<>();
+        // by key, when the next alert fired if somebody acted on it, or on a later one that took over from it
+        Map<AlertKey, Instant> answeredReturns = new HashMap<>();
         for (Problem problem : problems) {
+            boolean ignored =
+                    isIgnored(problem, answeredReturns.remove(problem.alert().key()));
+            if (!ignored) {
+                answeredReturns.put(problem.alert().key(), problem.alert().firedAt());
+            }
             boolean hasPaged = problem.alerts().anyMatch(one -> paged.contains(one.id()));
             boolean heldBack = problem.alert().isSilenced() && !hasPaged;
             problem.alerts().filter(one -> period.contains(one.firedAt())).forEach(one -> {
@@ -86,7 +98,7 @@ final class TypeNoise {
                     type.consequences++;
                 } else {
                     boolean night = hasPaged && problem.alerts().anyMatch(any -> atNight.contains(any.id()));
-                    type.count(problem, verdicts.get(one.id()), hasPaged, night);
+                    type.count(problem, verdicts.get(one.id()), hasPaged, night, ignored);
                 }
             });
         }
@@ -100,6 +112,20 @@ final class TypeNoise {
         return sorted;
     }
 
+    /**
+     * Whether nobody acted on a problem. The first alerts of a crash loop are not ignored if somebody responds to the third.
+     *
+     * @param answeredReturn when the next alert of its key fired; null if there is none, or that one was ignored too
+     */
+    private static boolean isIgnored(Problem problem, Instant answeredReturn) {
+        AlertSummary alert = problem.alert();
+        boolean wentOn = answeredReturn != null
+                && alert.severity() == Severity.CRITICAL
+                && alert.resolvedAt() != null
+                && Episode.isWithinGap(alert.resolvedAt(), answeredReturn);
+        return !wentOn && problem.alerts().allMatch(one -> one.handling().actedBy() == null);
+    }
+
     private void count(AlertSummary alert, Note.Verdict verdict) {
         fired++;
         markedNoise += verdict == Note.Verdict.NOISE ? 1 : 0;
@@ -107,9 +133,8 @@ final class TypeNoise {
         example = example == null ? alert.id() : example;
     }
 
-    private void count(Problem problem, Note.Verdict verdict, boolean hasPaged, boolean night) {
+    private void count(Problem problem, Note.Verdict verdict, boolean hasPaged, boolean night, boolean ignored) {
         AlertSummary alert = problem.alert();
-        boolean ignored = problem.alerts().allMatch(one -> one.handling().actedBy() == null);
         boolean endedAlone = ignored && alert.resolvedAt() != null;
         problems++;
         paged += hasPaged ? 1 : 0;

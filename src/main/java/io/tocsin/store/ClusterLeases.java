@@ -4,6 +4,7 @@ import static io.tocsin.store.LeaseClaims.Kind.CLUSTER;
 
 import io.tocsin.bus.LabelsJson;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Life;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
@@ -41,6 +42,12 @@ final class ClusterLeases {
     private static final String RECOVERED = "SELECT " + Rows.LIFE + ENDED_LATELY
             + " AND EXISTS (SELECT 1 FROM transition"
             + " WHERE alert_id = alert.id AND kind = 'routed' AND by_whom IS NOT NULL)";
+
+    // a problem that comes and goes leaves many alerts, of which only the last one has to be unpacked
+    private static final String LAST_TO_END = "SELECT " + Rows.LIFE + ENDED_LATELY + " " + """
+            AND fired_at IS NOT NULL AND NOT EXISTS (SELECT 1 FROM alert later
+                WHERE later.subject = alert.subject AND later.alert_type = alert.alert_type AND later.began_at >= alert.began_at
+                    AND later.cluster || '' = alert.cluster AND later.life > alert.life AND later.fired_at IS NOT NULL)""";
 
     private static final String FIRED = "SELECT alert_type, subject, node, fired_at, severity, resolved_at"
             + ENDED_LATELY + " AND fired_at IS NOT NULL AND muted <> 2 ORDER BY fired_at, id";
@@ -123,6 +130,9 @@ final class ClusterLeases {
         List<SeenSource> sources = StatementBatch.query(c, SOURCES, ClusterLeases::source, cluster);
         long recent = recent(c);
         List<StoredLife> recovered = StatementBatch.query(c, RECOVERED, StoredLife::new, cluster, recent);
+        long withinGap =
+                recent + ClusterSnapshot.RECENT.minus(Episode.LONGEST_GAP).toMillis() * 1000;
+        List<StoredLife> lastToEnd = StatementBatch.query(c, LAST_TO_END, StoredLife::new, cluster, withinGap);
         List<ClusterSnapshot.Fired> fired = fired(c, cluster, recent);
         List<StoredLife> unreported = StatementBatch.query(c, UNREPORTED, StoredLife::new, cluster);
         Map<Integer, byte[]> state = SeriesStates.read(c, cluster);
@@ -136,7 +146,21 @@ final class ClusterLeases {
                 recovered.stream().map(rows::life).toList(),
                 lifeFloor,
                 unreported.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList(),
-                state);
+                state,
+                interrupted(lastToEnd));
+    }
+
+    /** Those of some resolved alerts that are the last of their key and have left an escalation. */
+    private List<Life> interrupted(List<StoredLife> ended) {
+        Map<AlertKey, Life> last = new HashMap<>();
+        ended.stream()
+                .map(rows::life)
+                .sorted(Comparator.comparing((Life life) -> life.tracking().life()))
+                .forEach(life -> last.put(life.alert().key(), life));
+        return last.values().stream()
+                .filter(life -> life.awaitsReturn(life.alert().resolution().at()))
+                .sorted(Life.OLDEST_FIRST)
+                .toList();
     }
 
     private static AlertKey key(String cluster, ResultSet row) throws SQLException {

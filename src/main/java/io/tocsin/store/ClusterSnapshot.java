@@ -22,6 +22,7 @@ import java.util.Map;
  * @param lifeFloor the most lives that any other key has had; its next life gets the number after this one
  * @param unreported alerts that ended during a maintenance and wait for the report about it
  * @param state the trends, windows and totals, as blocks of bytes by number; nobody may change the bytes
+ * @param interrupted resolved alerts whose escalation may wait for a return; of several with one key, the latest counts
  */
 public record ClusterSnapshot(
         long epoch,
@@ -33,7 +34,8 @@ public record ClusterSnapshot(
         List<Life> recovered,
         long lifeFloor,
         List<Life> unreported,
-        Map<Integer, byte[]> state) {
+        Map<Integer, byte[]> state,
+        List<Life> interrupted) {
     /** How far before the newest end {@link #fired} and {@link #recovered} go back. */
     public static final Duration RECENT = Duration.ofHours(1);
 
@@ -46,6 +48,22 @@ public record ClusterSnapshot(
         recovered = List.copyOf(recovered);
         unreported = List.copyOf(unreported);
         state = Map.copyOf(state);
+        interrupted = List.copyOf(interrupted);
+    }
+
+    /** Without interrupted escalations. */
+    public ClusterSnapshot(
+            long epoch,
+            List<Life> open,
+            Map<AlertKey, Long> lives,
+            List<SeenSource> sources,
+            List<Fired> fired,
+            List<Life> muted,
+            List<Life> recovered,
+            long lifeFloor,
+            List<Life> unreported,
+            Map<Integer, byte[]> state) {
+        this(epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, state, List.of());
     }
 
     /** Without trends, windows and totals. */
@@ -64,7 +82,14 @@ public record ClusterSnapshot(
 
     /** The same with other trends, windows and totals. */
     public ClusterSnapshot withState(Map<Integer, byte[]> other) {
-        return new ClusterSnapshot(epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, other);
+        return new ClusterSnapshot(
+                epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, other, interrupted);
+    }
+
+    /** The same with other interrupted escalations. */
+    public ClusterSnapshot withInterrupted(List<Life> others) {
+        return new ClusterSnapshot(
+                epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, state, others);
     }
 
     /** Of a cluster of which nothing is known but some open alerts. */

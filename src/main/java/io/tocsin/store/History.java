@@ -32,6 +32,23 @@ public interface History {
     /** An alert with its tracking data and reasons. */
     Optional<Life> life(String alertId);
 
+    /** The latest alert of the {@link io.tocsin.model.Episode} that an alert belongs to, which may be that alert itself. */
+    default Optional<Life> latestReturn(String alertId) {
+        Optional<Life> named = life(alertId);
+        if (named.isEmpty()
+                || named.get().alert().open()
+                || named.get().tracking().episode() == null) {
+            return named;
+        }
+        Set<AlertState> fired = Set.of(AlertState.FIRING, AlertState.ACKNOWLEDGED, AlertState.RESOLVED);
+        String key = named.get().alert().key().toString();
+        return alerts(new Query(fired, null, null, null, null, key, null, null, null, 1)).alerts().stream()
+                .findFirst()
+                .flatMap(newest -> life(newest.id()))
+                .filter(newest -> newest.follows(alertId))
+                .or(() -> named);
+    }
+
     /** The alerts of a monitored cluster that were resolved at an instant or later. */
     List<Life> endedSince(String cluster, Instant since);
 

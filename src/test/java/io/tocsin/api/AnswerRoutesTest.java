@@ -17,9 +17,11 @@ import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Resolution;
+import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
@@ -42,6 +44,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -125,6 +128,53 @@ class AnswerRoutesTest {
         assertThat(phone.await().bodyAsJsonObject())
                 .isEqualTo(JsonObject.of("notice", "Acknowledged by mail. Escalation has stopped."));
         assertThat(api.commands).hasSize(1);
+    }
+
+    /** Stores an alert as one of the episode that begins with the alert of the link. */
+    private void storeInEpisode(AlertBuilder alert, long number) {
+        Life life = alert.life();
+        Episode.Interruption kept = life.alert().open()
+                ? null
+                : new Episode.Interruption(api.now, 0, api.now, Schedule.NONE, Set.of(), Map.of());
+        api.history.lives.put(
+                life.alert().id(),
+                AlertBuilder.inEpisode(life, number, Episode.of(ID).with(kept)));
+    }
+
+    private static AlertBuilder resolved() {
+        return alert().state(AlertState.RESOLVED).resolution(new Resolution(ApiFixture.NOW, "back to normal", null));
+    }
+
+    @Test
+    void linkAcknowledgesBetweenTwoReturns() throws Exception {
+        api.start();
+        String link = link(alert());
+        storeInEpisode(resolved(), 1);
+        Alert after = resolved().ack(new Ack(api.now, "mail", "", null, false)).alert();
+        api.ports.commands.serve(
+                api.vertx.getOrCreateContext(), command -> Future.succeededFuture(AlertJson.encode(after)));
+
+        assertPage(api.get(link), 200, "This alert is resolved", "its escalation goes on", "value=\"ack\"");
+        assertPage(answer(link, "next_person"), 409, "This alert is resolved");
+        assertPage(answer(link, "ack"), 200, "its escalation starts from the beginning");
+    }
+
+    @Test
+    void linkOfAnEarlierAlertRespondsToTheOneThatHasTakenOver() throws Exception {
+        api.start();
+        String link = link(alert());
+        AlertBuilder back = alert().id(AlertKey.idPrefix(ID) + "99");
+        // the history lists the newest first
+        api.history.lives.clear();
+        storeInEpisode(back, 99);
+        storeInEpisode(resolved(), 1);
+        carryOut(back);
+
+        assertPage(api.get(link), 200, "The problem has come back since this message.");
+        assertPage(answer(link, "ack"), 200, "Escalation has stopped");
+        assertThat(api.commands)
+                .extracting(Command::alertId)
+                .containsExactly(back.alert().id());
     }
 
     @Test

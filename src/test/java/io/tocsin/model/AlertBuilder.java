@@ -217,4 +217,24 @@ public final class AlertBuilder {
     public Life life(Because... because) {
         return new Life(alert(), new Tracking(1, List.of(), null, Set.of(), Set.of()), List.of(because));
     }
+
+    /** The same alert as the one with a number among those of an episode. */
+    public static Life inEpisode(Life life, long number, Episode episode) {
+        Tracking tracking = new Tracking(
+                number,
+                List.of(),
+                null,
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                RecoveryLog.NONE,
+                StateHistory.NONE,
+                Set.of(),
+                Map.of(),
+                Schedule.NONE,
+                List.of(),
+                Paging.NONE,
+                episode);
+        return new Life(life.alert(), tracking, life.because());
+    }
 }

@@ -184,7 +184,7 @@ class AlertGroupsTest extends SharedRulesFixture {
         put(0, "n1", "queue", 1);
         put(10, "n1", "queue", 0);
         String id = fixture.alert("queue").id();
-        assertThat(acknowledgeAtLog(25, id).reason()).contains("is resolved");
+        assertThat(acknowledgeAtLog(25, id).alert().open()).isFalse();
         assertThat(to("log").get(1).change()).isEqualTo(ChangeKind.RESOLVED);
         assertThat(to("log").get(1).state()).isEqualTo(NotificationState.PENDING);
     }

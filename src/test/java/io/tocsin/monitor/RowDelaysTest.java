@@ -43,9 +43,10 @@ class RowDelaysTest extends SchedulesFixture {
             assertThat(one.state()).isEqualTo(NotificationState.SKIPPED);
             assertThat(one.stateDetail()).contains("ended during the delay");
         });
-        put(12, "app", "n1", "db", CRITICAL);
-        put(30, "app", "n1", "db", 0);
-        assertThat(sent(60)).containsExactly("22 pager FIRED app", "30 pager RESOLVED app");
+        // too late to take over the delay that has run
+        put(25, "app", "n1", "db", CRITICAL);
+        put(40, "app", "n1", "db", 0);
+        assertThat(sent(60)).containsExactly("35 pager FIRED app", "40 pager RESOLVED app");
     }
 
     @Test
@@ -137,8 +138,8 @@ class RowDelaysTest extends SchedulesFixture {
         put(0, "app", "n1", "db", WARNING);
         put(30, "app", "n1", "db", CRITICAL);
         put(35, "app", "n1", "db", WARNING);
-        put(50, "app", "n1", "db", CRITICAL);
-        assertThat(sent(100)).filteredOn(one -> one.contains("pager")).containsExactly("60 pager FIRED app");
+        put(51, "app", "n1", "db", CRITICAL);
+        assertThat(sent(100)).filteredOn(one -> one.contains("pager")).containsExactly("61 pager FIRED app");
     }
 
     @Test

@@ -12,18 +12,36 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Upgraders keep their rules folder: that of each release loads, and its scenarios fail only where its upgrade page says so. */
 class ReleasedRulesTest {
+    private static final List<String> RELEASES = List.of("0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798");
+
+    /** The cases that expect a flapping critical alert not to escalate. */
+    private static final List<String> FLAPPING = Stream.of(
+                    "an hour of 40 s down and 40 s up is notified four times, and once when it is stable",
+                    "a longer outage while flapping is notified",
+                    "an acknowledgement covers the flapping, but not an outage after 7 normal minutes")
+            .map(name -> "routing/flap_detection.scenario.yaml: " + name)
+            .toList();
+
     /** By release, the file and name of each case whose result was corrected on purpose. */
     private static final Map<String, List<String>> CORRECTED = Map.of(
             "9947d939",
             List.of(
-                    "cause/node_failure.scenario.yaml: alerts that are still open when the node is up again are notified then"));
+                    "cause/node_failure.scenario.yaml: alerts that are still open when the node is up again are notified then",
+                    FLAPPING.get(0),
+                    FLAPPING.get(1)),
+            "ccae0988",
+            FLAPPING,
+            "a869089e",
+            FLAPPING,
+            "bcbc7798",
+            FLAPPING);
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798"})
+    @FieldSource("RELEASES")
     @Slow
     void scenariosFailOnlyWhereAResultWasCorrected(String release) throws Exception {
         Path folder = Path.of("src/test/resources/upgrade", release, "rules");
@@ -41,8 +59,12 @@ class ReleasedRulesTest {
             }
         }
         assertThat(failed).containsExactlyInAnyOrderElementsOf(CORRECTED.getOrDefault(release, List.of()));
-        String steps = Files.readString(Path.of("docs/operations/upgrades/from-" + release + ".md"))
-                .replaceAll("\\s+", " ");
+        // the page of a release also applies to all earlier ones
+        StringBuilder steps = new StringBuilder();
+        for (String page : RELEASES.subList(RELEASES.indexOf(release), RELEASES.size())) {
+            steps.append(Files.readString(Path.of("docs/operations/upgrades/from-" + page + ".md"))
+                    .replaceAll("\\s+", " "));
+        }
         assertThat(failed).allSatisfy(one -> assertThat(steps).contains(one.split(": ", 2)));
     }
 

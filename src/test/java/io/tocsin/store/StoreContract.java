@@ -15,10 +15,12 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.DebugTrace;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Head;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
@@ -27,6 +29,7 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
+import io.tocsin.model.Schedule;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Silence;
@@ -46,6 +49,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -187,6 +191,31 @@ abstract class StoreContract {
 
         assertThat(store.claim("main").fired()).containsExactly(fired(first.alert()), fired(second.alert()));
         assertThat(store.claim("other").fired()).isEmpty();
+    }
+
+    @Test
+    void claimReturnsTheLastAlertOfAKeyIfItsEscalationWaitsForAReturn() {
+        long epoch = store.claim("main").epoch();
+        Life last = interrupted("n1", 2, 0);
+        Stream<Life> lives = Stream.of(
+                interrupted("n1", 1, -300),
+                last,
+                life("main", "n1", 3, 1, AlertState.PENDING, at(200), "m"),
+                interrupted("taken-over", 1, -300),
+                life("main", "taken-over", 2, 5, AlertState.RESOLVED, at(0), "m"));
+        done(store.commit(SampleTransactions.of(
+                "main", epoch, lives.map(one -> change(one)).toArray(Transaction.Change[]::new))));
+
+        assertThat(store.claim("main").interrupted()).containsExactly(last);
+        assertThat(store.history().latestReturn(last.alert().key().id(1))).contains(last);
+    }
+
+    private static Life interrupted(String node, long number, long second) {
+        Life life = life("main", node, number, 5, AlertState.RESOLVED, at(second), "m");
+        Instant end = life.alert().resolution().at();
+        Episode episode = Episode.of(life.alert().key().id(1))
+                .with(new Episode.Interruption(end, 1, end, Schedule.from(end), Set.of("ann"), Map.of()));
+        return AlertBuilder.inEpisode(life, number, episode);
     }
 
     private static ClusterSnapshot.Fired fired(Alert alert) {

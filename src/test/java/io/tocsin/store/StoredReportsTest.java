@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.tocsin.Slow;
+import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings;
@@ -166,6 +168,23 @@ class StoredReportsTest {
                         1,
                         "tune",
                         "./tocsin tune memory_usage"));
+    }
+
+    @Test
+    void responseToALaterAlertOfACrashLoopCountsForTheEarlierOnes() {
+        for (int life = 1; life <= 4; life++) {
+            // the first one ended long before the others
+            Instant since = T0.plusSeconds(life == 1 ? 0 : 3600 + 300L * life);
+            AlertState state = life == 4 ? AlertState.ACKNOWLEDGED : AlertState.RESOLVED;
+            Life one = SampleTransactions.life("main", "n1", life, 3, state, since, "down");
+            write(one.with(
+                    AlertBuilder.like(one.alert()).severity(Severity.CRITICAL).alert()));
+        }
+
+        assertThat(list(reports.report(period("90d")).await().toJsonObject(), "noise")
+                        .get(0)
+                        .getMap())
+                .containsAllEntriesOf(Map.of("problems", 4, "nobody_acted", 1, "needless", 1));
     }
 
     @Test

@@ -212,6 +212,7 @@ public final class AnswerPage {
         }
         switch (suppression.kind()) {
             case SILENCE, MAINTENANCE -> fact("Silenced", "until " + Rules.time(suppression.until()));
+            case FLAPPING -> fact("Flapping", "its returns are not notified");
             default -> fact("Not notified", suppression.text());
         }
     }

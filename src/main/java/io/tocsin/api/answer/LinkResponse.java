@@ -56,12 +56,15 @@ public record LinkResponse(Answer answer, boolean setsDuration, Duration lasts) 
     }
 
     /**
-     * The buttons for an open alert.
+     * The buttons for an alert that is open, or whose escalation waits for its return.
      *
      * @param name the one in which the link responds
      * @param used whether the link has acknowledged, so that it can only revise that
      */
     public static List<Answer> choices(Alert alert, String name, boolean used) {
+        if (!alert.open()) {
+            return List.of(Answer.ACK);
+        }
         boolean acknowledged = alert.acknowledged() || isAcknowledgedBy(alert, name);
         return Answer.OF_LINKS.stream()
                 .filter(one -> switch (one) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Acknowledge alerts, which stops their escalation.",
             "Name them by id, or by a filter: the firing alerts that match are counted, and acknowledged if you confirm.",
-            "Exits with 1 if an alert does not exist or is resolved."
+            "Exits with 1 if an alert does not exist, or is resolved and no later alert can take over its escalation."
         },
         footer = {"", "Examples:", "  ./tocsin ack 3f2a", "  ./tocsin ack --node web-1 --type disk_usage -m \"on it\""})
 public final class AckCommand extends RemoteCommand {
@@ -71,10 +71,13 @@ public final class AckCommand extends RemoteCommand {
                 ? "; all paged teams have acknowledged, so its escalation pauses"
                 : "; it goes on for the others";
         String only = teams.isEmpty() ? "" : ", for " + String.join(", ", teams) + others;
+        String over = Json.text(alert, "state").equals("resolved")
+                ? "; it has resolved, and if it comes back its escalation starts from the beginning"
+                : "";
         reply.changedAlert(
                 alert,
                 alert.path("unchanged").asBoolean() ? "no change, already acknowledged" : "acknowledged",
-                "by " + Json.text(alert, "acknowledged_by") + (until.isEmpty() ? "" : " until " + until) + only);
+                "by " + Json.text(alert, "acknowledged_by") + (until.isEmpty() ? "" : " until " + until) + only + over);
         return 0;
     }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Escalate an alert now, to the next level, a rota or a person.",
             "An acknowledgement ends, so that they are called until somebody acknowledges again.",
-            "Exits with 1, and changes nothing, if the alert is resolved or suppressed, or there is no one else to notify."
+            "Exits with 1, and changes nothing, if the alert is resolved, silenced or a consequence, or there is no one else to notify."
         },
         footer = {"", "Examples:", "  ./tocsin escalate 3f2a", "  ./tocsin escalate 3f2a --to db-oncall"})
 public final class EscalateCommand extends RemoteCommand {

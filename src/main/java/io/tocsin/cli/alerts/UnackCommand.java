@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.ActorOption;
 import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.output.AlertTable;
 import io.tocsin.cli.output.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,8 +40,13 @@ public final class UnackCommand extends RemoteCommand {
         JsonNode alert = api().post(alertPath(id) + "/unack", body);
         String when = alert.hasNonNull("acknowledged_by")
                 ? " if the problem comes back"
-                : alert.hasNonNull("suppression") ? " when it is no longer suppressed" : "";
+                : AlertTable.isSuppressed(alert) && !flapsAsCritical(alert) ? " when it is no longer suppressed" : "";
         reply.changedAlert(alert, "acknowledgement withdrawn", "escalation resumes" + when);
         return 0;
+    }
+
+    private static boolean flapsAsCritical(JsonNode alert) {
+        return Json.text(alert.path("suppression"), "kind").equals("flapping")
+                && Json.text(alert, "severity").equals("critical");
     }
 }

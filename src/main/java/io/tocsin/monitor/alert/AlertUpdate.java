@@ -8,8 +8,10 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
+import io.tocsin.model.Paging;
 import io.tocsin.model.Reason;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Resolution;
@@ -59,7 +61,9 @@ final class AlertUpdate {
     StateHistory history;
     Map<String, Instant> reminders;
     Schedule schedule;
+    Paging paging;
     private List<AffectedTeam> affected;
+    private Episode episode;
 
     AlertUpdate(Life life, Instant now, String ruleHash) {
         this.before = life;
@@ -89,7 +93,24 @@ final class AlertUpdate {
         history = life.tracking().history();
         reminders = life.tracking().reminders();
         schedule = life.tracking().schedule();
+        paging = life.tracking().paging();
         affected = life.tracking().affected();
+        episode = life.tracking().episode();
+    }
+
+    /** The alert before this change. */
+    Life before() {
+        return before;
+    }
+
+    /** Null if the alert belongs to none. */
+    Episode episode() {
+        return episode;
+    }
+
+    void setEpisode(Episode other) {
+        trackingChanged |= !other.equals(episode);
+        episode = other;
     }
 
     /** Adds a transition, which raises the revision by one. */
@@ -269,7 +290,7 @@ final class AlertUpdate {
                 old.degraded(),
                 level,
                 levelSince,
-                state == AlertState.FIRING && phase().mayEscalate() ? nextEscalationAt : null,
+                state == AlertState.FIRING && phase().mayEscalate(symptom.severity()) ? nextEscalationAt : null,
                 old.since(),
                 firedAt,
                 ack,
@@ -296,7 +317,8 @@ final class AlertUpdate {
                 reminders,
                 schedule,
                 affected,
-                before.tracking().paging());
+                paging,
+                episode);
         List<Because> reasons = new ArrayList<>(because.size());
         for (Because one : because) {
             reasons.add(one.under(ruleHash));

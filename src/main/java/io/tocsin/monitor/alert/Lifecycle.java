@@ -58,7 +58,8 @@ import java.util.Set;
  * <tr><td>firing, acknowledged</td><td>a user resolves; a fresh reading supports the alert</td><td>refused, naming the reading</td></tr>
  * <tr><td>any open state</td><td>its node or series is gone for good</td><td>resolved (resolved), or discarded if pending</td></tr>
  * <tr><td>pending</td><td>a user acknowledges or resolves</td><td>refused: not announced yet</td></tr>
- * <tr><td>resolved</td><td>any</td><td>refused</td></tr>
+ * <tr><td>resolved</td><td>a user acknowledges while its escalation waits for a return</td><td>resolved; the next alert begins at level 0</td></tr>
+ * <tr><td>resolved</td><td>any other</td><td>refused</td></tr>
  * <tr><td>firing, acknowledged</td><td>a silence, a maintenance or another alert suppresses it</td><td>unchanged, suppressed; escalation stands still</td></tr>
  * <tr><td>firing, suppressed</td><td>nothing suppresses it any longer</td><td>firing, level 0 (fired)</td></tr>
  * <tr><td>acknowledged, suppressed</td><td>nothing suppresses it any longer</td><td>acknowledged</td></tr>
@@ -66,11 +67,16 @@ import java.util.Set;
  * <tr><td>firing, acknowledged</td><td>its state has changed too often</td><td>unchanged, flapping: suppressed from the next change on</td></tr>
  * <tr><td>flapping</td><td>the findings ended {@code quietFor} ago</td><td>unchanged; resolved (resolved) once it is calm</td></tr>
  * <tr><td>flapping</td><td>a finding is back</td><td>unchanged (fired; no receiver is notified)</td></tr>
+ * <tr><td>flapping, critical</td><td>the next escalation is due</td><td>flapping, one level higher (escalated)</td></tr>
+ * <tr><td>flapping, critical</td><td>it stops flapping while its problem is present</td><td>firing, at the same level (fired)</td></tr>
  * <tr><td>flapping, acknowledged</td><td>a finding is back after a lasting normal phase</td><td>firing, level 0, not flapping (fired)</td></tr>
  * </table>
  *
  * <p>While the problem of an open alert {@linkplain Tracking#isNormal is gone}, it does not escalate and its acknowledgement does
  * not expire. What has become due is carried out when the problem is back.
+ *
+ * <p>Where the table says level 0, a critical problem that has only been away for a short time goes on with its escalation
+ * instead; see {@link Interruptions}.
  *
  * <p>Of a suppressed alert, receivers that know it are notified of its acknowledgement and its end only.
  *
@@ -98,8 +104,14 @@ public final class Lifecycle {
      * @param revision the last revision of a pending alert with the same id that lapsed in the same step; 0 if there is
      *     none
      * @param history the changes of earlier alerts of the key
+     * @param earlier the resolved alert whose escalation it takes over if it fires now; null if there is none
      */
-    public record Predecessors(long life, long revision, StateHistory history) {}
+    public record Predecessors(long life, long revision, StateHistory history, Life earlier) {
+        /** Without an escalation to take over. */
+        public Predecessors(long life, long revision, StateHistory history) {
+            this(life, revision, history, null);
+        }
+    }
 
     /** Opens an alert for a key that has at least one finding. */
     public Decision open(AlertKey key, Predecessors predecessors, Signal.Findings findings, Instant now) {
@@ -138,7 +150,7 @@ public final class Lifecycle {
             return update.transition(ChangeKind.PENDING, findings.cause(), detail)
                     .decision();
         }
-        fire(update, state, findings.cause(), now);
+        fire(update, state, predecessors.earlier(), findings.cause(), now);
         return update.decision();
     }
 
@@ -147,16 +159,37 @@ public final class Lifecycle {
         return HoldState.nextHoldEnd(standing, life.tracking().holds(), now);
     }
 
+    /**
+     * Decides what its findings do to an open alert.
+     *
+     * @param earlier as in {@link Predecessors}
+     */
+    public Decision decide(Life life, Signal.Findings findings, Life earlier, Instant now) {
+        return findings(new AlertUpdate(life, now, ruleHash), findings, earlier, now);
+    }
+
     /** Decides what a signal does to an existing alert. */
     public Decision decide(Life life, Signal signal, Instant now) {
         Alert alert = life.alert();
+        if (signal instanceof Signal.Acknowledge late && life.awaitsReturn(now)) {
+            // no transition, as receivers and programs have seen the last change of the alert
+            AlertUpdate update = new AlertUpdate(life, now, ruleHash);
+            update.ack = late.at(now).until(null);
+            Interruptions.forget(update);
+            return update.decision();
+        }
+        if (signal instanceof Signal.Teams teams && life.awaitsReturn(now)) {
+            AlertUpdate update = new AlertUpdate(life, now, ruleHash);
+            update.setAffected(teams.teams(), false);
+            return update.decision();
+        }
         if (alert.state() == AlertState.RESOLVED) {
             return new Decision.Refused("alert " + alert.id() + " is resolved: "
                     + alert.resolution().because());
         }
         AlertUpdate update = new AlertUpdate(life, now, ruleHash);
         if (signal instanceof Signal.Findings findings) {
-            return findings(update, findings, now);
+            return findings(update, findings, null, now);
         } else if (signal instanceof Signal.Acknowledge acknowledge) {
             return acknowledge(alert, update, acknowledge, now);
         } else if (signal instanceof Signal.Unacknowledge withdrawn) {
@@ -204,12 +237,12 @@ public final class Lifecycle {
         return resolve(alert, update, (Signal.Resolve) signal, now);
     }
 
-    private static Decision findings(AlertUpdate update, Signal.Findings findings, Instant now) {
+    private static Decision findings(AlertUpdate update, Signal.Findings findings, Life earlier, Instant now) {
         if (findings.expired() && !Boolean.TRUE.equals(findings.fresh())) {
             return end(update, Cause.EXPIRY, new Resolution(now, NO_NEWS, null));
         }
         if (!findings.standing().isEmpty()) {
-            return continued(update, findings, now);
+            return continued(update, findings, earlier, now);
         }
         return findings.lost().isEmpty() ? cleared(update, findings, now) : unconfirmed(update, findings, now);
     }
@@ -270,7 +303,7 @@ public final class Lifecycle {
                 .decision();
     }
 
-    private static Decision continued(AlertUpdate update, Signal.Findings findings, Instant now) {
+    private static Decision continued(AlertUpdate update, Signal.Findings findings, Life earlier, Instant now) {
         List<Hold> before =
                 findings.cause() == Cause.RULES ? HoldState.inherited(update.holds, findings.standing()) : update.holds;
         Severity severity = update.symptom.severity();
@@ -285,7 +318,7 @@ public final class Lifecycle {
         if (update.state == AlertState.PENDING) {
             update.symptom = state.symptom();
             if (held) {
-                fire(update, state, findings.cause(), now);
+                fire(update, state, earlier, findings.cause(), now);
             }
         } else if (held && !severityUnconfirmed) {
             update.symptom = state.symptom();
@@ -322,6 +355,8 @@ public final class Lifecycle {
                 endAck(update, cause, ended);
             }
             update.expireTeamAcks();
+            update.restartEscalation();
+            update.escalatedTo.clear();
             update.setHistory(update.history.steady());
             update.transition(ChangeKind.FIRED, cause, update.symptom.message() + " (" + ended + ")");
             return severity;
@@ -329,11 +364,16 @@ public final class Lifecycle {
         if (severity.compareTo(update.history.worst()) > 0) {
             return before;
         }
+        if (severity == Severity.CRITICAL && before != severity && update.ack == null) {
+            Interruptions.resumeOrRestart(update, now);
+        } else if (severity != Severity.CRITICAL) {
+            Interruptions.interrupt(update, now);
+        }
         update.transition(ChangeKind.FIRED, cause, update.symptom.message());
         return severity;
     }
 
-    private static void fire(AlertUpdate update, HoldState state, Cause cause, Instant now) {
+    private static void fire(AlertUpdate update, HoldState state, Life earlier, Cause cause, Instant now) {
         update.state = AlertState.FIRING;
         update.symptom = state.symptom();
         if (!update.history.changes().isEmpty()) {
@@ -345,7 +385,15 @@ public final class Lifecycle {
         update.firedValue = update.symptom.value();
         update.level = 0;
         update.levelSince = now;
-        update.transition(ChangeKind.FIRED, cause, state.symptom().message());
+        String detail = state.symptom().message();
+        if (earlier != null) {
+            Interruptions.inherit(update, earlier);
+        }
+        if (Interruptions.resume(update, now)) {
+            long away = Duration.between(earlier.alert().resolution().at(), now).toSeconds();
+            detail += " (back after " + Text.duration(Duration.ofSeconds(away)) + ", so its escalation goes on)";
+        }
+        update.transition(ChangeKind.FIRED, cause, detail);
     }
 
     private static void severityChanged(AlertUpdate update, Severity before, Cause cause, Instant now) {
@@ -360,10 +408,11 @@ public final class Lifecycle {
         if (severity.compareTo(before) > 0) {
             update.state = AlertState.FIRING;
             update.ack = null;
-            update.restartEscalation();
+            Interruptions.resumeOrRestart(update, now);
             update.schedule = update.schedule.withRise(new Schedule.Rise(before, now));
             update.transition(ChangeKind.RAISED, cause, detail);
         } else if (severity.compareTo(before) < 0) {
+            Interruptions.interrupt(update, now);
             update.schedule = update.schedule.afterFall(now);
             update.transition(ChangeKind.FELL, cause, detail);
         }
@@ -384,6 +433,13 @@ public final class Lifecycle {
         boolean pending = update.state == AlertState.PENDING;
         update.state = AlertState.RESOLVED;
         update.resolution = resolution;
+        if (resolution.by() == null
+                && cause != Cause.RULES
+                && !update.before().alert().escalationPaused()) {
+            Interruptions.interrupt(update, resolution.at());
+        } else {
+            Interruptions.forget(update);
+        }
         if (pending) {
             return update.transition(ChangeKind.LAPSED, cause, resolution.because())
                     .decision(true);
@@ -401,6 +457,7 @@ public final class Lifecycle {
         }
         update.state = AlertState.ACKNOWLEDGED;
         update.ack = signal.at(now);
+        Interruptions.forget(update);
         return update.transition(ChangeKind.ACKNOWLEDGED, Cause.COMMAND, signal.detail(), signal.by(), List.of())
                 .decision();
     }
@@ -415,7 +472,7 @@ public final class Lifecycle {
 
     /** Nobody is called for a problem that is gone, so the acknowledgement of such an alert ends when the problem is back. */
     private static Decision withdraw(AlertUpdate update, Signal.Withdraw signal, Instant now) {
-        if (update.ack != null && update.isNormal()) {
+        if (update.ack != null && update.isNormal() && !signal.atOnce()) {
             update.ack = update.ack.until(now);
             update.transition(ChangeKind.ROUTED, Cause.COMMAND, signal.detail(update.ack));
         } else if (update.ack != null) {
@@ -464,7 +521,7 @@ public final class Lifecycle {
 
     private static Decision escalate(AlertUpdate update, Signal.Escalate signal) {
         List<Escalation> escalations = signal.escalations();
-        if (update.state != AlertState.FIRING || update.isNormal() || escalations.isEmpty()) {
+        if (update.state != AlertState.FIRING || update.isNormal() && signal.by() == null || escalations.isEmpty()) {
             return update.decision();
         }
         List<String> to = escalations.stream()
@@ -502,22 +559,25 @@ public final class Lifecycle {
         if (next == null) {
             update.setHistory(update.history.steady());
             update.suppression = null;
-            update.restartEscalation();
-            update.nextEscalationAt = null;
-            update.escalatedTo.clear();
+            Interruptions.released(update, before, now);
             update.beginIncident();
             return update.transition(
                             ChangeKind.ROUTED, before.over(signal.end()), signal.cause(), before.ended(signal.end()))
                     .decision();
         }
         if (next.kind() == Suppression.Kind.FLAPPING) {
-            if (before != null && before.kind() != next.kind()) {
+            boolean released = before != null && before.kind() != next.kind();
+            if (released) {
                 // receivers are notified now
                 update.setHistory(update.history.flapping(now, update.symptom.severity(), update.history.leave()));
             }
             next = update.history.suppression(now);
             update.suppression = next;
+            if (released && update.symptom.severity() == Severity.CRITICAL) {
+                Interruptions.released(update, before, now);
+            }
         } else {
+            Interruptions.heldBack(update, next, now);
             // receivers were notified of an alert that flaps, so it is held back only from now on
             boolean begins = before == null || before.kind() == Suppression.Kind.FLAPPING && next.isByAlert();
             update.suppression = next.awaitsReading() ? next : next.since(begins ? now : before.since());

@@ -134,8 +134,14 @@ public sealed interface Signal {
      * A user withdraws an acknowledgement, whoever gave it.
      *
      * @param message a note; empty if there is none
+     * @param atOnce whether it ends now even if the readings are normal, as a colleague is to be called
      */
-    record Withdraw(String by, String message) implements Signal {
+    record Withdraw(String by, String message, boolean atOnce) implements Signal {
+        /** One that waits for a problem that is gone to come back. */
+        public Withdraw(String by, String message) {
+            this(by, message, false);
+        }
+
         /** One line for the history and for notifications. */
         public String detail(Ack ack) {
             return withNote(

@@ -143,7 +143,7 @@ final class CommandRouter {
     private Future<JsonObject> toOwnerOfAlert(Command command) {
         String id = command.alertId();
         String cluster = directory.clusterOf(id);
-        return (cluster == null ? findCluster(id) : Future.succeededFuture(cluster))
+        return (cluster == null ? findCluster(command) : Future.succeededFuture(cluster))
                 .compose(found -> route(found, command, 1)
                         .recover(failure -> Refusals.code(failure) == Failure.NOT_FOUND
                                 ? explainUnknown(id, failure)
@@ -151,20 +151,25 @@ final class CommandRouter {
     }
 
     /** Finds the cluster of an alert that is not open on this member; it may be open on another. */
-    private Future<String> findCluster(String id) {
+    private Future<String> findCluster(Command command) {
+        String id = command.alertId();
         return vertx.executeBlocking(() -> store.history().life(id)).transform(stored -> {
             if (stored.failed()) {
                 return findOnMembers(id, stored.cause());
             }
             return stored.result()
-                    .map(CommandRouter::cluster)
+                    .map(life -> cluster(life, command))
                     .orElseGet(() -> findOnMembers(
                             id, Refusals.of(Failure.NOT_FOUND, "there is no alert " + Text.clean(Text.cut(id, 80)))));
         });
     }
 
-    private static Future<String> cluster(Life life) {
-        return life.alert().open()
+    /** Only the owner knows whether the problem of a resolved alert is back, or may still come back. */
+    private Future<String> cluster(Life life, Command command) {
+        boolean mayGoOn = command.followsReturns()
+                && life.tracking().episode() != null
+                && directory.known().contains(life.alert().cluster());
+        return life.alert().open() || mayGoOn
                 ? Future.succeededFuture(life.alert().cluster())
                 : Refusals.failed(Failure.CONFLICT, describeClosed(life));
     }

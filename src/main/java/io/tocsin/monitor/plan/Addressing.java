@@ -7,6 +7,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Paging;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Tracking;
 import io.tocsin.monitor.plan.Notice.Occasion;
@@ -80,7 +81,7 @@ public final class Addressing {
             AffectedTeam team = notice.audience().team();
             Alert alert = team == null ? life.alert() : shown.apply(life.alert(), team);
             boolean first = !notice.withdraws() && !life.tracking().heard().contains(receiver);
-            Instant due = due(notice, first, inPlace.test(receiver), notices.now);
+            Instant due = due(keepingItsTime(notice, notices), first, inPlace.test(receiver), notices.now);
             String note = notices.recipients.receivers().contains(receiver) ? null : DeliveryPlan.RECEIVER_ABSENT;
             boolean ends = notice.news().kind() == ChangeKind.RESOLVED && notice.skipped() == null;
             Notice decided = ends ? resolution(notice, kinds.apply(receiver), notices, due) : notice;
@@ -99,6 +100,19 @@ public final class Addressing {
     /** The notification of a notice without an audience, such as the end of an incident at a receiver that was removed. */
     static Notification atOnce(Alert alert, Notice notice, boolean first, Instant now) {
         return notification(alert, notice, first, now, now, null);
+    }
+
+    /**
+     * A notification that still waited when an escalation was interrupted keeps its time. Otherwise {@code call after 5m} would never
+     * call about a service that is down for four minutes at a time.
+     */
+    private static Notice keepingItsTime(Notice notice, Notices notices) {
+        Paging.Wait wait = notices.life.tracking().paging().waiting().get(notice.receiver());
+        boolean keeps = wait != null
+                && notices.life.resumedAt(notices.now)
+                && notice.occasion() == Occasion.CHANGE
+                && notice.audience().severity() == Severity.CRITICAL;
+        return keeps ? notice.countingFrom(wait.from()) : notice;
     }
 
     /** Keeps a resolution from the phone of somebody whose shift is over when it is due. */

@@ -89,7 +89,7 @@ public final class Audience {
     }
 
     /** How severe the alert is for these names. For a team, it is the severity of its consequences. */
-    Severity severity() {
+    public Severity severity() {
         return severity;
     }
 

@@ -28,7 +28,8 @@ import java.util.TreeSet;
  *
  * <p>While an alert is suppressed, receivers that know it are notified of its acknowledgement and its end. Other
  * notifications are skipped: they are in the history with the reason, and receivers do not count as notified. Of an alert
- * that flaps, receivers are notified of the change with which it begins to flap, and of the end of an acknowledgement.
+ * that flaps, receivers are notified of the change with which it begins to flap, of the end of an acknowledgement, and of its
+ * escalations.
  */
 public final class NotificationPlanner {
 
@@ -39,6 +40,9 @@ public final class NotificationPlanner {
 
     private static final Set<ChangeKind> OUTWEIGH_A_FALL =
             EnumSet.of(ChangeKind.ESCALATED, ChangeKind.ACKNOWLEDGED, ChangeKind.ACK_EXPIRED);
+
+    /** The changes that flapping holds back. */
+    private static final Set<ChangeKind> FLAPS = EnumSet.of(ChangeKind.FIRED, ChangeKind.RAISED, ChangeKind.FELL);
 
     private final Notices notices;
     private final Life life;
@@ -70,29 +74,37 @@ public final class NotificationPlanner {
     /**
      * For one alert in one step.
      *
-     * @param transitions what happened to it in the step
+     * @param changes what happened to it in the step
      * @param stepNames the names in the steps of rows, to which alone an escalation goes; null if it goes to all who know the alert
      */
-    public NotificationPlanner(Notices notices, List<Transition> transitions, Set<String> stepNames) {
+    public NotificationPlanner(Notices notices, List<Transition> changes, Set<String> stepNames) {
         this.notices = notices;
         this.life = notices.life;
-        this.transitions = transitions;
-        this.main = transitionToNotify(transitions, life.alert().suppression() != null);
+        Suppression suppression = life.alert().suppression();
+        boolean flapping = life.phase().flaps();
+        this.beginsToFlap =
+                flapping && changes.stream().anyMatch(one -> one.at().equals(suppression.since()));
+        boolean passes = beginsToFlap || flapping && has(changes, ChangeKind.ACK_EXPIRED);
+        boolean onlyEscalates = flapping && !passes && has(changes, ChangeKind.ESCALATED);
+        // a step that has waited for a return comes with that return, of which nobody else is to hear
+        this.transitions = onlyEscalates
+                ? changes.stream().filter(one -> !FLAPS.contains(one.kind())).toList()
+                : changes;
+        this.main = transitionToNotify(transitions, suppression != null);
         this.routes = notices.routes;
         this.stepNames = transitions.stream().allMatch(NotificationPlanner::isOnlyAStep) ? stepNames : null;
         this.recipients = notices.recipients;
         this.now = notices.now;
-        Suppression suppression = life.alert().suppression();
-        boolean flapping = life.phase().flaps();
-        boolean ackEnds = transitions.stream().anyMatch(one -> one.kind() == ChangeKind.ACK_EXPIRED);
-        this.beginsToFlap =
-                flapping && transitions.stream().anyMatch(one -> one.at().equals(suppression.since()));
-        this.skippedBy = needsNoAction() || beginsToFlap || flapping && ackEnds ? null : suppression;
+        this.skippedBy = needsNoAction() || passes || onlyEscalates ? null : suppression;
         this.own = notices.audiences.own();
         boolean flaps = skippedBy != null
                 && life.phase() == AlertPhase.FLAPPING
                 && life.alert().state() == AlertState.FIRING;
         this.newWhileFlapping = flaps ? newlyRouted() : Set.of();
+    }
+
+    private static boolean has(List<Transition> transitions, ChangeKind kind) {
+        return transitions.stream().anyMatch(one -> one.kind() == kind);
     }
 
     /**
@@ -176,7 +188,8 @@ public final class NotificationPlanner {
     /** The receivers that are due to be reminded, unless the step notifies them anyway or has made that unnecessary. */
     private Set<String> reminded(Set<String> notified) {
         Set<String> reminded = new TreeSet<>();
-        if (life.alert().state() == AlertState.FIRING && life.phase().mayEscalate()) {
+        if (life.alert().state() == AlertState.FIRING
+                && life.phase().mayEscalate(life.alert().severity())) {
             transitions.stream().filter(Transition::reminder).forEach(one -> reminded.addAll(one.to()));
             reminded.removeIf(one -> notified.contains(one) || hasPassedOn(one));
         }
@@ -208,7 +221,14 @@ public final class NotificationPlanner {
             if (!firing || skippedBy != null) {
                 return Set.of();
             }
-            return main == null ? newlyRouted() : own.named(routes).receivers();
+            if (main == null) {
+                return newlyRouted();
+            }
+            // those whom an earlier alert has escalated to last heard that the problem is over
+            Set<String> receivers = new TreeSet<>(life.resumedAt(now) ? own.receivers() : Set.of());
+            receivers.removeAll(heard);
+            receivers.addAll(own.named(routes).receivers());
+            return receivers;
         }
         if (needsNoAction()) {
             return heard;
@@ -299,8 +319,9 @@ public final class NotificationPlanner {
     private String detail(ChangeKind kind, String reason) {
         String detail = withRecovery(reason, kind, life.tracking().recovery().summary(life.alert(), now));
         if (beginsToFlap && kind != ChangeKind.RESOLVED) {
-            detail +=
-                    " (" + life.alert().suppression().text() + ": no further notifications until its state is stable)";
+            boolean escalates = life.phase().mayEscalate(life.alert().severity());
+            detail += " (" + life.alert().suppression().text() + ": no further notifications"
+                    + (escalates ? " but its escalation" : "") + " until its state is stable)";
         }
         if (needsNoAction() || kind == ChangeKind.ESCALATED) {
             return detail;

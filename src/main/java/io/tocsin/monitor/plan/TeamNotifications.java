@@ -94,7 +94,8 @@ public final class TeamNotifications {
                 boolean begins =
                         changes.stream().anyMatch(one -> one.team.equals(team.key()) && one.kind == ChangeKind.FIRED);
                 if (team.waitsForAnswer() || team.running() && begins) {
-                    announce(routed, team.ack() == null ? released : null);
+                    // a team that goes on from an earlier alert of the cause has escalated already
+                    announce(begins && team.waitsForAnswer() ? audience : routed, team.ack() == null ? released : null);
                 }
                 if (begins && team.waitsForAnswer()) {
                     callAgain(routed);

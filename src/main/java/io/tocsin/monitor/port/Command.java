@@ -25,6 +25,17 @@ public sealed interface Command {
         return !(this instanceof Report);
     }
 
+    /**
+     * Whether it goes to the alert that has taken over the escalation, if its own alert has resolved. A resolution does not: a program
+     * that resolves an old alert late must not end a new one.
+     */
+    default boolean followsReturns() {
+        return this instanceof Acknowledge
+                || this instanceof AcknowledgeForTeam
+                || this instanceof NextPerson
+                || this instanceof Withdraw;
+    }
+
     /** The problem of Tocsin itself that it reports as lasting, see {@link ProblemReports}; null if there is none. */
     default String problem() {
         return null;

@@ -58,7 +58,7 @@ public record Query<R>(Class<R> result, JsonObject json) {
         return of(JsonArray.class, "recipients");
     }
 
-    /** {@code [{id, acknowledged, since, receivers}]} of the open alerts of an incident. */
+    /** {@code [{id, acknowledged, since, receivers, earlier}]} of the alerts of an incident that can be responded to. */
     public static Query<JsonArray> incident(String id) {
         return of(JsonArray.class, "incident").with("incident_id", id);
     }

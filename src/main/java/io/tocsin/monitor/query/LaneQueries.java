@@ -7,6 +7,7 @@ import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ClusterHealth;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Head;
 import io.tocsin.model.Life;
 import io.tocsin.model.Limit;
@@ -93,7 +94,10 @@ public final class LaneQueries {
                 .toList());
     }
 
-    /** The open alerts of an incident at receivers that keep incidents, each with when it fired or got worse, and who knows it. */
+    /**
+     * The open alerts of an incident at receivers that keep incidents, each with when it fired or got worse, and who knows it.
+     * An alert of the incident that has resolved is among them as {@code earlier} while its escalation goes on, or may.
+     */
     private static JsonArray ofIncident(Collection<ClusterMonitor> monitors, String incident) {
         JsonArray found = new JsonArray();
         for (ClusterMonitor monitor : monitors) {
@@ -107,10 +111,33 @@ public final class LaneQueries {
                             .put(
                                     "receivers",
                                     new JsonArray(List.copyOf(life.tracking().heard()))));
+                } else if (followsIncident(life, incident)) {
+                    found.add(earlier(life));
                 }
             }
+            monitor.registry().interruptedLives().stream()
+                    .filter(life -> incident.equals(life.alert().incidentId()) || followsIncident(life, incident))
+                    .forEach(life -> found.add(earlier(life)));
         }
         return found;
+    }
+
+    /** Whether an incident is that of an earlier alert of the same episode. As a rule it has the id of that alert. */
+    private static boolean followsIncident(Life life, String incident) {
+        Episode episode = life.tracking().episode();
+        return episode != null
+                && !episode.firstId().equals(life.alert().id())
+                && (incident.equals(episode.earlierIncident()) || life.follows(incident));
+    }
+
+    /** A response to the first alert of an episode goes to its latest one, however long ago it was given. */
+    private static JsonObject earlier(Life latest) {
+        return new JsonObject()
+                .put("id", latest.tracking().episode().firstId())
+                .put("earlier", true)
+                .put("acknowledged", latest.alert().acknowledged())
+                .put("since", Instant.EPOCH.toString())
+                .put("receivers", new JsonArray(List.copyOf(latest.tracking().heard())));
     }
 
     /** The clusters in which a node ever reported, or in which the result of a query names it. */

@@ -1,7 +1,6 @@
 package io.tocsin.monitor.query;
 
 import io.tocsin.model.AlertKey;
-import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tracking;
@@ -43,9 +42,7 @@ final class SuppressionReasons {
                                 WhyNotOutcome.suppressed(
                                         "muted",
                                         "resolved by hand while its rule matches; stays closed until the finding ends or becomes more severe")));
-        if (life != null
-                && life.alert().state() != AlertState.PENDING
-                && life.alert().suppression() == null) {
+        if (life != null && life.phase().mayEscalate(life.alert().severity())) {
             receivers(life, monitor.recipients(), suppressed);
         }
         return suppressed;

@@ -135,9 +135,11 @@ record WhyNotOutcome(AlertKey key, JsonObject conclusion, Life life, List<JsonOb
         }
         if (life != null && life.alert().suppression() != null) {
             Suppression suppression = life.alert().suppression();
+            boolean escalates = life.phase().mayEscalate(life.alert().severity());
             suppressed.add(suppressed(
                     "muted",
-                    "alert " + life.alert().id() + ": " + suppression.text(),
+                    "alert " + life.alert().id() + ": " + suppression.text()
+                            + (escalates ? "; it still escalates, and a step that is due waits for a bad reading" : ""),
                     suppression.since(),
                     suppression.until()));
         }

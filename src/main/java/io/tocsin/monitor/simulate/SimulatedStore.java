@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ public final class SimulatedStore {
     private final Map<String, Life> muted = new HashMap<>();
     private final Map<String, Life> unreported = new HashMap<>();
     private final Map<String, Life> recovered = new LinkedHashMap<>();
+    private final Map<AlertKey, Life> interrupted = new LinkedHashMap<>();
     private final Map<AlertKey, Long> lives = new HashMap<>();
     private final Map<String, SeenSource> sources = new TreeMap<>();
     private final Deque<Alert> resolved = new ArrayDeque<>();
@@ -39,6 +41,7 @@ public final class SimulatedStore {
         muted.clear();
         unreported.clear();
         recovered.clear();
+        interrupted.clear();
         lives.clear();
         sources.clear();
         resolved.clear();
@@ -46,6 +49,7 @@ public final class SimulatedStore {
         from.muted().forEach(life -> muted.put(life.alert().id(), life));
         from.unreported().forEach(life -> unreported.put(life.alert().id(), life));
         from.recovered().forEach(life -> recovered.put(life.alert().id(), life));
+        from.interrupted().forEach(life -> interrupted.put(life.alert().key(), life));
         lives.putAll(from.lives());
         from.sources().forEach(source -> sources.put(source.name(), source));
         firedBefore = from.fired();
@@ -95,6 +99,7 @@ public final class SimulatedStore {
         }
         if (!change.discarded() && alert.state() != AlertState.PENDING) {
             lives.merge(alert.key(), life.tracking().life(), Math::max);
+            keepInterruption(life);
         }
         // without transitions, an alert that has ended before is stored once more
         if (alert.resolution() != null
@@ -108,6 +113,22 @@ public final class SimulatedStore {
             recovered.values().removeIf(one -> !one.alert().resolution().at().isAfter(oldest));
             if (!life.tracking().recovery().attempts().isEmpty()) {
                 recovered.put(alert.id(), life);
+            }
+        }
+    }
+
+    private void keepInterruption(Life life) {
+        Alert alert = life.alert();
+        // an earlier alert of the key is stored once more when its maintenance is reported
+        if (life.tracking().life() < lives.get(alert.key())) {
+            return;
+        }
+        interrupted.remove(alert.key());
+        if (!alert.open() && life.awaitsReturn(alert.resolution().at())) {
+            interrupted.put(alert.key(), life);
+            Iterator<Life> oldest = interrupted.values().iterator();
+            while (!oldest.next().awaitsReturn(alert.resolution().at())) {
+                oldest.remove();
             }
         }
     }
@@ -137,6 +158,7 @@ public final class SimulatedStore {
                 List.copyOf(recovered.values()),
                 lifeFloor,
                 unreported.values().stream().sorted(Life.OLDEST_FIRST).toList(),
-                state);
+                state,
+                List.copyOf(interrupted.values()));
     }
 }

@@ -244,7 +244,8 @@ final class PagerDutyAnswerVerticle extends VerticleBase {
 
     /** Whether an alert of the incident is not answered yet, and did not begin or get worse after the event. */
     private boolean concerns(IncidentEvent event, PagerDutySettings receiver, JsonObject alert) {
-        if (event.kind() == Kind.ACKNOWLEDGEMENT && alert.getBoolean("acknowledged")) {
+        // the end of an earlier incident says nothing of the problem that has come back since
+        if (alert.getBoolean(event.kind() == Kind.ACKNOWLEDGEMENT ? "acknowledged" : "earlier", false)) {
             return false;
         }
         Instant since = Instant.parse(alert.getString("since")).minus(ahead.get());

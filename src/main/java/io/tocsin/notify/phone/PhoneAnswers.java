@@ -1,6 +1,8 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.bus.LogFamily;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.Answer;
@@ -14,6 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,28 +43,45 @@ final class PhoneAnswers {
      */
     record Result(boolean settled, String text) {}
 
-    /** Answers the alerts that still need it and have not got worse since they were named. Never fails. */
+    /**
+     * Answers the alerts that still need it and have not got worse since they were named. A critical one that has resolved may have
+     * come back or still do so, which only its owner knows. Never fails.
+     */
     Future<Result> carryOut(PhoneSettings.Way way, Answer what, Map<String, Named> named) {
         List<String> all = List.copyOf(named.keySet());
         return logs.states(all).compose(states -> {
             List<String> open = all.stream()
                     .filter(id -> !states.containsKey(id) || states.get(id).unanswered())
                     .toList();
-            List<String> ids = open.stream()
+            List<String> present = open.stream()
                     .filter(id -> !isWorse(states.get(id), named.get(id)))
                     .toList();
-            if (ids.isEmpty()) {
-                return (open.isEmpty() ? answeredAlready(all) : Future.succeededFuture("It has got worse meanwhile."))
-                        .map(text -> new Result(true, text));
-            }
-            return batch(way, what, ids, 0).map(replies -> {
-                Result result = result(way, what, ids.size(), replies);
+            List<String> ids = Stream.concat(
+                            present.stream(), all.stream().filter(id -> mayReturn(states.get(id), named.get(id))))
+                    .toList();
+            return batch(way, what, ids, 0).compose(replies -> {
+                if (present.isEmpty() && replies.stream().allMatch(PhoneAnswers::isRefused)) {
+                    rest(way, what, ids, BATCH);
+                    return (open.isEmpty()
+                                    ? answeredAlready(all)
+                                    : Future.succeededFuture("It has got worse meanwhile."))
+                            .map(text -> new Result(true, text));
+                }
+                Result result = result(way, what, present.size(), replies);
                 if (result.settled) {
                     rest(way, what, ids, BATCH);
                 }
-                return result;
+                return Future.succeededFuture(result);
             });
         });
+    }
+
+    private static boolean mayReturn(Present present, Named named) {
+        return present != null && present.state() == AlertState.RESOLVED && named.severity() == Severity.CRITICAL;
+    }
+
+    private static boolean isRefused(Future<JsonObject> reply) {
+        return reply.failed() && Refusals.isFinal(reply.cause());
     }
 
     private static boolean isWorse(Present present, Named named) {
@@ -113,6 +133,7 @@ final class PhoneAnswers {
         return reply.failed() && !Refusals.isFinal(reply.cause());
     }
 
+    /** @param count how many open alerts are responded to, also by later batches */
     private static Result result(PhoneSettings.Way way, Answer what, int count, List<Future<JsonObject>> replies) {
         if (replies.stream().anyMatch(PhoneAnswers::mayWorkLater)) {
             return new Result(false, "That did not work. Please try again.");
@@ -123,7 +144,13 @@ final class PhoneAnswers {
             return new Result(
                     false, "That is not possible: " + replies.get(0).cause().getMessage() + ".");
         }
-        String many = count == 1 ? "." : ": " + Summary.alerts(count - replies.size() + alerts.size()) + ".";
+        // the responses to two alerts of one episode go to the same one
+        int done = Math.max(0, count - replies.size())
+                + (int) alerts.stream()
+                        .map(alert -> alert.getString("id"))
+                        .distinct()
+                        .count();
+        String many = count <= 1 && done == 1 ? "." : ": " + Summary.alerts(done) + ".";
         if (what == Answer.NEXT_PERSON) {
             return new Result(true, "Passed on to the next person" + many);
         }

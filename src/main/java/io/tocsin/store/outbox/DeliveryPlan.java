@@ -136,8 +136,9 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
 
     /**
      * Whether a notification that is due is held back, as its alert is suppressed by now: the end of the suppression notifies anew.
-     * A receiver that knows the alert is notified of its acknowledgement and its end, and of an alert that begins to flap. After a
-     * refusal it is unknown whether the receiver knows the alert, except for an end: that is repeated only if it may.
+     * A receiver that knows the alert is notified of its acknowledgement and its end, and of the news of an alert that flaps. After a
+     * refusal it is unknown whether the receiver knows the alert, except for an end: that is repeated only if it may. A page for a
+     * critical alert is repeated although it flaps.
      *
      * @param n with the present suppression of its alert
      */
@@ -147,7 +148,10 @@ public record DeliveryPlan(Notification next, int waiting, List<Outcome> superse
                 && switch (n.change()) {
                     case RESOLVED -> false;
                     case ACKNOWLEDGED -> n.timesGivenUp() > 0;
-                    default -> n.timesGivenUp() > 0 || !phase.mayNotify();
+                    default ->
+                        !phase.mayNotify()
+                                || n.timesGivenUp() > 0
+                                        && !phase.mayEscalate(n.alert().severity());
                 };
     }
 

@@ -43,6 +43,11 @@ export function isSilenced({ suppression }) {
   return suppression?.kind === 'silence' || suppression?.kind === 'maintenance';
 }
 
+/** Whether an alert escalates although it flaps, as a critical one does. */
+export function escalatesWhileFlapping({ suppression, severity }) {
+  return suppression?.kind === 'flapping' && severity === 'critical';
+}
+
 /** Whether it needs someone's work: it fires, is not silenced, and is no consequence of another alert. */
 export function isUnhandled(alert) {
   return alert.state === 'firing' && !alert.incident?.escalation_paused && !isSilenced(alert) && alert.suppression?.kind !== 'consequence';

@@ -4,7 +4,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { acknowledge, actionState, canAcknowledge, canResolve, dismissError, resolve, undo } from '../alert/alert-actions.js';
-import { isUnhandled, SEVERITIES, startedAt, isSilenced } from './alert-filter.js';
+import { escalatesWhileFlapping, isUnhandled, SEVERITIES, startedAt, isSilenced } from './alert-filter.js';
 import { chipsOf, labelChip } from '../alert/alert-labels.js';
 import { headline, rowText, subjectPart } from '../alert/alert-text.js';
 import { capitalize, formatCountdown, formatDuration, formatNumber, formatTime, humanize, inLocalTime, pluralize } from '../format.js';
@@ -164,7 +164,7 @@ export function escalationText(alert) {
     const left = alert.ack_expires_at ? `, ${formatDuration(Date.parse(alert.ack_expires_at) - serverNow())} left` : '';
     return `by ${alert.acknowledged_by ?? 'unknown'}${left}`;
   }
-  if (alert.suppression) return suppressionText(alert);
+  if (alert.suppression && !escalatesWhileFlapping(alert)) return suppressionText(alert);
   const people = [...new Set(alert.incident?.team_acks?.map((ack) => ack.acknowledged_by))].join(', ');
   if (!people) return levelText(alert);
   return alert.incident.escalation_paused ? `paused, acknowledged by ${people}` : `${levelText(alert)}; acknowledged in part by ${people}`;
@@ -172,6 +172,8 @@ export function escalationText(alert) {
 
 function levelText(alert) {
   const level = alert.escalation_level;
+  // a step that is overdue has no time: it waits for the next bad reading
+  if (!alert.next_escalation_at && alert.suppression) return level ? `level ${level}, flapping` : suppressionText(alert);
   if (!alert.next_escalation_at) return level ? `level ${level} (highest)` : 'no escalation';
   const left = Date.parse(alert.next_escalation_at) - serverNow();
   const when = left <= 0 ? 'now' : `in ${formatCountdown(left)}`;

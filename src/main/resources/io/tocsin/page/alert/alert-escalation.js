@@ -5,6 +5,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { actionState, canResolve, escalate } from './alert-actions.js';
+import { hasCause, isSilenced } from '../alert-list/alert-filter.js';
 import { get } from '../api.js';
 import { dialogButtons, showDialog } from '../ui.js';
 
@@ -13,7 +14,7 @@ let opening = false;
 
 /** The button; nothing for an alert that does not escalate. */
 export function escalateButton(alert) {
-  if (!canResolve(alert) || actionState(alert).sendAt || alert.suppression) return nothing;
+  if (!canResolve(alert) || actionState(alert).sendAt || hasCause(alert) || isSilenced(alert)) return nothing;
   return html`<button class="button text" type="button" data-act="escalate" @click=${() => ask(alert)}>Escalate now</button>`;
 }
 

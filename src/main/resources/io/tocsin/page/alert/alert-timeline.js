@@ -4,7 +4,7 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { hasCause } from '../alert-list/alert-filter.js';
+import { escalatesWhileFlapping, hasCause } from '../alert-list/alert-filter.js';
 import { formatCountdown, formatDuration, formatTime, inLocalTime, pluralize } from '../format.js';
 import { icon, toneClass } from '../icons.js';
 import { linkTo } from '../router.js';
@@ -70,6 +70,8 @@ export function whoKnows(alert, notifications) {
   const line = (word, text) => html`<li class=${toneClass(word)}>${icon(word)}<span>${text}</span></li>`;
   const time = (at) => html` <span class="small">${formatTime(at, serverNow())}</span>`;
   const suppressed = alert.state !== 'resolved' && suppressionText(alert);
+  const further = escalatesWhileFlapping(alert) ? 'Only its escalation is notified' : 'No further notifications';
+  const heldBack = receivers.size ? further : 'Not notified';
   const next = nextText(alert);
   return html`<ul class="deliveries who-knows">
     ${[alert, ...alert.incident?.team_acks ?? []].filter((ack) => ack.acknowledged_by).map((ack) => line('acknowledged', html`<b>${
@@ -77,7 +79,7 @@ export function whoKnows(alert, notifications) {
       ${ack.ack_message ? html`<br>${ack.ack_message}` : nothing}`))}
     ${[...receivers.values()].map((each) => (shownState(each) === 'sent'
     ? line('sent', html`<b>${each.receiver}</b> was notified${time(each.attempts.at(-1)?.at ?? each.created_at)}`) : delivery(each)))}
-    ${suppressed ? line('skipped', html`${receivers.size ? 'No further notifications' : 'Not notified'}: ${hasCause(alert) ? html`<a href=${linkTo('alert', alert.suppression.id)}>${suppressed}</a>` : suppressed}`)
+    ${suppressed ? line('skipped', html`${heldBack}: ${hasCause(alert) ? html`<a href=${linkTo('alert', alert.suppression.id)}>${suppressed}</a>` : suppressed}`)
     : receivers.size ? nothing : line('skipped', 'No receiver was notified')}
     ${next ? line('pending', next) : nothing}</ul>`;
 }

@@ -151,7 +151,7 @@ class ThreeMembersIT {
         String flaps = alert("flaps").getString("id");
         await().until(() -> scenario.notifications(flaps).stream()
                 .noneMatch(one -> one.getString("state").equals("pending")));
-        int triggers = scenario.incident("flaps").triggers();
+        long changesSent = changesSent(flaps);
         Path begun = folder.resolve("begun");
         scenario.report("recovered", "unhealthy");
         await().until(() -> Files.exists(begun));
@@ -172,7 +172,7 @@ class ThreeMembersIT {
                 + (System.nanoTime() - killed) / 1_000_000);
         large.get(2, TimeUnit.MINUTES);
         assertNotifiedAfter(end, "silenced");
-        assertFlapsAsBefore(flapping, triggers);
+        assertFlapsAsBefore(flapping, changesSent);
         assertActionIsNotRepeated(begun);
         owner.start();
         scenario.recover("silenced");
@@ -218,11 +218,19 @@ class ThreeMembersIT {
         assertThat(begun).hasContent("recovered");
     }
 
-    private void assertFlapsAsBefore(JsonObject flapping, int triggers) {
+    private void assertFlapsAsBefore(JsonObject flapping, long changesSent) {
         int[] changes = new int[1];
         await().until(() -> changeSeverity("flaps", () -> ++changes[0] > 4));
         assertThat(flapping("flaps").getString("since")).isEqualTo(flapping.getString("since"));
-        assertThat(scenario.incident("flaps").triggers()).isEqualTo(triggers);
+        assertThat(changesSent(alert("flaps").getString("id"))).isEqualTo(changesSent);
+    }
+
+    /** How many notifications of an alert were not held back, apart from its escalations, which go on while it flaps. */
+    private long changesSent(String alertId) {
+        return scenario.notifications(alertId).stream()
+                .filter(one -> !one.getString("state").equals("skipped"))
+                .filter(one -> !one.getString("change").equals("escalated"))
+                .count();
     }
 
     private void resolveFlapping() {

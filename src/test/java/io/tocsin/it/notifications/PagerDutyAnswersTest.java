@@ -8,6 +8,7 @@ import io.tocsin.FreePorts;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePagerDuty;
+import io.tocsin.fake.FakePagerDuty.State;
 import io.tocsin.fake.SignedRequest;
 import io.tocsin.it.HttpCaller;
 import io.tocsin.platform.clock.ManualClock;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole appliance on a set clock, whose alerts PagerDuty has merged into one incident. */
+/** A whole appliance on a set clock, whose alerts people respond to at PagerDuty. */
 class PagerDutyAnswersTest {
     private static final int ALERTS = 60;
     private static final String RULES = """
@@ -86,6 +87,43 @@ class PagerDutyAnswersTest {
                 .filter(alert -> alert.getString("alert_type").equals("component")
                         && alert.getString("state").equals(state))
                 .toList();
+    }
+
+    /** Sets the state of one component, and waits until PagerDuty has so many incidents, of which the last has a state. */
+    private String report(String status, int incidents, State last) {
+        http.telemetry(JsonObject.of("type", "component_health", "node", "n1", "component", "db", "status", status));
+        eventually(() -> assertThat(pagerDuty.incidents().values())
+                .hasSize(incidents)
+                .last()
+                .extracting(FakePagerDuty.Incident::state)
+                .isEqualTo(last));
+        return List.copyOf(pagerDuty.incidents().keySet()).get(incidents - 1);
+    }
+
+    @Test
+    void lateAcknowledgementOfAnEarlierIncidentCountsAlsoAfterARestart() throws Exception {
+        start();
+        String first = report("unhealthy", 1, State.TRIGGERED);
+        SignedRequest late = pagerDuty.event("incident.acknowledged", first, "PABC123", clock.instant());
+        report("healthy", 1, State.RESOLVED);
+        tocsin.close();
+        start();
+        String second = report("unhealthy", 2, State.TRIGGERED);
+
+        http.callBack(late);
+        eventually(() -> assertThat(pagerDuty.incidents().get(second).state()).isEqualTo(State.ACKED));
+
+        // that acknowledgement ends with its alert, and the next one takes a response between two returns
+        report("healthy", 2, State.RESOLVED);
+        String third = report("unhealthy", 3, State.TRIGGERED);
+        report("healthy", 3, State.RESOLVED);
+        JsonObject ann = JsonObject.of("acknowledged_by", "ann");
+        assertThat(http.post("/api/v1/alerts/" + first + "/ack", ann).status()).isEqualTo(409);
+        assertThat(http.post("/api/v1/alerts/" + third + "/ack", ann).status()).isEqualTo(200);
+        assertThat(http.alert(third).getMap())
+                .containsEntry("state", "resolved")
+                .containsEntry("acknowledged_by", "ann");
+        assertThat(pagerDuty.violations()).isEmpty();
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
+import io.tocsin.model.Resolution;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
@@ -168,6 +169,19 @@ final class PhoneFixture implements AutoCloseable {
                 .deliver(text)
                 .onComplete(result));
         return result.future();
+    }
+
+    /** Resolves the alerts in the store, and sends nothing about that yet. */
+    void resolveAll() {
+        List<Alert> resolved = alerts.values().stream()
+                .map(alert -> next(alert)
+                        .state(AlertState.RESOLVED)
+                        .resolution(new Resolution(clock.instant(), "back to normal", null))
+                        .alert())
+                .toList();
+        commit(ChangeKind.RESOLVED, Duration.ofDays(1), resolved)
+                .toCompletableFuture()
+                .join();
     }
 
     /** A member that remembers nothing takes the receiver over. */

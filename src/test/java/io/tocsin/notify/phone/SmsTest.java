@@ -7,6 +7,7 @@ import static io.tocsin.notify.phone.PhoneFixture.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.bus.Failure;
 import io.tocsin.fake.FakeTwilio;
 import io.tocsin.fake.Fault;
 import io.tocsin.fake.SignedRequest;
@@ -96,6 +97,18 @@ class SmsTest {
         assertThat(arrives(3).body()).contains("n3");
         assertThat(twilio.webhooks().repeat(ack).body()).doesNotContain("Message");
         assertThat(phone.acknowledged()).containsExactly("n1", "n2");
+    }
+
+    @Test
+    void replyToACriticalAlertThatHasResolvedIsLeftToItsOwner() {
+        phone.fire("n1");
+        arrives(1);
+        phone.resolveAll();
+        phone.refusal = Failure.CONFLICT;
+        assertThat(reply("next")).isEqualTo("Tocsin: It is over already.");
+
+        phone.refusal = 0;
+        assertThat(reply("ack")).isEqualTo("Tocsin: Acknowledged.");
     }
 
     @Test

@@ -6,7 +6,8 @@ cases:
     every: {from: 0s, to: 36m, step: 12m, send: {type: component_health, node: n1, component: cache, status: unhealthy, ttl: 1h}}
   - at: 47m
     every: {from: 1m, to: 37m, step: 12m, send: {type: component_health, node: n1, component: cache, status: healthy, ttl: 1h}}
-    expect: {escalations: []}
+    expect:
+      alerts: [{alert_type: component_unhealthy, state: resolved}, {alert_type: component_unhealthy, state: resolved}, {alert_type: component_unhealthy, state: resolved}, {alert_type: component_unhealthy, state: resolved}]
   - at: 48m
     send: {type: component_health, node: n1, component: cache, status: unhealthy, ttl: 1h}
     expect:
