@@ -274,6 +274,11 @@ public final class AlertRegistry {
         return episodes.latest(alertId, now);
     }
 
+    /** The resolved alert from which a pending one takes over if it fires now; null if there is none. */
+    Life earlierOf(Life pending, Instant now) {
+        return episodes.earlier(pending.alert().key(), now);
+    }
+
     /** A copy of the resolved alerts whose escalation waits for a return. */
     public List<Life> interruptedLives() {
         return episodes.waiting();

@@ -75,7 +75,11 @@ final class CommandExecutor {
         }
         Life life = alerts.life(id);
         if (life != null) {
-            return onOpen(life, command, now);
+            // "./tocsin ack 3f2a" names the next alert as soon as its hold has begun
+            Life earlier = life.alert().state() == AlertState.PENDING ? alerts.earlierOf(life, now) : null;
+            return earlier != null && command instanceof Command.Acknowledge ack
+                    ? acknowledgeBetweenReturns(earlier, ack, now)
+                    : onOpen(life, command, now);
         }
         Life latest = command.followsReturns() ? alerts.latestOfEpisode(id, now) : null;
         if (latest != null && latest.alert().open()) {

@@ -196,6 +196,19 @@ class EpisodesTest extends SchedulesFixture {
         assertThat(sent(60)).containsExactly("9 db-chat FIRED app", "19 boss ESCALATED app");
     }
 
+    /** {@code ./tocsin ack 3f2a} completes the id to that of the open alert, also while that is pending. */
+    @Test
+    void acknowledgementOfAPendingReturnCountsAsOneBetweenTwoReturns() {
+        start(BOSS, "db-chat");
+        put(0, "slow", "n1", "db", CRITICAL);
+        assertThat(ack(0.5, fixture.alert("slow").id(), "ann").code()).isEqualTo(Failure.CONFLICT);
+        put(8, "slow", "n1", "db", 0);
+        put(9, "slow", "n1", "db", CRITICAL);
+
+        assertThat(ack(9.5, fixture.alert("slow").id(), "ann").reason()).isNull();
+        assertThat(sentTo("boss", 60)).containsExactly("20 boss ESCALATED slow");
+    }
+
     @Test
     void silenceEndsTheEscalationOfAFlappingAlert() {
         start(BOSS, "db-chat");

@@ -21,6 +21,7 @@ import java.util.Set;
 /**
  * Tables of routes beside the shipped routing and escalation, on a time line in minutes that begins on a Thursday. A metric above 0
  * is an alert of its name, above 1 a critical one. {@code switch} causes {@code server}, which causes {@code app} on its node.
+ * Only {@code slow} has a hold, of one minute.
  */
 abstract class SchedulesFixture extends SharedRulesFixture {
     static final double WARNING = 1;
@@ -61,7 +62,7 @@ abstract class SchedulesFixture extends SharedRulesFixture {
         texts.put("own.drl", MonitorFixture.HEADER + """
                 rule "it is bad"
                 when $m : Metric(value > 0)
-                then insertLogical(Finding.of($m.name(), $m).quietFor("0s")
+                then insertLogical(Finding.of($m.name(), $m).quietFor("0s").holdFor($m.name().equals("slow") ? "1m" : "0s")
                     .severity($m.value() > 1 ? Severity.CRITICAL : Severity.WARNING, "bad")); end
                 rule "the switch is the cause" @notify_affected
                 when $c : Alert(alertType == "switch", $in : cluster) $a : Alert(alertType == "server", cluster == $in)
