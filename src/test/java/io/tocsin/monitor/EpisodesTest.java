@@ -210,6 +210,25 @@ class EpisodesTest extends SchedulesFixture {
     }
 
     @Test
+    void endOfAnAffectedTeamsAcknowledgementLeavesTheStepsOfAFlappingCause() {
+        start(
+                "labels,receivers,escalate\nteam=net,net-chat,boss after 20m\nteam=db,db-chat,never\n",
+                "net-chat",
+                "db-chat");
+        for (int minute = 0; minute < 6; minute++) {
+            fixture.put(at(minute), metric("server", "loose", "net", CRITICAL), metric("app", "loose", "db", CRITICAL));
+            if (minute == 5) {
+                assertThat(ack(5.2, "server", "dora", "db-chat", null).reason()).isNull();
+                assertThat(fixture.alert("server").acknowledged()).isFalse();
+            }
+            fixture.put(at(minute + 0.5), metric("server", "loose", "net", 0), metric("app", "loose", "db", 0));
+        }
+        put(13, "server", "loose", "net", CRITICAL);
+
+        assertThat(sentTo("boss", 60)).containsExactly("20 boss ESCALATED server");
+    }
+
+    @Test
     void silenceEndsTheEscalationOfAFlappingAlert() {
         start(BOSS, "db-chat");
         rhythm("loose", CRITICAL, 0, 9, 1, 1.5);

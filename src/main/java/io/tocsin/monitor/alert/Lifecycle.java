@@ -351,12 +351,16 @@ public final class Lifecycle {
             String by = update.ack != null ? update.ack.by() : update.teamAcks().people();
             String ended = "the acknowledgement by " + by + " has ended: readings were normal for "
                     + Text.duration(Duration.ofSeconds(recovered.toSeconds()));
+            // if only the database team has acknowledged a switch, the network team's steps keep their times
+            boolean stopped = update.ack != null || update.before().alert().escalationPaused();
             if (update.ack != null) {
                 endAck(update, cause, ended);
             }
             update.expireTeamAcks();
-            update.restartEscalation();
-            update.escalatedTo.clear();
+            if (stopped) {
+                update.restartEscalation();
+                update.escalatedTo.clear();
+            }
             update.setHistory(update.history.steady());
             update.transition(ChangeKind.FIRED, cause, update.symptom.message() + " (" + ended + ")");
             return severity;
