@@ -185,7 +185,10 @@ final class SlackAnswerVerticle extends VerticleBase {
                                 : "Tocsin did not respond in time; check the alert before you try again."));
     }
 
-    /** Tells what no notification tells: a silence, an escalation that goes to others only, and that another person was faster. */
+    /**
+     * Tells what no notification tells: a silence, an escalation that goes to others only, that another person was faster, and an
+     * acknowledgement between two returns of a problem.
+     */
     private void confirm(SlackClick click, App app, ReceiverAnswer answer, JsonObject done) {
         if (click.button() == SlackButton.SILENCE && done.containsKey("acknowledged_for")) {
             tell(
@@ -207,6 +210,11 @@ final class SlackAnswerVerticle extends VerticleBase {
                 && done.getValue("acknowledged_by") instanceof String by
                 && !by.equals(answer.actor())) {
             tell(click, app, by + " already acknowledged this alert.");
+        } else if (click.button() == SlackButton.ACKNOWLEDGE && "resolved".equals(done.getValue("state"))) {
+            tell(
+                    click,
+                    app,
+                    "Acknowledged. The alert has resolved; if it comes back, its escalation starts from the beginning.");
         }
     }
 

@@ -149,6 +149,16 @@ class SlackAnswerVerticleTest {
     }
 
     @Test
+    void personWhoAcknowledgesBetweenTwoReturnsLearnsWhatThatMeans() throws Exception {
+        answers.reply(new JsonObject().put("state", "resolved").put("acknowledged_by", "ann"));
+        answers.send("slack", slack.click("Acknowledge", "U012ABC"));
+        Eventually.await().until(() -> slack.toPersons().size() == 1);
+        assertThat(slack.toPersons().get(0).getString("text"))
+                .isEqualTo(
+                        "Acknowledged. The alert has resolved; if it comes back, its escalation starts from the beginning.");
+    }
+
+    @Test
     void personWhoEscalatesLearnsWhetherItWorked() throws Exception {
         answers.reply(new JsonObject());
         answers.send("slack", slack.click("Escalate now", "U012ABC"));
