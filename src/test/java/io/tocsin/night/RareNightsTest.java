@@ -304,6 +304,29 @@ class RareNightsTest {
         assertNoViolation();
     }
 
+    /** The alerts about the two nodes flap, and so stay open for a quarter of an hour after the last outage. */
+    @Test
+    void quorumIsBackWhenItsFlappingNodesAnswerAgain() {
+        servers("shop", "shop");
+        server("shop", "sw2");
+        quorum = List.of("n1", "n2", "n3");
+        for (int from = 600; from < 1800; from += 300) {
+            outage(from, from + 240, "n1", "n2");
+        }
+        assertNoViolation();
+    }
+
+    @Test
+    void flappingAlertWhoseIncidentWentToItsCauseGetsANewOne() {
+        servers("db");
+        for (int from = 1280; from < 1800; from += 150) {
+            fires(from, from + 100, "db");
+        }
+        outage(1705, 2000, "n1");
+        fires(1950, 2220, "db");
+        assertNoViolation();
+    }
+
     /** Adds n1, n2 and so on at one switch. */
     private void servers(String... teams) {
         Stream.of(teams).forEach(team -> server(team, "sw1"));

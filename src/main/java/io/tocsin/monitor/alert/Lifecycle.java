@@ -574,6 +574,7 @@ public final class Lifecycle {
             if (released) {
                 // receivers are notified now
                 update.setHistory(update.history.flapping(now, update.symptom.severity(), update.history.leave()));
+                update.beginIncident();
             }
             next = update.history.suppression(now);
             update.suppression = next;
