@@ -90,6 +90,7 @@ final class AnswersStopTheirOwn implements Invariant {
         if (at < since + step.after() || !manual.isAlwaysStaffed(name)) {
             return null;
         }
+        List<History> episode = manual.episodes.of(alert);
         int last = -1;
         boolean asCause = false;
         for (Message call : manual.transcript.messages) {
@@ -97,9 +98,9 @@ final class AnswersStopTheirOwn implements Invariant {
                     && call.calls()
                     && manual.mayBeStep(call, alert, step)
                     && manual.wentTo(call, name)
-                    && (call.alert() == alert || manual.mayCause(call.alert(), alert))) {
+                    && (episode.contains(call.alert()) || manual.mayCause(call.alert(), alert))) {
                 last = call.at();
-                asCause = call.alert() != alert;
+                asCause = !episode.contains(call.alert());
             }
         }
         if (last >= 0 && step.every() == 0) {

@@ -1,6 +1,7 @@
 package io.tocsin.night;
 
 import io.tocsin.night.Transcript.History;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,29 +15,30 @@ final class Episodes {
 
     private final Transcript transcript;
 
-    /** For each alert, the previous one of its type and subject. */
-    private final Map<History, History> previous = new HashMap<>();
+    private final Map<History, History> firsts = new HashMap<>();
+
+    /** By their first alerts. */
+    private final Map<History, List<History>> episodes = new HashMap<>();
 
     Episodes(Transcript transcript) {
         this.transcript = transcript;
         Map<List<String>, History> latest = new HashMap<>();
         for (History alert : transcript.alerts.values()) {
-            previous.put(alert, latest.put(List.of(alert.type(), alert.first.subject()), alert));
+            History before = latest.put(List.of(alert.type(), alert.first.subject()), alert);
+            History first = before != null && takesOver(alert, before) ? first(before) : alert;
+            firsts.put(alert, first);
+            episodes.computeIfAbsent(first, any -> new ArrayList<>()).add(alert);
         }
     }
 
     /** The first alert of an alert's episode, which may be itself. */
     History first(History alert) {
-        History before = previous.get(alert);
-        return before != null && takesOver(alert, before) ? first(before) : alert;
+        return firsts.get(alert);
     }
 
     /** All alerts of an alert's episode, in their order. */
     List<History> of(History alert) {
-        History first = first(alert);
-        return transcript.alerts.values().stream()
-                .filter(other -> first(other) == first)
-                .toList();
+        return episodes.get(first(alert));
     }
 
     private boolean takesOver(History alert, History before) {

@@ -11,7 +11,11 @@ interface Invariant {
             new EndsAreTold(),
             new IncidentsEnd(),
             new AnswersStopTheirOwn(),
-            new ColleaguesAreCalled());
+            new ColleaguesAreCalled(),
+            new ReturningProblemsEscalate(),
+            new ReturnsWakeNobodyElse(),
+            new FlappingCausesHideNothing(),
+            new AlertsFollowTheirFaults());
 
     /** Those of a night in which contact methods wait and fail. The others take each name for one receiver that works. */
     List<Invariant> WITH_PHONE_TROUBLES = List.of(new SomebodyIsReached(), new EndsAreTold(), new IncidentsEnd());
@@ -20,8 +24,12 @@ interface Invariant {
     List<Invariant> ENDS = List.of(new EndsAreTold(), new IncidentsEnd());
 
     /** Those of a night in which people have preferences. The others expect a person to take every alert at once. */
-    List<Invariant> WITH_PREFERENCES =
-            List.of(new PreferencesHold(), new ColleaguesAreCalled(), new EndsAreTold(), new IncidentsEnd());
+    List<Invariant> WITH_PREFERENCES = List.of(
+            new PreferencesHold(),
+            new ColleaguesAreCalled(),
+            new EndsAreTold(),
+            new IncidentsEnd(),
+            new AlertsFollowTheirFaults());
 
     /** The first violation in a night. */
     Optional<Violation> check(Manual manual);

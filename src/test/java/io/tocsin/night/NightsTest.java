@@ -8,7 +8,9 @@ import io.tocsin.evaluate.RuleSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -140,18 +142,31 @@ class NightsTest {
     /** A few nights of all kinds in every build, with seeds that the slow tests do not play; also the test for long runs. */
     @Test
     void mixedNights() throws Exception {
-        simulate(SHIPPED, NightsTest::mixed, ASKED == null ? LongStream.range(10_000, 10_150) : seeds(ASKED));
+        long[] seeds = (ASKED == null ? LongStream.range(10_000, 10_150) : seeds(ASKED)).toArray();
+        simulate(SHIPPED, NightsTest::mixed, LongStream.of(seeds).filter(seed -> !hasRhythms(seed)));
+        simulateRhythms(LongStream.of(seeds).filter(NightsTest::hasRhythms));
+    }
+
+    private static boolean hasRhythms(long seed) {
+        return mixed(seed).repeatsAlerts();
     }
 
     /** A night of the kind that the last digit of its seed chooses. */
     static Night mixed(long seed) {
         return switch (Math.floorMod(seed, 10)) {
             case 0 -> AllSettings.night(seed);
-            case 1, 2, 3 -> HandBacks.night(seed);
+            case 1, 2 -> HandBacks.night(seed);
+            case 3, 7 -> Rhythms.night(seed);
             case 8 -> PhoneTroubles.night(seed);
             case 9 -> SlowReceivers.night(seed);
             default -> Preferences.night(seed);
         };
+    }
+
+    @Test
+    @Slow
+    void faultsThatComeAndGoReachAPerson() throws Exception {
+        simulateRhythms(seeds(ASKED == null ? 150 : ASKED));
     }
 
     @Test
@@ -182,22 +197,31 @@ class NightsTest {
     }
 
     private static void simulate(Path folder, LongFunction<Night> generator, LongStream played) throws Exception {
-        long[] all = played.toArray();
         KeptRules.keep(folder);
         try (RuleSet rules = RuleSet.load(folder)) {
             String ladder = Files.readString(folder.resolve("escalation/ladder_critical.drl"));
-            Simulation simulation = new Simulation(rules, ladder.contains("oncall/next"));
-            long began = System.nanoTime();
-            LongStream seeds = LongStream.of(all);
-            OptionalLong failing = (ASKED == null ? seeds : seeds.parallel())
-                    .filter(seed ->
-                            !violations(simulation, generator.apply(seed)).isEmpty())
-                    .findAny();
-            if (failing.isPresent()) {
-                report(simulation, generator.apply(failing.getAsLong()), folder);
-            }
-            System.out.printf("%d nights with %s in %.1f s%n", all.length, folder, (System.nanoTime() - began) / 1e9);
+            simulate(new Simulation(rules, ladder.contains("oncall/next")), generator, played);
         }
+    }
+
+    private static void simulateRhythms(LongStream played) throws Exception {
+        try (RuleSet rules = SiteRules.load(SHIPPED)) {
+            simulate(new Simulation(rules), Rhythms::night, played);
+        }
+    }
+
+    private static void simulate(Simulation simulation, LongFunction<Night> generator, LongStream played)
+            throws IOException {
+        long[] all = played.toArray();
+        long began = System.nanoTime();
+        LongStream seeds = LongStream.of(all);
+        OptionalLong failing = (ASKED == null ? seeds : seeds.parallel())
+                .filter(seed -> !violations(simulation, generator.apply(seed)).isEmpty())
+                .findAny();
+        if (failing.isPresent()) {
+            report(simulation, generator.apply(failing.getAsLong()));
+        }
+        System.out.printf("%d nights in %.1f s%n", all.length, (System.nanoTime() - began) / 1e9);
     }
 
     private static List<Violation> violations(Simulation simulation, Night night) {
@@ -208,11 +232,18 @@ class NightsTest {
         }
     }
 
-    private static void report(Simulation simulation, Night night, Path rules) throws IOException {
+    private static void report(Simulation simulation, Night night) throws IOException {
         long seed = night.seed();
         Violation first = violations(simulation, night).get(0);
         String scenario = simulation.shrunk(night, first.kind());
         Path file = Files.writeString(Path.of("target", "night-" + seed + ".scenario.yaml"), scenario);
+        Path rules = Path.of("target", "night-" + seed + "-rules");
+        Map<String, String> texts = new HashMap<>(simulation.rules().texts());
+        texts.putAll(SiteRules.exceptions(night));
+        for (Map.Entry<String, String> text : texts.entrySet()) {
+            Files.createDirectories(rules.resolve(text.getKey()).getParent());
+            Files.writeString(rules.resolve(text.getKey()), text.getValue());
+        }
         fail(
                 "night %d: %s%nRepeat it with -Dtocsin.nights=1 -Dtocsin.nights.seed=%d, or shrunk with"
                         + " ./tocsin test --rules %s %s%n%n%s",

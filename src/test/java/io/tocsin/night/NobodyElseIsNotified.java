@@ -50,6 +50,9 @@ final class NobodyElseIsNotified implements Invariant {
         if (reasons.isEmpty() && call.change() == ChangeKind.ACK_EXPIRED && wasEscalatedTo(manual, call)) {
             return null;
         }
+        if (reasons.isEmpty() && isStillInvolved(manual, call)) {
+            return null;
+        }
         if (reasons.isEmpty()) {
             return !isInvolved(manual, call, call.decidedAt())
                     ? "somebody off the route is called"
@@ -78,6 +81,22 @@ final class NobodyElseIsNotified implements Invariant {
                 .filter(reason -> reason.step() != null
                         && reason.step().to().stream().anyMatch(name -> manual.wentTo(expiry, name)))
                 .anyMatch(reason -> reason.route().shippedSteps() || isInvolved(manual, expiry, expiry.decidedAt()));
+    }
+
+    /**
+     * Whoever was called for an episode hears of its return, as of an expired acknowledgement: if the default escalation has called
+     * them, or a present row has their name in any step.
+     */
+    private static boolean isStillInvolved(Manual manual, Message call) {
+        return (call.decidedAt() == call.alert().firedAt || isRelease(call))
+                && manual.transcript.messages.stream()
+                        .filter(earlier -> earlier.calls()
+                                && earlier.at() < call.at()
+                                && manual.episodes.first(earlier.alert()) == manual.episodes.first(call.alert()))
+                        .flatMap(earlier -> reasons(manual, earlier).stream())
+                        .anyMatch(reason -> reason.step() != null
+                                && reason.step().to().stream().anyMatch(name -> manual.wentTo(call, name))
+                                && (reason.route().shippedSteps() || isInvolved(manual, call, call.decidedAt())));
     }
 
     /** An acknowledgement or an end may go at any hour to whoever is or was involved. */
@@ -137,9 +156,11 @@ final class NobodyElseIsNotified implements Invariant {
     }
 
     /** A step that is due when a suppression or the flapping ends is one message with that news, which all receivers get. */
-    private static boolean isRelease(Message call) {
-        return call.alert().at(call.decidedAt() - 1).suppression() != null
-                && call.alert().at(call.decidedAt()).suppression() == null;
+    static boolean isRelease(Message call) {
+        History alert = call.alert();
+        int at = call.decidedAt();
+        return alert.at(at - 1).suppression() != null
+                && (alert.at(at).suppression() == null || alert.flaps(at) && !alert.flaps(at - 1));
     }
 
     /** When hours have put the steps of a route in force. The shipped ones may have been in force before, or by an edit. */
@@ -155,7 +176,8 @@ final class NobodyElseIsNotified implements Invariant {
                                         route.hours().from() - 1),
                                 route.hours().from() - 1)
                         .stream()
-                        .flatMap(at -> manual.standing(concerned, at).possibleRoutes().stream())
+                        .flatMap(at -> manual.episodes.of(concerned).stream().map(one -> manual.standing(one, at)))
+                        .flatMap(standing -> standing.possibleRoutes().stream())
                         .anyMatch(Route::shippedSteps);
         boolean byChange = route.shippedSteps() && changes(manual).anyMatch(route.hours()::contains);
         return before || byChange ? 0 : route.hours().from();

@@ -52,7 +52,9 @@ final class ProblemsReachTheirRoute implements Invariant {
             }
             History alert = problem.alert(manual.transcript, at);
             Map<String, Span> still = new HashMap<>();
-            if (alert != null && !isQuiet(manual, alert, at) && !acknowledgements.mayCover(alert, at)) {
+            // an alert that flaps is open during the hold of its next return
+            boolean held = alert != null && at < problem.span().from() + manual.night.hold(alert.type(), 0);
+            if (alert != null && !held && !isQuiet(manual, alert, at) && !acknowledgements.mayCover(alert, at)) {
                 for (Route route : manual.standing(alert, at).routes()) {
                     Span allowed = new Span(at, at + PATIENCE + longestGroupWait(manual, at));
                     for (String name : route.receivers()) {

@@ -7,11 +7,14 @@ import io.tocsin.night.Manual.Route;
 import io.tocsin.night.Transcript.History;
 import io.tocsin.night.Transcript.Message;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A critical problem escalates until somebody responds, also if it or its cause comes and goes. Steps count from the first alert of an
@@ -62,6 +65,8 @@ final class ReturningProblemsEscalate implements Invariant {
         /** The messages that ask somebody to act on the episode, as itself or as a cause. */
         private final List<Message> calls;
 
+        private final NavigableSet<Integer> handOvers;
+
         /** When the steps of each route began to count, at the latest. */
         private final Map<Route, Integer> since = new HashMap<>();
 
@@ -78,6 +83,7 @@ final class ReturningProblemsEscalate implements Invariant {
             this.calls = manual.transcript.messages.stream()
                     .filter(one -> one.calls() && (episode.contains(one.alert()) || causes.contains(one.alert())))
                     .toList();
+            this.handOvers = findHandOvers();
         }
 
         Optional<Violation> missedStep() {
@@ -161,7 +167,27 @@ final class ReturningProblemsEscalate implements Invariant {
                                             manual.standing(cause, at).possibleRoutes()));
                 }
             }
+            all.add(handOvers.headSet(at, true).size());
             return all;
+        }
+
+        /** When a cause releases another critical alert of the same team, which then calls that team for itself. */
+        private NavigableSet<Integer> findHandOvers() {
+            NavigableSet<Integer> times = new TreeSet<>();
+            for (Message call : manual.transcript.messages) {
+                History other = call.alert();
+                int at = call.decidedAt();
+                if (NobodyElseIsNotified.isRelease(call)
+                        && other.isCritical(at)
+                        && !episode.contains(other)
+                        && causes.stream().anyMatch(cause -> manual.mayCause(cause, other))
+                        && !Collections.disjoint(
+                                manual.standing(other, at).routes(),
+                                manual.standing(episode.get(0), at).routes())) {
+                    times.add(at);
+                }
+            }
+            return times;
         }
 
         private boolean wasReleased(History cause, int at) {
@@ -218,6 +244,9 @@ final class ReturningProblemsEscalate implements Invariant {
         /** When the next call of a step to a name is due; {@link Span#NEVER} if none is. */
         private int due(Route route, Row.Step step, String name, int at) {
             int start = since.get(route);
+            if (at + Scrapes.INTERVAL < start + step.after()) {
+                return start + step.after();
+            }
             int first = Math.max(start + step.after(), afterPreviousLevel(route, step, at));
             Message last = null;
             for (Message call : calls) {

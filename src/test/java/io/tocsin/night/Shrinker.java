@@ -12,19 +12,26 @@ final class Shrinker {
 
     static Night shrink(Night night, Predicate<Night> fails) {
         Night smallest = night;
-        for (Night next = night; next != null; next = first(smaller(smallest).toList(), fails)) {
-            smallest = next;
+        List<Night> candidates = smaller(smallest).toList();
+        // after a success, the search goes on at the same place, as the earlier candidates have just been tried
+        for (int next = 0, inVain = 0; inVain < candidates.size(); ) {
+            next %= candidates.size();
+            if (fails.test(candidates.get(next))) {
+                smallest = candidates.get(next);
+                candidates = smaller(smallest).toList();
+                inVain = 0;
+            } else {
+                next++;
+                inVain++;
+            }
         }
         return smallest;
-    }
-
-    private static Night first(List<Night> nights, Predicate<Night> fails) {
-        return nights.stream().filter(fails).findFirst().orElse(null);
     }
 
     private static Stream<Night> smaller(Night night) {
         List<Event> events = night.events();
         Stream<List<Event>> simpler = IntStream.range(0, events.size())
+                .filter(i -> !isPartOfARhythm(events.get(i), night))
                 .boxed()
                 .flatMap(i -> simpler(events.get(i)).map(event -> with(events, i, event)));
         return Stream.concat(
@@ -32,6 +39,15 @@ final class Shrinker {
                         .flatMap(some -> some)
                         .map(some -> new Night(night.seed(), night.installation(), some)),
                 smaller(night.installation(), events.toString()).map(one -> new Night(night.seed(), one, events)));
+    }
+
+    /** Other nodes in each outage would make another story of it. */
+    private static boolean isPartOfARhythm(Event event, Night night) {
+        return event instanceof Event.Outage outage
+                && night.all(Event.Outage.class).stream()
+                                .filter(other -> other.nodes().equals(outage.nodes()))
+                                .count()
+                        > 2;
     }
 
     /** A rhythm has many events, so whole kinds and the later half go first. */

@@ -12,10 +12,15 @@ import io.tocsin.model.WayKind;
 import io.tocsin.night.Transcript.Message;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -58,9 +63,13 @@ class SimulationTest {
     }
 
     private static List<String> kindsAfter(Consumer<Transcript> fault) {
-        Transcript transcript = NightRun.play(NIGHT, rules);
+        return kindsAfter(NIGHT, fault);
+    }
+
+    private static List<String> kindsAfter(Night night, Consumer<Transcript> fault) {
+        Transcript transcript = NightRun.play(night, rules);
         fault.accept(transcript);
-        return Invariant.violations(NIGHT, transcript).stream()
+        return Invariant.violations(night, transcript).stream()
                 .map(Violation::kind)
                 .toList();
     }
@@ -85,6 +94,85 @@ class SimulationTest {
         assertThat(kindsAfter(played -> played.acknowledgements.add(new Transcript.Acknowledgement(
                         new Span(700, Span.NEVER), played.messages.get(0).alert(), "db-chat"))))
                 .containsExactly("an acknowledged alert escalates");
+    }
+
+    @Test
+    void promiseAboutReturningProblemsCanFailInBothDirections() {
+        Night returns = with(checkoutFails(600, 840), checkoutFails(880, 1120), checkoutFails(1160, 1400));
+        Night anHourApart = with(checkoutFails(600, 1000), checkoutFails(4600, 4800));
+        Event.LateAnswer response = new Event.LateAnswer(new Span(1100, 1100), 0);
+        Night answered = with(checkoutFails(600, 1000), response, checkoutFails(1200, 1400));
+
+        assertThat(List.of(returns, anHourApart, answered))
+                .allSatisfy(night -> assertThat(kindsAfter(night, played -> {})).isEmpty());
+        assertThat(kindsAfter(
+                        returns,
+                        played -> played.messages.removeIf(one -> one.receiver().equals("db-a-phone"))))
+                .containsExactly("a returning problem misses a step");
+        assertThat(kindsAfter(returns, played -> repeat(played, ChangeKind.ESCALATED, 1300)))
+                .containsExactly("a return repeats a step");
+        assertThat(kindsAfter(returns, played -> repeat(played, ChangeKind.ESCALATED, 1130)))
+                .contains("an alert escalates while its readings are normal");
+        assertThat(kindsAfter(answered, played -> repeat(played, ChangeKind.ESCALATED, 1300)))
+                .contains("a call is not due");
+        assertThat(kindsAfter(anHourApart, played -> repeat(played, ChangeKind.ESCALATED, 4700)))
+                .contains("a call is not due");
+    }
+
+    @Test
+    void promiseAboutFlappingCausesCanFailInBothDirections() {
+        List<Event> events = new ArrayList<>(List.of(new Event.SteadyScrapes(new Span(0, 0), 30)));
+        for (int from = 600; from < 2000; from += 240) {
+            events.add(new Event.Outage(new Span(from, from + 70), List.of("n1"), false));
+        }
+        events.add(checkoutFails(1610, 2400));
+        Night night = with(events.toArray(Event[]::new));
+        Predicate<Message> separate = one -> one.alert().type().equals("CheckoutFails");
+
+        assertThat(kindsAfter(night, played -> {})).isEmpty();
+        assertThat(kindsAfter(night, played -> played.messages.removeIf(separate)))
+                .contains("a separate fault is hidden");
+        assertThat(kindsAfter(night, played -> {
+                    Message first = played.messages.stream()
+                            .filter(separate)
+                            .findFirst()
+                            .orElseThrow();
+                    add(played, first, first.alert(), 1660);
+                }))
+                .contains("a consequence is notified too early");
+    }
+
+    private static Event checkoutFails(int from, int until) {
+        return new Event.Firing(
+                new Span(from, until), "CheckoutFails", "n1", Map.of("team", "db", "severity", "critical"));
+    }
+
+    private static Night with(Event... events) {
+        Installation usual = NIGHT.installation();
+        return new Night(
+                0,
+                new Installation(usual.teams(), usual.nodes(), List.of(), usual.rows(), List.of(), 3 * 3600),
+                Stream.of(events)
+                        .sorted(Comparator.comparing(event -> event.span().from()))
+                        .toList());
+    }
+
+    /** Sends the first message of a kind again, about the latest alert. */
+    private static void repeat(Transcript played, ChangeKind change, int at) {
+        Message first = played.messages.stream()
+                .filter(one -> one.change() == change)
+                .findFirst()
+                .orElseThrow();
+        Transcript.History latest = played.alerts.values().stream()
+                .filter(alert -> alert.firedAt <= at)
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        add(played, first, latest, at);
+    }
+
+    private static void add(Transcript played, Message like, Transcript.History alert, int at) {
+        played.messages.add(new Message(at, at, like.receiver(), alert, like.sent(), alert.first.id(), true));
+        played.messages.sort(Comparator.comparing(Message::at));
     }
 
     private static Message to(String receiver, Message one) {
