@@ -120,6 +120,11 @@ public final class PhoneStore {
         return history.life(alertId).map(Life::alert);
     }
 
+    /** The same, or the alert that has taken over its escalation. */
+    public Optional<Alert> latestReturn(String alertId) {
+        return history.latestReturn(alertId).map(Life::alert);
+    }
+
     /** The state and the severity of an alert now. */
     public record Present(AlertState state, Severity severity) {
         /** Whether it is open and nobody has acknowledged it. */

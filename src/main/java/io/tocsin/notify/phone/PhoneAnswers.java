@@ -1,6 +1,7 @@
 package io.tocsin.notify.phone;
 
 import io.tocsin.bus.LogFamily;
+import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
@@ -62,10 +63,9 @@ final class PhoneAnswers {
             return batch(way, what, ids, 0).compose(replies -> {
                 if (present.isEmpty() && replies.stream().allMatch(PhoneAnswers::isRefused)) {
                     rest(way, what, ids, BATCH);
-                    return (open.isEmpty()
-                                    ? answeredAlready(all)
-                                    : Future.succeededFuture("It has got worse meanwhile."))
-                            .map(text -> new Result(true, text));
+                    return open.isEmpty()
+                            ? refused(way, what, all, replies)
+                            : Future.succeededFuture(new Result(true, "It has got worse meanwhile."));
                 }
                 Result result = result(way, what, present.size(), replies);
                 if (result.settled) {
@@ -74,6 +74,15 @@ final class PhoneAnswers {
                 return Future.succeededFuture(result);
             });
         });
+    }
+
+    /** All named alerts have ended. If a problem is back and has no next person, for example, it must not sound as if it were over. */
+    private Future<Result> refused(
+            PhoneSettings.Way way, Answer what, List<String> ids, List<Future<JsonObject>> replies) {
+        return latestOfFirst(ids)
+                .map(alerts -> !replies.isEmpty() && alerts.stream().anyMatch(one -> one.state() == AlertState.FIRING)
+                        ? result(way, what, 0, replies)
+                        : new Result(true, answeredAlready(ids, alerts)));
     }
 
     private static boolean mayReturn(Present present, Named named) {
@@ -90,12 +99,19 @@ final class PhoneAnswers {
 
     /** Says who has acknowledged alerts that need no answer any more; the first ones count. */
     Future<String> answeredAlready(List<String> ids) {
-        return logs.alerts(ids.subList(0, Math.min(ids.size(), 3)))
-                .map(alerts -> alerts.stream()
-                        .filter(alert -> alert.open() && alert.acknowledged())
-                        .findFirst()
-                        .map(alert -> already(alert.ack().by()))
-                        .orElse(ids.isEmpty() ? "No alert waits for your answer." : "It is over already."));
+        return latestOfFirst(ids).map(alerts -> answeredAlready(ids, alerts));
+    }
+
+    private Future<List<Alert>> latestOfFirst(List<String> ids) {
+        return logs.latestReturns(ids.subList(0, Math.min(ids.size(), 3)));
+    }
+
+    private static String answeredAlready(List<String> ids, List<Alert> alerts) {
+        return alerts.stream()
+                .filter(alert -> alert.open() && alert.acknowledged())
+                .findFirst()
+                .map(alert -> already(alert.ack().by()))
+                .orElse(ids.isEmpty() ? "No alert waits for your answer." : "It is over already.");
     }
 
     private static String already(String by) {

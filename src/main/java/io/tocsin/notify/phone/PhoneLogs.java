@@ -208,11 +208,20 @@ final class PhoneLogs {
 
     /** Those of a few alerts that are stored, in their order; none without the store. */
     Future<List<Alert>> alerts(List<String> alertIds) {
+        return read(alertIds, store::alert);
+    }
+
+    /** The same, with each alert replaced by the one that has taken over its escalation. */
+    Future<List<Alert>> latestReturns(List<String> alertIds) {
+        return read(alertIds, store::latestReturn);
+    }
+
+    private Future<List<Alert>> read(List<String> alertIds, Function<String, Optional<Alert>> find) {
         return alertIds.isEmpty()
                 ? Future.succeededFuture(List.of())
                 : blocking(
                         () -> alertIds.stream()
-                                .map(store::alert)
+                                .map(find)
                                 .flatMap(Optional::stream)
                                 .toList(),
                         List::of);

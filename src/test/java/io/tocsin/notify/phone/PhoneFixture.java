@@ -17,7 +17,9 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
+import io.tocsin.model.Life;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Resolution;
@@ -97,6 +99,10 @@ final class PhoneFixture implements AutoCloseable {
     private final Map<String, Alert> alerts = new ConcurrentHashMap<>();
     private final TestPorts ports = new TestPorts(new ManualClock(T0));
     private final Vertx vertx;
+
+    /** Null until an alert has come back. */
+    private volatile Episode episode;
+
     private final Store store;
     private final long epoch;
     private final WayKind way;
@@ -184,6 +190,19 @@ final class PhoneFixture implements AutoCloseable {
                 .join();
     }
 
+    /** The resolved alert of a node fires again as the second one of its episode, of which nobody has been told yet. */
+    void comeBack(String node) {
+        Alert first = alerts.get(id(node));
+        Alert second = AlertBuilder.like(alert(node, Severity.CRITICAL))
+                .id(first.key().id(2))
+                .revision(1, clock.instant().plusSeconds(1))
+                .alert();
+        episode = Episode.of(first.id());
+        commit(ChangeKind.FIRED, Duration.ofDays(1), List.of(next(first).alert(), second))
+                .toCompletableFuture()
+                .join();
+    }
+
     /** A member that remembers nothing takes the receiver over. */
     void takeOver() {
         vertx.undeploy(dispatching).await();
@@ -225,6 +244,13 @@ final class PhoneFixture implements AutoCloseable {
                 .state(AlertState.ACKNOWLEDGED)
                 .ack(new Ack(clock.instant(), by, "", null, false))
                 .alert();
+    }
+
+    private Life life(Alert alert) {
+        Life life = AlertBuilder.like(alert).life().with(alert);
+        return episode == null
+                ? life
+                : AlertBuilder.inEpisode(life, alert.id().equals(episode.firstId()) ? 1 : 2, episode);
     }
 
     private AlertBuilder next(Alert alert) {
@@ -290,8 +316,7 @@ final class PhoneFixture implements AutoCloseable {
     private CompletionStage<?> commit(ChangeKind change, Duration due, List<Alert> changed, String firstDetail) {
         changed.forEach(alert -> alerts.put(alert.id(), alert));
         List<Transaction.Change> changes = changed.stream()
-                .map(alert ->
-                        new Transaction.Change(AlertBuilder.like(alert).life().with(alert), List.of(), false))
+                .map(alert -> new Transaction.Change(life(alert), List.of(), false))
                 .toList();
         List<Notification> notifications = changed.stream()
                 .map(alert -> SampleNotifications.notification(settings.name(), alert, change, clock.instant()))

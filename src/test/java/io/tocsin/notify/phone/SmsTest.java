@@ -112,6 +112,16 @@ class SmsTest {
     }
 
     @Test
+    void refusedReplyDoesNotCallAProblemOverThatIsBack() {
+        phone.fire("n1");
+        arrives(1);
+        phone.resolveAll();
+        phone.comeBack("n1");
+        phone.refusal = Failure.CONFLICT;
+        assertThat(reply("next")).isEqualTo("Tocsin: That is not possible: there is no one else to escalate to.");
+    }
+
+    @Test
     void teamThatIsAffectedLateLearnsWhoIsWorkingOnTheCause() {
         phone.affectLate("n1", "bob");
         assertThat(arrives(1).body()).startsWith("Tocsin: Acknowledged by bob: n1");
