@@ -248,7 +248,7 @@ public final class AlertRegistry {
         finished = step;
         step = new StepBuilder();
         ended.endStep();
-        episodes.expire(now);
+        episodes.expire(now, counters);
         escalations.endStep();
         return finished;
     }

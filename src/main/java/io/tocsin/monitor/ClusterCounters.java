@@ -15,6 +15,7 @@ public final class ClusterCounters {
     private long events;
     private long refusedTimings;
     private long lateTimings;
+    private long droppedEscalations;
 
     void count(PutResult put) {
         puts[put.ordinal()]++;
@@ -45,6 +46,15 @@ public final class ClusterCounters {
 
     void countLateTiming() {
         lateTimings++;
+    }
+
+    void countDroppedEscalation() {
+        droppedEscalations++;
+    }
+
+    /** How many escalations were dropped because too many resolved alerts waited for their return. */
+    public long droppedEscalations() {
+        return droppedEscalations;
     }
 
     /** How many timings were dropped because they were late. */

@@ -70,13 +70,15 @@ final class Episodes {
         }
     }
 
-    /** Forgets the problems that have not come back in time. */
-    void expire(Instant now) {
+    /** Forgets the problems that have not come back in time. Those that only lack room are counted. */
+    void expire(Instant now, ClusterCounters counters) {
         Iterator<Life> oldest = waiting.values().iterator();
         while (oldest.hasNext()) {
             Life life = oldest.next();
             if (life.awaitsReturn(now) && waiting.size() <= MAX_WAITING) {
                 return;
+            } else if (life.awaitsReturn(now)) {
+                counters.countDroppedEscalation();
             }
             oldest.remove();
             forget(life);

@@ -124,6 +124,7 @@ final class LaneMeters {
         totals.merge("events|all", (double) counters.events(), Double::sum);
         totals.merge("timings|too many operations", (double) counters.refusedTimings(), Double::sum);
         totals.merge("timings|late", (double) counters.lateTimings(), Double::sum);
+        totals.merge("escalations|all", (double) counters.droppedEscalations(), Double::sum);
         totals.merge("faults|all", (double) counters.faults().size(), Double::sum);
         monitor.session()
                 .conclusions()
@@ -168,6 +169,11 @@ final class LaneMeters {
                 counter("tocsin_alert_transitions_total", "Changes of alerts by kind", Tags.of("kind", value));
             case "timings" ->
                 counter("tocsin_timings_refused_total", "Timings not counted, by reason", Tags.of("reason", value));
+            case "escalations" ->
+                counter(
+                        "tocsin_escalations_dropped_total",
+                        "Escalations that could not wait for a return",
+                        Tags.empty());
             case "fired" -> ruleCounter(value);
             case "events" -> counter("tocsin_events_total", "Traces, snapshots and timings", Tags.empty());
             default -> counter("tocsin_rule_faults_total", "Rules quarantined after a failure", Tags.empty());
