@@ -136,9 +136,10 @@ final class FlappingCausesHideNothing implements Invariant {
         History alert = call.alert();
         int decided = call.decidedAt();
         int from = decided - Math.max(0, lag(manual, alert) - 2);
-        // a silence on the cause alone releases the alerts of other teams
+        // a silence on the cause alone releases the alerts of other teams, and a silenced alert is no consequence
         if (manual.moments(alert.firedAt, decided).stream()
-                        .anyMatch(at -> manual.standing(cause, at).possiblySilenced())
+                        .anyMatch(at -> manual.standing(cause, at).possiblySilenced()
+                                || manual.standing(alert, at).possiblySilenced())
                 || alert.isCritical(decided) && !cause.isCritical(from)) {
             return false;
         }

@@ -45,6 +45,10 @@ final class Gauges {
         if (backlog != null) {
             boolean bad = backlog.span().contains(at);
             JsonObject reading = metric(message, "backlog_bytes", Map.of(), backlogMib(bad) * MIB);
+            if (backlog.leaves() && at >= backlog.span().until() - Scrapes.INTERVAL) {
+                // a last reading that stayed fresh for hours would keep its node from falling silent
+                reading.put("ttl", Scrapes.TTL + "s");
+            }
             add(
                     page,
                     List.of(reading),

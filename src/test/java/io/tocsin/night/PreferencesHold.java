@@ -122,8 +122,9 @@ final class PreferencesHold implements Invariant {
                     .flatMap(at -> manual.standing(alert, at).possibleRoutes().stream())
                     .flatMap(route -> route.names().stream());
             Stream<String> colleagues = manual.transcript.passedOn.stream()
-                    .filter(pass ->
-                            pass.at() <= until && (pass.alert() == alert || manual.mayCause(pass.alert(), alert)))
+                    .filter(pass -> pass.at() <= until
+                            && (manual.episodes.of(alert).contains(pass.alert())
+                                    || manual.mayCause(pass.alert(), alert)))
                     .map(Transcript.PassedOn::to);
             return Stream.concat(routed, colleagues).collect(Collectors.toSet());
         }
@@ -170,6 +171,7 @@ final class PreferencesHold implements Invariant {
             if (alert == null
                     || hasPassedOn(method.person(), earlier, span)
                     || !standsFor(earlier.alert(), alert, span.from())
+                    || !standsFor(earlier.alert(), alert, span.until())
                     || !isOnDuty(method.person(), alert, earlier.decidedAt(), span)) {
                 return Stream.empty();
             }

@@ -38,7 +38,13 @@ final class Readings {
             return false;
         }
         int since = state.getKey();
-        return at >= since + hold(alert)
+        // a hold that a restart interrupts needs new readings
+        int seen = night.all(Event.Restart.class).stream()
+                .mapToInt(restart -> restart.span().from())
+                .filter(restart -> restart <= at && restart <= since + hold(alert))
+                .map(restart -> restart + Scrapes.INTERVAL)
+                .reduce(since, Math::max);
+        return at >= seen + hold(alert)
                 || alert.revisions.stream()
                         .anyMatch(one -> one.change() == ChangeKind.FIRED && since <= one.at() && one.at() <= at);
     }

@@ -48,6 +48,9 @@ final class Responders {
         List<Message> calls = transcript.messages.stream()
                 .filter(one -> one.calls() && one.shown() && !one.alert().isOpen(at))
                 .filter(one -> awaitsResponse(episodes.of(one.alert()), at))
+                // the acknowledgement of an affected team may have ended the episode
+                .filter(one -> transcript.acknowledgements.stream()
+                        .noneMatch(ack -> episodes.of(one.alert()).contains(ack.alert())))
                 .filter(one -> manual.moments(one.decidedAt(), at).stream()
                         .allMatch(since -> manual.standing(one.alert(), since).routes().stream()
                                 .anyMatch(route -> route.receivers().stream()

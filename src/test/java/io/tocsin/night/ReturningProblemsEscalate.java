@@ -192,7 +192,10 @@ final class ReturningProblemsEscalate implements Invariant {
 
         private boolean wasReleased(History cause, int at) {
             return calls.stream()
-                    .anyMatch(one -> episode.contains(one.alert()) && cause.firedAt < one.at() && one.at() <= at);
+                    .anyMatch(one -> episode.contains(one.alert())
+                            && NobodyElseIsNotified.isRelease(one)
+                            && cause.firedAt < one.at()
+                            && one.at() <= at);
         }
 
         /** Whether the problem is there, and each cause either calls for it or has been normal for long enough. */

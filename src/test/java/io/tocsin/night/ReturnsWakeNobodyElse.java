@@ -53,6 +53,7 @@ final class ReturnsWakeNobodyElse implements Invariant {
         }
         long got = manual.transcript.messages.stream()
                 .filter(one -> one.change() == ChangeKind.ESCALATED && one.decidedAt() <= at)
+                .filter(one -> !NobodyElseIsNotified.isRelease(one))
                 .filter(one -> one.receiver().equals(call.receiver()) && episode.contains(one.alert()))
                 .filter(one -> NobodyElseIsNotified.reasons(manual, one).stream()
                         .allMatch(reason -> reason.concerned() == one.alert()))

@@ -23,7 +23,7 @@ final class Scrapes {
     /** The time between two real scrapes. */
     static final int INTERVAL = 15;
 
-    private static final int TTL = 50;
+    static final int TTL = 50;
     private static final int LONG_TTL = 6 * 60 * Span.MINUTE;
 
     private final Night night;
@@ -61,7 +61,12 @@ final class Scrapes {
             } else if (event instanceof Event.Relabel change) {
                 plan(change.node(), span.from());
             } else if (event instanceof Event.Backlog backlog) {
-                plan(backlog.node(), span.from(), span.until(), span.until() + Gauges.END_DELAY);
+                plan(
+                        backlog.node(),
+                        span.from(),
+                        span.until() - INTERVAL,
+                        span.until(),
+                        span.until() + Gauges.END_DELAY);
             } else if (event instanceof Event.DegradedRaid raid) {
                 plan(
                         raid.node(),
