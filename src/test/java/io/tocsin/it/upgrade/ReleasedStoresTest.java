@@ -175,8 +175,19 @@ class ReleasedStoresTest {
             if (!alert.getString("state").equals("resolved")) {
                 RESTARTED.forEach(alert::remove);
             }
+            if (flaps(alert)) {
+                // its first step was overdue, as those releases did not escalate a critical alert that flaps
+                alert.put("escalation_level", 1);
+                List.of("level_since", "next_escalation_at").forEach(alert::remove);
+                await().until(() -> admin.alert(alert.getString("id")).getInteger("escalation_level") == 1);
+            }
             assertContains(alert, admin.alert(alert.getString("id")), alert.getString("key"));
         }
+    }
+
+    private static boolean flaps(JsonObject alert) {
+        JsonObject suppression = alert.getJsonObject("suppression");
+        return suppression != null && suppression.getString("kind").equals("flapping");
     }
 
     /** Histories, silences, overrides, contact methods, notes, check-ins and the audit log, as far as the release had them. */
