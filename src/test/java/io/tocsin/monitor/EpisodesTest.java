@@ -97,7 +97,9 @@ class EpisodesTest extends SchedulesFixture {
                 .singleElement()
                 .extracting(Notification::detail)
                 .asString()
-                .contains("back after 12m, so its escalation goes on", "No acknowledgment after 10 minutes");
+                .contains(
+                        "back after 12m, so its escalation goes on",
+                        "No acknowledgment after 10 minutes (the problem comes and goes)");
         assertThat(fixture.alert("app").id()).endsWith("-2");
     }
 

@@ -533,6 +533,12 @@ public final class Lifecycle {
                 .distinct()
                 .toList();
         String reason = signal.reason(update.level);
+        if (signal.by() == null
+                && update.episode() != null
+                && !update.episode().firstId().equals(update.before().alert().id())) {
+            // otherwise "after 10 minutes" would contradict an alert that is two minutes old
+            reason += " (the problem comes and goes)";
+        }
         update.schedule = signal.schedule() == null ? update.schedule : signal.schedule();
         update.level++;
         update.levelSince = signal.since();

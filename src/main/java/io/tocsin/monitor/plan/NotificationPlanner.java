@@ -320,8 +320,9 @@ public final class NotificationPlanner {
         String detail = withRecovery(reason, kind, life.tracking().recovery().summary(life.alert(), now));
         if (beginsToFlap && kind != ChangeKind.RESOLVED) {
             boolean escalates = life.phase().mayEscalate(life.alert().severity());
-            detail += " (" + life.alert().suppression().text() + ": no further notifications"
-                    + (escalates ? " but its escalation" : "") + " until its state is stable)";
+            detail += " (" + life.alert().suppression().text() + ": "
+                    + (escalates ? "only its escalation is notified" : "no further notifications")
+                    + " until its state is stable)";
         }
         if (needsNoAction() || kind == ChangeKind.ESCALATED) {
             return detail;
