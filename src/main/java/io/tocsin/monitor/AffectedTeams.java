@@ -8,6 +8,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
 import io.tocsin.model.Route;
@@ -372,7 +373,7 @@ final class AffectedTeams {
                     index.show(sample.alert().id(), 0);
                     continue;
                 }
-                AffectedTeam team = before == null ? begin(members, route, stored) : before.as(members.key, route);
+                AffectedTeam team = before == null ? begin(members, route) : before.as(members.key, route);
                 if (!runs) {
                     team = withEarlierAck(withSharedRows(team, team.schedule().rows()), stored);
                     begun.add(team);
@@ -398,14 +399,41 @@ final class AffectedTeams {
             deadlines.set(alert.key(), next);
         }
 
-        /** A critical team whose consequence was only away for a short time goes on with its escalation. */
-        private AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route, AffectedTeam stored) {
-            boolean isBack = stored != null
-                    && stored.awaitsReturn(now)
-                    && members.consequences.stream()
-                            .anyMatch(id ->
-                                    AlertKey.haveSameKey(id, stored.route().consequenceId()));
-            return isBack ? stored.as(members.key, route) : AffectedTeam.begin(members.key, route, now);
+        /**
+         * A critical team whose consequence was only away for a short time goes on with its escalation. It may have had another key, as
+         * when the hours of its row have ended between two returns.
+         */
+        private AffectedTeam begin(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route) {
+            return cause.tracking().affected().stream()
+                    .filter(team -> team.awaitsReturn(now) && route.severity() == Severity.CRITICAL)
+                    .filter(team -> members.consequences.stream()
+                            .anyMatch(
+                                    id -> AlertKey.haveSameKey(id, team.route().consequenceId())))
+                    .max(Comparator.comparing((AffectedTeam team) -> team.key().equals(members.key))
+                            .thenComparing(AffectedTeam::interruptedAt))
+                    .map(team -> team.as(members.key, route))
+                    .orElseGet(() -> takeOver(members.key, route));
+        }
+
+        /**
+         * A new team begins at level 0, unless the cause comes and goes. For example, a RAID has escalated by itself while its node
+         * flapped, and now the node stays down. The team then goes on where the RAID has stopped. Those whom earlier steps have notified of
+         * the RAID are not woken again for the node.
+         */
+        private AffectedTeam takeOver(String key, AffectedTeam.TeamRoute route) {
+            Episode ofCause = cause.tracking().episode();
+            Episode episode = alerts.life(route.consequenceId()).tracking().episode();
+            boolean goesOn = ofCause != null
+                    && ofCause.repeats()
+                    && route.severity() == Severity.CRITICAL
+                    && episode != null
+                    && episode.awaitsReturn(now);
+            if (!goesOn) {
+                return AffectedTeam.begin(key, route, now);
+            }
+            Episode.Interruption kept = episode.interruption();
+            Schedule schedule = kept.schedule().withEscalated(Map.of());
+            return new AffectedTeam(key, route, true, kept.level(), kept.levelSince(), schedule, null, Set.of());
         }
 
         /**

@@ -133,12 +133,13 @@ final class CauseFinder {
                 : wait.afterRecovery(life, life.alert().suppression(), cause, normalSince, now);
     }
 
-    private static Suppression forPendingCause(Alert alert, List<Life> causes, Instant now) {
+    private Suppression forPendingCause(Alert alert, List<Life> causes, Instant now) {
         Instant latest =
                 alert.firedAt().plus(alert.severity() == Severity.CRITICAL ? LONGEST_WAIT_IF_CRITICAL : LONGEST_WAIT);
         return causes.stream()
+                .filter(cause -> cause.alert().state() == AlertState.PENDING || flapping.countsAsPending(cause))
                 .map(Life::alert)
-                .filter(cause -> latest.isAfter(now) && cause.state() == AlertState.PENDING && !cause.stale())
+                .filter(cause -> latest.isAfter(now) && !cause.stale())
                 .findFirst()
                 .map(cause -> suppression(Suppression.Kind.POSSIBLE_CONSEQUENCE, cause, now, latest))
                 .orElse(null);

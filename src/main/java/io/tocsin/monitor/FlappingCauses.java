@@ -58,15 +58,36 @@ final class FlappingCauses {
     }
 
     /**
-     * A flapping alert is a cause again with its first bad reading, unless it is far from firing. The findings are asked, because the
-     * reading that brings a consequence back may bring the cause back too, and the consequence may be looked at first.
+     * A flapping alert is a cause again with its first bad reading, unless it is far from firing or {@link #countsAsPending}. The
+     * findings are asked, because the reading that brings a consequence back may bring the cause back too, and the consequence may be
+     * looked at first.
      */
     private boolean hasRecovered(Life life) {
-        return life.tracking().history().flapsAndIsClear()
-                && (life.alert().stale()
-                        || evidence.standing(life.alert().key()).stream()
-                                .map(one -> one.finding().holdFor())
-                                .allMatch(FlappingCauses::isTooLongToWaitFor));
+        return life.tracking().history().flapsAndIsClear() && (!isReturning(life) || isUnannounced(life));
+    }
+
+    /**
+     * Whether a flapping alert counts as pending: the hold of its return is running, and no message stands for it. For example, a
+     * database began to flap while its node was down, and the node is back. Nobody hears of the database before its hold is over.
+     */
+    boolean countsAsPending(Life life) {
+        return life.tracking().history().flapsAndIsClear() && isReturning(life) && isUnannounced(life);
+    }
+
+    private boolean isReturning(Life life) {
+        return !life.alert().stale()
+                && !evidence.standing(life.alert().key()).stream()
+                        .map(one -> one.finding().holdFor())
+                        .allMatch(FlappingCauses::isTooLongToWaitFor);
+    }
+
+    /** Whether an alert, or a cause above it, is still suppressed by a cause that has ended. */
+    private boolean isUnannounced(Life life) {
+        return anyInChain(
+                life,
+                life,
+                one -> ConsequenceIndex.isConsequence(one.alert())
+                        && open.apply(one.alert().suppression().id()) == null);
     }
 
     private static boolean isTooLongToWaitFor(Duration hold) {

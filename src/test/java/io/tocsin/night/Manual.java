@@ -376,7 +376,19 @@ final class Manual {
         int fired = Math.min(
                 episodes.first(alert).firedAt,
                 call.at() == call.alert().firedAt ? episodes.first(call.alert()).firedAt : Span.NEVER);
-        return call.change() == ChangeKind.ESCALATED || call.at() >= fired + step.after();
+        return call.change() == ChangeKind.ESCALATED || call.at() >= fired + step.after() || bringsTeamBack(call, step);
+    }
+
+    /**
+     * Whether a call comes with the return of a consequence for which a step is due. For example, a node fails again 15 seconds after its
+     * switch. Its team goes on with its escalation then, and does not repeat the step for a further alert of the same row.
+     */
+    private boolean bringsTeamBack(Transcript.Message call, Row.Step step) {
+        return transcript.alerts.values().stream()
+                .filter(back -> back.firedAt == call.at() && episodes.first(back).firedAt + step.after() <= call.at())
+                .filter(back -> mayCause(call.alert(), back))
+                .flatMap(back -> standing(back, call.at()).routes().stream())
+                .anyMatch(route -> route.steps().contains(step));
     }
 
     /** Whether some routes name a receiver, its person, or a rota to which that person belongs. */

@@ -3,6 +3,7 @@ package io.tocsin.night;
 import static io.tocsin.night.Span.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.night.Installation.Node;
 import io.tocsin.night.Installation.Window;
@@ -327,6 +328,59 @@ class RareNightsTest {
         assertNoViolation();
     }
 
+    @Test
+    @Slow
+    void flappingCauseThatNobodyHasHeardOfHidesNothingDuringItsHold() throws Exception {
+        servers("db", "db");
+        events.add(new Event.RuleException(new Span(0, 0), "DatabaseOffline", null, 120));
+        events.add(new Event.SteadyScrapes(new Span(0, 0), 30));
+        for (int from = 752; from < 2000; from += 305) {
+            fires("DatabaseOffline", "n1", from, from + 240, "db");
+        }
+        outage(1638, 1848, "n1");
+        fires("OrdersFail", "n2", 1923, 2043, "db");
+        try (RuleSet site = SiteRules.load(Path.of("rules"))) {
+            assertNoViolation(site);
+        }
+    }
+
+    @Test
+    void flappingCauseThatStaysDownDoesNotRestartTheStepsOfASeparateFault() {
+        servers("db");
+        row("shop", null, "shop-oncall", List.of(step(5, "db-lead"), step(20, "shop-lead")));
+        for (int from = 600; from < 2400; from += 200) {
+            outage(from, from + 70, "n1");
+        }
+        fires(1750, 4200, "shop");
+        outage(2400, 4200, "n1");
+        assertNoViolation();
+        assertThat(calls("db-lead")).containsExactly(1750 + 5 * MINUTE);
+        assertThat(calls("shop-lead")).containsExactly(1750 + 20 * MINUTE);
+    }
+
+    @Test
+    void teamKeepsItsEscalationIfHoursChangeItsRowBetweenTwoReturns() {
+        servers("db", "shop");
+        row("shop", new Span(0, 30 * MINUTE), "shop-chat", List.of());
+        row("shop", null, "shop-oncall", List.of(step(9, "shop-lead")));
+        outage(900, 1100, "n1", "n2");
+        outage(1500, 1700, "n1", "n2");
+        outage(2200, 3200, "n1", "n2");
+        assertNoViolation();
+        assertThat(calls("shop-lead")).containsExactly(39 * MINUTE);
+    }
+
+    @Test
+    void stepThatGoesOutWhenATeamIsBackAlsoCountsForItsLaterConsequences() {
+        servers("db", "shop");
+        List<Row.Step> steps = List.of(step(9, "shop-lead"));
+        rows.add(new Row(Match.of("team", "shop"), "critical", null, List.of("shop-lead"), steps, 0, false));
+        outage(1776, 1993, "n1", "n2");
+        events.add(new Event.Outage(new Span(2864, 3824), List.of("n1", "n2"), true));
+        assertNoViolation();
+        assertThat(calls("shop-lead")).containsExactly(1811, 2899);
+    }
+
     /** Adds n1, n2 and so on at one switch. */
     private void servers(String... teams) {
         Stream.of(teams).forEach(team -> server(team, "sw1"));
@@ -368,15 +422,34 @@ class RareNightsTest {
     }
 
     private void fires(int from, int until, String team) {
+        fires("AppServerDown", "n1", from, until, team);
+    }
+
+    private void fires(String name, String node, int from, int until, String team) {
         Map<String, String> labels = Map.of("team", team, "severity", "critical");
-        events.add(new Event.Firing(new Span(from, until), "AppServerDown", "n1", labels));
+        events.add(new Event.Firing(new Span(from, until), name, node, labels));
     }
 
     private void assertNoViolation() {
+        assertNoViolation(rules);
+    }
+
+    private void assertNoViolation(RuleSet inForce) {
+        assertThat(new Simulation(inForce).violations(night())).isEmpty();
+    }
+
+    /** The seconds at which a person is asked to act. */
+    private List<Integer> calls(String person) {
+        return NightRun.play(night(), rules).messages.stream()
+                .filter(one -> one.calls() && one.receiver().equals(Installation.phone(person)))
+                .map(Transcript.Message::at)
+                .toList();
+    }
+
+    private Night night() {
         events.sort(Comparator.comparing(event -> event.span().from()));
         Installation installation =
                 new Installation(List.of("db", "shop", "web"), nodes, quorum, rows, windows, handover);
-        assertThat(new Simulation(rules).violations(new Night(seed, installation, events)))
-                .isEmpty();
+        return new Night(seed, installation, events);
     }
 }
