@@ -50,7 +50,6 @@ class StartIT {
         tocsin.clustered()
                 .config("clusters: {main: {nodes: [n1, n2, n3]}}")
                 .flag("-Dtocsin.compiled=")
-                .flag("-Dhazelcast.partition.count=" + Integer.getInteger("hazelcast.partition.count", 271))
                 .start();
         Awaitility.await()
                 .untilAsserted(() -> assertThat(tocsin.output())
