@@ -153,6 +153,7 @@ final class ComputedGroup extends SeriesGroup {
 
     @Override
     boolean evaluate(GroupMember[] members, int size, long at, long before, SampleBatch batch) {
+        int begun = 0;
         double[] sums = new double[terms.size()];
         int found = 0;
         for (int i = 0; i < size; i++) {
@@ -164,8 +165,11 @@ final class ComputedGroup extends SeriesGroup {
                 value = Double.isNaN(increase) && member.before > 0 ? 0 : increase * 1000 / (at - before);
             }
             for (int term = 0; term < sums.length; term++) {
-                sums[term] += (member.role >> term & 1) == 0 ? 0 : value;
+                if ((member.role >> term & 1) != 0) {
+                    sums[term] = terms.get(term).with(sums[term], value, (begun >> term & 1) == 0);
+                }
             }
+            begun = found;
         }
         if (!hasAllTerms(found)) {
             return false;
@@ -261,7 +265,8 @@ final class ComputedGroup extends SeriesGroup {
         double take(List<Term> some) {
             double sum = some.isEmpty() ? Double.NaN : 0;
             for (Term term : some) {
-                sum += term.subtracted() ? -sums[next] : sums[next];
+                double value = term.figure() == Term.Figure.NUMBER ? Double.parseDouble(term.metric()) : sums[next];
+                sum += term.subtracted() ? -value : value;
                 next++;
             }
             return sum;

@@ -205,6 +205,34 @@ public record ExporterSettings(
      * @param matchers conditions on their labels
      * @param subtracted whether the sum is subtracted
      * @param optional whether there may be no such series; the sum is 0 then
+     * @param figure what is taken of the series, if it is not their sum
      */
-    public record Term(String metric, List<LabelMatcher> matchers, boolean subtracted, boolean optional) {}
+    public record Term(
+            String metric, List<LabelMatcher> matchers, boolean subtracted, boolean optional, Figure figure) {
+        /** What a term takes of its series. */
+        public enum Figure {
+            /** The sum of their values. */
+            SUM,
+            /** How many there are. */
+            COUNT,
+            /** The largest of their values. */
+            HIGHEST,
+            /** The term has no series, and stands for the decimal number in {@code metric}. */
+            NUMBER
+        }
+
+        /** A sum. */
+        public Term(String metric, List<LabelMatcher> matchers, boolean subtracted, boolean optional) {
+            this(metric, matchers, subtracted, optional, Figure.SUM);
+        }
+
+        /** Its figure with one more series, given that of the others, which is 0 if this is the first. */
+        double with(double others, double value, boolean first) {
+            return switch (figure) {
+                case COUNT -> others + 1;
+                case HIGHEST -> first ? value : Math.max(others, value);
+                default -> others + value;
+            };
+        }
+    }
 }

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,13 +57,15 @@ public final class ExportersReader {
             "windows-old");
 
     private static final Pattern TERM = Pattern.compile(
-            "\\G\\s*+([+-]?)\\s*+([a-zA-Z_:][\\w:.]*)(?:\\{((?:[^\"{}]|\"(?:[^\"\\\\]|\\\\.)*+\")*+)})?(\\??)\\s*");
+            "\\G\\s*+(?<sign>[+-]?)\\s*+(?:(?<number>\\d{1,18}+(?:\\.\\d{1,18}+)?+)|(?:(?<figure>count|highest)\\()?+"
+                    + "(?<metric>[a-zA-Z_:][\\w:.]*+)(?:\\{(?<matchers>(?:[^\"{}]|\"(?:[^\"\\\\]|\\\\.)*+\")*+)})?"
+                    + "(?<closed>\\)?)(?<optional>\\??))\\s*");
     private static final Pattern MATCHER = Pattern.compile("[^\",]*+(?:\"(?:[^\"\\\\]|\\\\.)*+\")?[^\",]*+");
     private static final Pattern LARGEST = Pattern.compile("\\s*max\\((.*)\\)\\s*", Pattern.DOTALL);
     private static final Pattern BUCKET = Pattern.compile(
             "([a-zA-Z_:][\\w:.]*)_bucket\\{\\s*le\\s*=\\s*(\"?)(-?\\d{1,30}(?:\\.\\d+)?(?:[eE][+-]?\\d\\d?)?)\\2\\s*}");
     private static final String ALLOWED =
-            "allowed: names of metrics, joined by + and -, such as a_bytes{kind=\"x\"} + b_bytes?, or max(a_bytes, b_bytes)";
+            "allowed: names of metrics, numbers, count(a) and highest(a), joined by + and -, such as a_bytes{kind=\"x\"} + b_bytes?, or max(a_bytes, b_bytes)";
 
     private ExportersReader() {}
 
@@ -192,7 +195,7 @@ public final class ExportersReader {
                 entry.list("except").stream()
                         .map(text -> matchers(entry, "except", text))
                         .toList());
-        String problem = problem(type, name, entry, read.terms().size());
+        String problem = problem(type, name, entry, read.terms());
         if (problem != null) {
             entry.problem(problem);
         }
@@ -200,15 +203,18 @@ public final class ExportersReader {
     }
 
     /** What is wrong with a reading as a whole; null if nothing is. */
-    private static String problem(Type type, String name, ConfigSection entry, int terms) {
+    private static String problem(Type type, String name, ConfigSection entry, List<Term> terms) {
         boolean resource = type == Type.RESOURCE_USAGE;
         List<String> resources =
                 Stream.of(ResourceType.values()).map(Wire::wire).toList();
         if (resource && !resources.contains(name)) {
             return "is not a resource; allowed: " + String.join(", ", resources);
         }
-        if (terms > Computed.MAX_TERMS) {
-            return "has " + terms + " names of metrics; allowed: " + Computed.MAX_TERMS + " at most";
+        if (terms.size() > Computed.MAX_TERMS) {
+            return "has " + terms.size() + " names of metrics; allowed: " + Computed.MAX_TERMS + " at most";
+        }
+        if (!terms.isEmpty() && terms.stream().allMatch(term -> term.figure() == Term.Figure.NUMBER)) {
+            return "has only numbers, and needs the name of a metric";
         }
         if (entry.has("datasets") && !(entry.has("one_per") && entry.has("labels"))) {
             return "has datasets and needs labels and one_per, the label with the name of a dataset";
@@ -249,16 +255,14 @@ public final class ExportersReader {
         // a max(…) needs a sum after each comma
         while (end < rest.length() || sums.get(sums.size() - 1).isEmpty()) {
             List<Term> sum = sums.get(sums.size() - 1);
-            if (!term.find(end) || term.start() != end || term.group(1).isEmpty() != sum.isEmpty()) {
+            if (!term.find(end)
+                    || term.start() != end
+                    || term.group("sign").isEmpty() != sum.isEmpty()
+                    || (term.group("figure") != null) != ")".equals(term.group("closed"))) {
                 entry.problem(key, "found " + Text.quoted(rest.substring(end).strip(), 40) + "; " + ALLOWED);
                 return List.of();
             }
-            String matchers = term.group(3) == null ? "" : term.group(3);
-            sum.add(new Term(
-                    term.group(2),
-                    matchers(entry, key, matchers),
-                    term.group(1).equals("-"),
-                    !term.group(4).isEmpty()));
+            sum.add(term(entry, key, term));
             end = term.end();
             if (several && end < rest.length() && rest.charAt(end) == ',') {
                 sums.add(new ArrayList<>());
@@ -266,6 +270,20 @@ public final class ExportersReader {
             }
         }
         return sums;
+    }
+
+    private static Term term(ConfigSection entry, String key, Matcher term) {
+        boolean subtracted = term.group("sign").equals("-");
+        if (term.group("number") != null) {
+            return new Term(term.group("number"), List.of(), subtracted, true, Term.Figure.NUMBER);
+        }
+        return new Term(
+                term.group("metric"),
+                matchers(entry, key, Objects.toString(term.group("matchers"), "")),
+                subtracted,
+                !term.group("optional").isEmpty(),
+                Term.Figure.valueOf(
+                        Objects.toString(term.group("figure"), "sum").toUpperCase(Locale.ROOT)));
     }
 
     /** Matchers as in PromQL, separated by commas. */

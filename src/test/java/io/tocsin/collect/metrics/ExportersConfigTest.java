@@ -3,6 +3,9 @@ package io.tocsin.collect.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tocsin.collect.MappingSettings;
+import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.config.ConfigLoader;
@@ -13,11 +16,15 @@ import io.tocsin.config.LoadedConfig;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +81,32 @@ class ExportersConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            count(a)                    | 2
+            highest(a)                  | -3
+            a + count(b)? + 0.5         | -7.5
+            max(0, 1 + highest(a{n=1})) | 0
+            count - a                   | 9
+            """)
+    void expressionsCountSeriesAndTakeTheHighestAndNumbers(String expression, double value) throws Exception {
+        Files.writeString(exporter, "{drop: [a, count], metric: {c: {value: '" + expression + "'}}}");
+        MetricsMapper mapper = new MetricsMapper(
+                MappingSettings.DEFAULT, load(), Set.of(), 100, SeriesPlaces.UNLIMITED, new SimpleMeterRegistry());
+        List<MetricSeries> series = List.of(
+                mapper.series("a", MetricType.GAUGE, Map.of("node", "n1", "n", "1")),
+                mapper.series("a", MetricType.GAUGE, Map.of("node", "n1", "n", "2")),
+                mapper.series("count", MetricType.GAUGE, Map.of("node", "n1")));
+        SampleBatch scrape = mapper.batch(Instant.parse("2026-01-05T03:00:00Z"), Duration.ofMinutes(1));
+        scrape.add(series.get(0), -5, 0);
+        scrape.add(series.get(1), -3, 0);
+        scrape.add(series.get(2), 1, 0);
+        assertThat(scrape.telemetry())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Metric.class, read -> assertThat(read.value()).isEqualTo(value));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             dorp: [a]                                 | :1:1: exporters.shop.dorp: unknown key; did you mean drop?
             resource_usage: {gpu: {used: a}}          | is not a resource; allowed: cpu, memory, disk, network
             resource_usage: {cpu: {used: a}}          | exporters.shop.resource_usage.cpu: needs two of used, free and total
@@ -81,6 +114,10 @@ class ExportersConfigTest {
             metric: {a: {value: 'b{c}'}}              | found "c"; allowed: name=value
             resource_usage: {disk: {used: a, free: b, datasets: c=d}} | has datasets and needs labels and one_per
             metric: {a: {value: 'max()'}}             | found ""; allowed: names of metrics
+            metric: {a: {value: 'count(b'}}           | found "count(b"; allowed: names of metrics
+            metric: {a: {value: 'b) + 1'}}            | found "b) + 1"; allowed: names of metrics
+            metric: {a: {value: '2 b'}}               | found "b"; allowed: names of metrics
+            metric: {a: {value: '1 + 2'}}             | exporters.shop.metric.a: has only numbers
             metric: {a: {value: 'max(b,)'}}           | found ""; allowed: names of metrics
             metric: {a: {value: 'b{c=~"("}'}}         | is not a regular expression
             health_check: {a: {labels: {b: c}}}       | exporters.shop.health_check.a: needs value
