@@ -21,6 +21,7 @@ import java.util.function.Function;
  * <p>A kept connection proves nothing: the server may have closed it, a firewall may have forgotten it, or the machine may be dead.
  * If it fails, or gives no response in a fifth of the timeout, the request is therefore hedged on a new connection, and the first
  * response wins. Only a connection that responded in a tenth of the timeout is kept, so a slow server is not asked twice each time.
+ * An error of the second request waits for the first, because a server that allows one request at a time refuses the second.
  *
  * <p>The timeout is a {@link SteppedTimeout}. Confined to one context.
  *
@@ -32,6 +33,8 @@ public final class GetRequest<T> {
     /** Some servers send this status when they close an idle connection. */
     private static final int REQUEST_TIMEOUT = 408;
 
+    private static final int FIRST_ERROR = 400;
+
     private final Vertx vertx;
     private final HttpTarget target;
     private final Map<String, String> headers;
@@ -41,6 +44,11 @@ public final class GetRequest<T> {
     private final List<HttpConnection> connections = new ArrayList<>(2);
     private int steps;
     private boolean mayHedge;
+    private boolean awaitsKept;
+
+    /** The error of the second request, while the first may still succeed; else null. */
+    private Future<T> refusal;
+
     private boolean connected;
     private boolean responded;
     private String address;
@@ -88,6 +96,7 @@ public final class GetRequest<T> {
     private void step(int passed) {
         steps = passed;
         if (steps == SteppedTimeout.STEPS) {
+            giveUpKept();
             result.tryFail(new TimeoutException());
         } else if (steps >= HEDGE_AT_STEP) {
             hedge();
@@ -109,8 +118,17 @@ public final class GetRequest<T> {
         }
     }
 
+    private void giveUpKept() {
+        awaitsKept = false;
+        if (refusal != null && awaitsResponse()) {
+            refusal.onComplete(result::tryComplete, result::tryFail);
+        }
+    }
+
     private void fail(Throwable cause) {
-        if (awaitsResponse()) {
+        if (awaitsKept) {
+            refusal = Future.failedFuture(cause);
+        } else if (awaitsResponse()) {
             result.tryFail(cause);
         }
     }
@@ -129,11 +147,13 @@ public final class GetRequest<T> {
         // one that is still idle leads to an address which the name no longer prefers
         target.closeIdle();
         mayHedge = reused;
+        awaitsKept |= reused;
         connected |= !reused;
         request.send().onComplete(sent -> {
             if (sent.succeeded()) {
                 respond(sent.result(), reused);
             } else if (reused) {
+                giveUpKept();
                 hedge();
             } else {
                 fail(sent.cause());
@@ -145,7 +165,12 @@ public final class GetRequest<T> {
     private void respond(HttpClientResponse response, boolean reused) {
         if (!awaitsResponse() || reused && response.statusCode() == REQUEST_TIMEOUT) {
             response.exceptionHandler(closedOnPurpose -> {});
+            giveUpKept();
             hedge();
+            return;
+        }
+        if (!reused && awaitsKept && response.statusCode() >= FIRST_ERROR) {
+            refusal = reader.apply(response);
             return;
         }
         responded = true;

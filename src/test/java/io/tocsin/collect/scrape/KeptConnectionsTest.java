@@ -3,6 +3,7 @@ package io.tocsin.collect.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.Slow;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.ProxySettings;
@@ -176,6 +177,30 @@ class KeptConnectionsTest {
         assertThat(responding.getInputStream().read())
                 .as("a slow connection is not kept")
                 .isEqualTo(-1);
+    }
+
+    /** As node_exporter with {@code --web.max-requests=1}. */
+    @ParameterizedTest
+    @Slow
+    @ValueSource(strings = {"responds", "closes", "stays silent"})
+    void errorOfTheRepetitionWaitsForTheFirstRequest(String first) throws IOException {
+        Socket kept = keepConnection(Duration.ofSeconds(first.equals("stays silent") ? 3 : 8));
+        var result = scrape();
+        readRequest(kept);
+        Socket hedge = accept();
+        readRequest(hedge);
+        write(hedge, "503 Service Unavailable", "");
+        await().during(Duration.ofMillis(200)).until(() -> !result.isDone() || first.equals("stays silent"));
+
+        if (first.equals("responds")) {
+            write(kept, "200 OK", "slow");
+            assertThat(result.join()).isEqualTo("slow");
+            return;
+        }
+        if (first.equals("closes")) {
+            kept.close();
+        }
+        assertThat((Throwable) result.join()).hasMessageContaining("returned status 503");
     }
 
     @Test
