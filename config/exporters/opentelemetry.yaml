@@ -37,3 +37,23 @@ resource_usage:
     labels: {interface: device}
     used: max(system_network_io_bytes_total{direction="receive"}, system_network_io_bytes_total{direction="transmit"})
     except: [device="lo"]
+
+# The figures that the rules in rules/linux/ read, for the same file systems as in linux.yaml.
+metric:
+  # The receiver has no flag for it, only the label "mode".
+  filesystem_read_only:
+    labels: {mount: mountpoint}
+    value: count(system_filesystem_usage_bytes{state="used"}) - count(system_filesystem_usage_bytes{state="used", mode!="ro"})?
+    one_per: device
+    except:
+      - type!~"ext[234]|xfs|btrfs|f2fs|bcachefs|jfs|vfat|gfs2|ocfs2"
+      - mountpoint=~"/(boot|efi|usr)(/.*)?"
+
+  filesystem_inodes_percent:
+    labels: {mount: mountpoint}
+    used: system_filesystem_inodes_usage{state="used"}
+    free: system_filesystem_inodes_usage{state="free"}
+    one_per: device
+    except:
+      - type!~"ext[234]|xfs|f2fs|ufs|ffs"
+      - device=~"/dev/loop[0-9].*|/dev/mapper/(usr|vroot|.*verity.*)"

@@ -90,6 +90,9 @@ final class PageCollector implements AutoCloseable {
         /** Further labels of its target, which a collector reads when it starts. */
         Map<String, String> labels = Map.of();
 
+        /** The samples that have a time stamp, as a regular expression. */
+        String stamped = "";
+
         Exporter(String job, String instance, Map<String, String> types, Map<String, Double> page) {
             this.job = job;
             this.instance = instance;
@@ -99,13 +102,18 @@ final class PageCollector implements AutoCloseable {
                     .collect(Collectors.joining());
         }
 
-        private String text() {
+        private String text(long now) {
             StringBuilder text = new StringBuilder(types);
             page.forEach((series, value) -> text.append(series)
                     .append(' ')
                     .append(value.toString().replace("Infinity", "Inf"))
+                    .append(series.matches(stamped) ? " " + timeOf(series, now) : "")
                     .append('\n'));
             return text.toString();
+        }
+
+        private long timeOf(String series, long now) {
+            return series.matches(stamped) ? now - 20_000 : now;
         }
     }
 
@@ -214,7 +222,7 @@ final class PageCollector implements AutoCloseable {
             servers.computeIfAbsent(
                     exporter,
                     any -> vertx.createHttpServer()
-                            .requestHandler(request -> request.response().end(exporter.text()))
+                            .requestHandler(request -> request.response().end(exporter.text(clock.millis())))
                             .listen(exporter.port, "127.0.0.1")
                             .await());
         } else if (servers.containsKey(exporter)) {
@@ -229,8 +237,8 @@ final class PageCollector implements AutoCloseable {
         Map<String, Map<String, String>> known = written.computeIfAbsent(exporter, any -> new LinkedHashMap<>());
         page.keySet().forEach(series -> known.computeIfAbsent(series, any -> labels(exporter, series)));
         List<WriteRequests.Sample> samples = new ArrayList<>();
-        known.forEach((series, labels) -> samples.add(
-                new WriteRequests.Sample(labels, page.getOrDefault(series, SampleBatch.END), clock.millis())));
+        known.forEach((series, labels) -> samples.add(new WriteRequests.Sample(
+                labels, page.getOrDefault(series, SampleBatch.END), exporter.timeOf(series, clock.millis()))));
         known.keySet().retainAll(page.keySet());
         samples.add(new WriteRequests.Sample(labels(exporter, "up"), exporter.page == null ? 0 : 1, clock.millis()));
         Buffer body = Buffer.buffer(WriteRequests.compressed(WriteRequests.version1(samples)));

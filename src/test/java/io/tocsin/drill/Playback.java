@@ -71,6 +71,7 @@ final class Playback implements AutoCloseable {
                 exporters.add(new PageCollector.Exporter(program, "db1:9002", pages.types(), healthy));
             }
         }
+        exporters.get(0).stamped = pages.steps().get(0).header().getOrDefault("stamped", "");
         start();
     }
 

@@ -145,6 +145,11 @@ final class ComputedGroup extends SeriesGroup {
         hadRoom = false;
     }
 
+    @Override
+    boolean hasOnlyGauges() {
+        return counters == 0 && hostTerms == 0;
+    }
+
     /** What makes it the first among alternatives. */
     String rank() {
         String labels = String.join(",", identity.labels().values());
@@ -156,12 +161,15 @@ final class ComputedGroup extends SeriesGroup {
         int begun = 0;
         double[] sums = new double[terms.size()];
         int found = 0;
+        boolean appeared = false;
         for (int i = 0; i < size; i++) {
             GroupMember member = members[i];
             found |= member.role;
             double value = member.value;
             if ((counters & member.role) != 0) {
-                double increase = CounterStep.increase(member.before, value);
+                boolean isNew = member.appeared && before != 0;
+                appeared |= isNew;
+                double increase = isNew ? firstIncrease(member) : CounterStep.increase(member.before, value);
                 value = Double.isNaN(increase) && member.before > 0 ? 0 : increase * 1000 / (at - before);
             }
             for (int term = 0; term < sums.length; term++) {
@@ -186,12 +194,30 @@ final class ComputedGroup extends SeriesGroup {
         onNode = isOfHost(found) && (frequent || roundsWithGap == 0);
         if (device == null || alternatives.isFirst(device, this)) {
             Reading reading = reading(new Sums(sums), batch, at);
+            if (appeared && reading instanceof Metric rate && rate.name().endsWith("_per_second")) {
+                // a window knows no interval for the first reading of a series, and would count nothing
+                reading = new Metric(
+                        rate.head(), rate.name(), rate.value(), CounterStep.delta(rate.value() * (at - before) / 1000));
+            }
             if (reading != null) {
                 seriesKey = reading.key();
                 report(reading, batch);
             }
         }
         return true;
+    }
+
+    /**
+     * The increase of a counter that is new on its target. Its first value counts with its second sample, except in a share, whose
+     * parts would then cover different times.
+     */
+    private double firstIncrease(GroupMember member) {
+        boolean counts = formula.type() == Type.METRIC
+                && formula.total().isEmpty()
+                && formula.free().isEmpty();
+        return Double.isNaN(member.before)
+                ? 0
+                : CounterStep.of(member.before, member.value, counts).increaseSince(Double.NaN);
     }
 
     private boolean hasAllTerms(int found) {

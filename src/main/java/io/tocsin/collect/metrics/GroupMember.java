@@ -19,6 +19,12 @@ final class GroupMember {
     /** The value in the last complete round; NaN if there is none. */
     double before = Double.NaN;
 
+    /** The timestamp of the newest value, milliseconds since 1970; 0 if it has had none since it joined. */
+    long at;
+
+    /** Whether the newest value has not been used for a reading yet. */
+    boolean unused;
+
     /** Whether the value is of the present round. */
     boolean reported;
 

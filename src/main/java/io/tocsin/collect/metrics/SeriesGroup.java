@@ -7,10 +7,16 @@ import java.util.Arrays;
 /**
  * Series whose samples make readings together, such as the buckets of a histogram. Samples with the same timestamp are a round;
  * they may arrive in several requests. The readings are made when all series have reported. Thread-safe.
+ *
+ * <p>The gauges of a computed reading may have different timestamps: cAdvisor stamps the memory of a container with the time of its
+ * last measurement, and the limit with none. So a gauge that no reading has used yet also counts in the next round.
  */
 abstract class SeriesGroup implements ReadingSource {
     /** A series that has no sample for so long has ended without saying so. */
     private static final long ENDED_AFTER = Duration.ofMinutes(5).toMillis();
+
+    /** The most by which the timestamps of gauges in one round differ. cAdvisor measures an idle container every one or two minutes. */
+    private static final long MOST_APART = Duration.ofMinutes(3).toMillis();
 
     /** Identifies the group. */
     final Object key;
@@ -26,6 +32,9 @@ abstract class SeriesGroup implements ReadingSource {
 
     /** The timestamp of the last complete round; 0 if there is none. */
     private long before;
+
+    /** The timestamp with which a series has joined since the last complete round; 0 if none has. */
+    private long grownAt;
 
     private long waitingSince;
     private SampleBatch touched;
@@ -46,6 +55,11 @@ abstract class SeriesGroup implements ReadingSource {
 
     /** Whether the readings of a round can be made before all series have reported; they are made again then. */
     boolean isReady(GroupMember[] members, int size) {
+        return false;
+    }
+
+    /** Whether all its series are gauges, which need not have the same timestamp. */
+    boolean hasOnlyGauges() {
         return false;
     }
 
@@ -125,6 +139,8 @@ abstract class SeriesGroup implements ReadingSource {
         reported -= member.reported ? 1 : 0;
         member.joined = false;
         member.reported = false;
+        member.unused = false;
+        member.at = 0;
         member.before = Double.NaN;
         member.appeared &= Double.isNaN(member.value);
         registry.release(this, size == 0);
@@ -135,12 +151,21 @@ abstract class SeriesGroup implements ReadingSource {
 
     synchronized void add(GroupMember member, double value, long time, SampleBatch batch) {
         member.seen = true;
-        if (!member.joined && !join(member) || time <= at - CounterRate.CLOSEST_MS) {
+        boolean gauges = hasOnlyGauges();
+        boolean late = gauges ? time < member.at || time < at - MOST_APART : time <= at - CounterRate.CLOSEST_MS;
+        if (!member.joined && !join(member) || late) {
             return;
         }
+        boolean first = member.at == 0;
+        member.at = time;
         if (time >= at + CounterRate.CLOSEST_MS) {
             beginRound(time);
             member.seen = true;
+        }
+        if (gauges) {
+            grownAt = first ? time : grownAt;
+            member.value = value;
+            member.unused = true;
         }
         if (!member.reported) {
             member.reported = true;
@@ -167,27 +192,60 @@ abstract class SeriesGroup implements ReadingSource {
                 }
             }
         }
+        if (complete) {
+            grownAt = 0;
+        } else if (grownAt != 0 && at >= grownAt + CounterRate.CLOSEST_MS) {
+            dropReplaced();
+        }
+        reported = 0;
         boolean fresh = complete || time - waitingSince > ENDED_AFTER;
         for (int i = 0; i < size; i++) {
             GroupMember member = members[i];
             member.appeared &= !complete || Double.isNaN(member.before);
             member.before = complete ? member.value : member.before;
             member.seen &= !fresh;
-            member.reported = false;
+            member.reported = member.unused && member.at >= time - MOST_APART && hasOnlyGauges();
+            reported += member.reported ? 1 : 0;
         }
         before = complete ? at : before;
         waitingSince = fresh ? time : waitingSince;
-        reported = 0;
         evaluated = false;
         at = time;
+    }
+
+    /**
+     * Drops the gauges that have missed both rounds since another one joined. OpenTelemetry sends no stale marker when the label
+     * {@code mode} of a file system turns from {@code rw} to {@code ro}.
+     */
+    private void dropReplaced() {
+        for (int i = size - 1; i >= 0; i--) {
+            if (members[i].at != 0 && members[i].at <= grownAt - CounterRate.CLOSEST_MS) {
+                leave(members[i]);
+            }
+        }
+        grownAt = 0;
+    }
+
+    /** Gauges that are added up must be of one time. Otherwise they may be the same series, as two Prometheus servers send it. */
+    private boolean addsUpOtherTimes() {
+        for (int i = 1; i < size && hasOnlyGauges(); i++) {
+            if (members[i].role == members[i - 1].role
+                    && Math.abs(members[i].at - members[i - 1].at) >= CounterRate.CLOSEST_MS) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Makes the readings of the round if a batch has completed it. */
     synchronized void finish(SampleBatch batch) {
         touched = null;
-        boolean complete = reported == size;
+        boolean complete = reported == size && !addsUpOtherTimes();
         if (!evaluated && size > 0 && (complete || isReady(members, size))) {
             evaluated = evaluate(members, size, at, before, batch) && complete;
+            for (int i = 0; evaluated && i < size; i++) {
+                members[i].unused = false;
+            }
         }
     }
 
