@@ -28,6 +28,21 @@ background:
   - storage_operation_*
   - workqueue_*
 
+# These have a label "node" or "cluster" of their own. Tocsin sees that when it scrapes them, but not when a Prometheus passes them on.
+own_node:
+  - consul_catalog_service_node_healthy
+  - consul_health_*
+  - elasticsearch_*
+  - haproxy_process_node
+  - node_buddyinfo_*
+  - node_memory_numa_*
+  - node_zoneinfo_*
+  - opensearch_*
+  - pve_*
+own_cluster:
+  - elasticsearch_*
+  - opensearch_*
+
 # A Prometheus that forwards its samples reports which of its targets answer.
 health_check:
   scrape:

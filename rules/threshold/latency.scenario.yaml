@@ -49,3 +49,11 @@ cases:
   - at: 61s
     expect:
       alerts: [{alert_type: latency, node: n1, subject: "n1/write{pool=a}", state: firing}]
+- name: a histogram that no mapping lists as foreground only warns
+  timeline:
+  - at: 0s
+    send: {type: latency, node: n1, operation: poll, latency_ms: 25000, percentile: p99, ttl: 1h, info_labels: [__unawaited__]}
+  - at: 4m
+    expect:
+      alerts: [{alert_type: latency, node: n1, subject: n1/poll, state: firing, severity: warning}]
+      notifications: [{receiver: log}, {receiver: slack}]

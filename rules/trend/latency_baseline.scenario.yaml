@@ -44,3 +44,14 @@ cases:
       - {type: latency, node: n1, operation: ping, latency_ms: 20, percentile: p95}
       - {type: latency, node: n1, operation: write, latency_ms: 140, percentile: p95}
     expect: {alerts: [], notifications: []}
+- name: a few slow calls in an exporter's histogram do not fire
+  timeline:
+  - at: 20m
+    every: {from: 0s, to: 20m, step: 10s, send: {type: latency, node: n1, operation: write, latency_ms: 100, percentile: p95, sample_count: 1000}}
+  - at: 30m
+    every:
+      from: 20m10s
+      to: 30m
+      step: 10s
+      send: {type: latency, node: n1, operation: write, latency_ms: 300, percentile: p95, sample_count: 2, info_labels: [__unawaited__]}
+    expect: {alerts: []}

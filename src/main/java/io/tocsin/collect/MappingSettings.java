@@ -23,6 +23,12 @@ public record MappingSettings(List<String> node, List<String> cluster, Map<Strin
     private static final Pattern INSTANCE = Pattern.compile(
             "(?:[a-zA-Z][a-zA-Z0-9+.-]*://(?:[^/@]*@)?)?(?:\\[([^\\]]+)]|([^:/\\[\\]]+))(?::\\d+)?(?:/.*)?");
 
+    /** Grafana Alloy's {@code instance} for MySQL, {@code tcp(db-1:3306)/shop}, of which the address is group 1. */
+    private static final Pattern ALLOY_MYSQL = Pattern.compile("tcp[46]?\\(([^)]+)\\)(?:/.*)?");
+
+    /** Its {@code job} for a target of an exporter that probes, whose name is group 1. */
+    private static final Pattern ALLOY_PROBE = Pattern.compile("integrations/(?:blackbox|snmp)/(.+)");
+
     public MappingSettings {
         node = List.copyOf(node);
         cluster = List.copyOf(cluster);
@@ -42,7 +48,31 @@ public record MappingSettings(List<String> node, List<String> cluster, Map<Strin
     /** The node that the labels name; null if they name none. */
     public String nodeOf(Map<String, String> labels) {
         String found = first(node, labels);
-        return found == null ? null : names.getOrDefault(found, found);
+        if (found == null) {
+            return null;
+        }
+        String name = names.containsKey(found) ? found : ofAlloy(found, labels);
+        return names.getOrDefault(name, name);
+    }
+
+    /** The name that earlier releases gave the node of these labels, such as {@code tcp(db-1:3306)/}; null if it is the present one. */
+    public String formerNodeOf(Map<String, String> labels) {
+        String found = first(node, labels);
+        return found == null
+                        || names.containsKey(found)
+                        || ofAlloy(found, labels).equals(found)
+                ? null
+                : found;
+    }
+
+    /** The machine or site behind a name that Grafana Alloy has made up; any other name as it is. */
+    private static String ofAlloy(String found, Map<String, String> labels) {
+        if (found.startsWith("prometheus.exporter.")) {
+            Matcher probe = ALLOY_PROBE.matcher(labels.getOrDefault("job", ""));
+            return probe.matches() ? host(probe.group(1)) : found;
+        }
+        Matcher mysql = found.startsWith("tcp") ? ALLOY_MYSQL.matcher(found) : null;
+        return mysql != null && mysql.matches() ? host(mysql.group(1)) : found;
     }
 
     /** The labels that name neither the cluster nor the node, in the same order. */

@@ -108,6 +108,11 @@ final class LabelSources {
         return (source + " ").startsWith(CHECK + check + " ");
     }
 
+    /** Whether the name of a source is that of series with a {@code job}. */
+    static boolean isSeriesOf(String source, String job) {
+        return source.startsWith(SERIES + " " + job + " ");
+    }
+
     /** The name of the source that the check of a scrape target is. */
     static String ofTarget(String check, Map<String, String> labels) {
         return CHECK + check + process(labels);

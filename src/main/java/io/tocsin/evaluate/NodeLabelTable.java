@@ -185,6 +185,16 @@ public final class NodeLabelTable {
         }
     }
 
+    /** Ends the sources of a node that are series of a job; returns whether it had some, and no other source. */
+    boolean lastSeriesGone(String name, String job) {
+        Node node = nodes.get(name);
+        if (node == null || !node.sources.keySet().removeIf(source -> LabelSources.isSeriesOf(source, job))) {
+            return false;
+        }
+        publish(node);
+        return node.sources.isEmpty();
+    }
+
     /** The labels of those sources of a node that are health checks of a name. */
     List<Map<String, String>> ofCheck(String name, String check) {
         return stored(name).entrySet().stream()

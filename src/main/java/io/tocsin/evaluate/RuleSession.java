@@ -311,6 +311,11 @@ public final class RuleSession implements AutoCloseable {
                 .toList());
     }
 
+    /** Removes the groups of totals by node whose last series are gone for good. Their past would keep the alerts of a removed target open. */
+    public void forgetEmptiedTotals(String node) {
+        facts.windows().forgetGroups(node, group -> group.ended);
+    }
+
     /** Whether a finding is on a series, or an alert waits for its next reading. */
     public boolean isEvidence(String series) {
         return conclusions.hasFindings(series) || evidence.awaits(series);

@@ -24,6 +24,7 @@ import io.tocsin.evaluate.tables.LimitDrl;
 import io.tocsin.evaluate.tables.LimitGroup;
 import io.tocsin.evaluate.tables.RouteFiles;
 import io.tocsin.evaluate.why.WhyNot;
+import io.tocsin.model.NamedMetrics;
 import io.tocsin.model.RuleInfo;
 import io.tocsin.model.RuleRef;
 import java.nio.file.Path;
@@ -471,6 +472,9 @@ public final class RuleSet implements AutoCloseable {
     private KieSession session(KieBase base, Set<String> excludedRows) {
         KieSession session = base.newKieSession(SESSION_SETTINGS, null);
         limits.forEach(group -> session.insert(group.without(excludedRows)));
+        if (wants(NamedMetrics.class)) {
+            session.insert(new NamedMetrics(readMetrics.names()));
+        }
         return session;
     }
 

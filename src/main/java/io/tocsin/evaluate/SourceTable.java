@@ -605,6 +605,18 @@ public final class SourceTable {
         }
         remove(source);
         labels.checkGone(node, check);
+        removeIfEmpty(node);
+    }
+
+    /** Removes a node that has not reported since the restore, if it was known by nothing but the series of a job. */
+    public void removeRestoredOfJob(String node, String job) {
+        SourceState machine = get(node, null);
+        if (machine != null && machine.series == 0 && labels.lastSeriesGone(node, job)) {
+            removeIfEmpty(node);
+        }
+    }
+
+    private void removeIfEmpty(String node) {
         SourceState machine = get(node, null);
         if (machine != null
                 && machine.series == 0

@@ -427,10 +427,15 @@ final class WindowFacts {
     /** Ends the windows of a node whose series were removed, and its groups of totals by node: no alert is about it any more. */
     void forgetNode(String node) {
         forgetRestored(node, any -> true);
+        forgetGroups(node, any -> true);
+    }
+
+    /** Ends some of the groups that a node has in totals by node, if they have no series. */
+    void forgetGroups(String node, Predicate<Tally> which) {
         for (Tallies tallies : bySpec.values()) {
             if (tallies.groupsByNode()) {
                 for (Tally tally : List.copyOf(tallies.byId.values())) {
-                    if (tally.members == 0 && node.equals(tally.about.node())) {
+                    if (tally.members == 0 && node.equals(tally.about.node()) && which.test(tally)) {
                         forgotten.accept(tally.key());
                         remove(tally);
                     }

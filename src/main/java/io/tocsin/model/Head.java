@@ -43,6 +43,9 @@ public record Head(
     /** Among the {@link #infoLabels}, but no label: the reading is the last one of a series that has {@linkplain Reading#ended ended}. */
     public static final String ENDED = "__ended__";
 
+    /** Among the {@link #infoLabels}, but no label: the latency is of a histogram or summary that is not {@linkplain LatencyMetric#awaited awaited}. */
+    public static final String UNAWAITED = "__unawaited__";
+
     public Head {
         cluster = cluster == null ? DEFAULT_CLUSTER : cluster;
         labels = labels == null || labels.isEmpty() ? Map.of() : Map.copyOf(labels);

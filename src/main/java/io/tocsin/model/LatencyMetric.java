@@ -18,6 +18,11 @@ public record LatencyMetric(Head head, String operation, double latencyMs, Perce
         head = head.keyed(TYPE, operation, percentile.wire());
     }
 
+    /** Whether users wait for the operation. That is assumed unless it is of a histogram or summary which no mapping lists as {@code foreground}. */
+    public boolean awaited() {
+        return !head.infoLabels().contains(Head.UNAWAITED);
+    }
+
     @Override
     public String type() {
         return TYPE;

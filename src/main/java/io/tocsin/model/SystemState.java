@@ -40,6 +40,15 @@ public record SystemState(Head head, String snapshotType, Map<String, Object> st
     public static final String CHECK = "check";
 
     /**
+     * The {@code snapshotType} that says that an earlier release gave the node the series with the labels of the message, which now
+     * belong to another node. Mostly neither the node nor its cluster exists, and then nothing happens.
+     */
+    public static final String FORMER_NODE = "former_node";
+
+    /** A flag in the data of {@link #FORMER_NODE}: the name is that of no machine, so the node is gone with all its series and checks. */
+    public static final String WHOLE = "whole";
+
+    /**
      * The {@code snapshotType} that says that the {@code operation} in its data was not called for minutes although its source
      * reports: its last latency is no longer true.
      */
@@ -65,6 +74,11 @@ public record SystemState(Head head, String snapshotType, Map<String, Object> st
             data.put(CHECK, check.checkName());
         }
         return new SystemState(Head.of(last.cluster(), last.node(), now, null), SERIES_GONE, data);
+    }
+
+    /** Whether a message is a {@link #FORMER_NODE}. */
+    public static boolean isFormerNode(Telemetry message) {
+        return message instanceof SystemState state && state.snapshotType.equals(FORMER_NODE);
     }
 
     @Override

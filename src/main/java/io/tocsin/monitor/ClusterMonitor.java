@@ -447,6 +447,10 @@ public final class ClusterMonitor implements AutoCloseable {
             endLatency(state, operation);
             return;
         }
+        if (SystemState.isFormerNode(state)) {
+            forgetFormerNode(state);
+            return;
+        }
         alerts.step().diagnostic(state);
         if (state.snapshotType().equals(SystemState.NODE_GONE)) {
             forgetNode(state);
@@ -496,6 +500,19 @@ public final class ClusterMonitor implements AutoCloseable {
         alerts.step().forgotten(new Step.ForgottenNode(gone.node(), refused ? result.reason() : reason, by, refused));
     }
 
+    private void forgetFormerNode(SystemState former) {
+        String because = "its series now belong to another node";
+        if (former.node() == null || !session.knowsNode(former.node())) {
+            return;
+        }
+        if (Boolean.TRUE.equals(former.stateData().get(SystemState.WHOLE))) {
+            forget(former.node(), because, "its telemetry");
+        } else if (former.labels().containsKey("job")) {
+            session.sources().removeRestoredOfJob(former.node(), former.labels().get("job"));
+            forgetSeries(former.node(), new GoneSeries(former), because);
+        }
+    }
+
     private void forgetSeries(SystemState gone) {
         Object reason = gone.stateData().getOrDefault("reason", "their source is gone");
         if (gone.stateData().get(SystemState.CHECK) instanceof String check) {
@@ -504,11 +521,23 @@ public final class ClusterMonitor implements AutoCloseable {
         forgetSeries(gone.node(), new GoneSeries(gone), Text.cut(reason.toString(), 300));
     }
 
-    /** Forgets some series that have arrived under the name of a node, and ends their alerts. */
+    /** Forgets some series that have arrived under the name of a node, or without one if that is null, and ends their alerts. */
     private void forgetSeries(String name, Predicate<Reading> which, String because) {
+        if (name == null) {
+            session.forget(session.readings().stream()
+                    .filter(reading -> reading.node() == null && which.test(reading))
+                    .map(Reading::key)
+                    .collect(Collectors.toSet()));
+            endForgotten(because);
+            return;
+        }
+        String node = nodeResolver.nodeOf(name);
         Predicate<Reading> series = NodeResolver.reportedAs(name, which);
-        late.forget(nodeResolver.nodeOf(name), series);
-        session.forget(nodeResolver.nodeOf(name), series);
+        late.forget(node, series);
+        session.forget(node, series);
+        if (which instanceof GoneSeries gone && !gone.areRelabelled()) {
+            session.forgetEmptiedTotals(node);
+        }
         updateClockFindings();
         endForgotten(because);
     }

@@ -1,5 +1,6 @@
 package io.tocsin.monitor;
 
+import io.tocsin.model.Head;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
@@ -14,10 +15,17 @@ record GoneSeries(SystemState message) implements Predicate<Reading> {
     public boolean test(Reading reading) {
         Object only = message.stateData().get(SystemState.SERIES);
         return reading.labels().entrySet().containsAll(message.labels().entrySet())
+                && (!message.head().infoLabels().contains(Head.RELAYED)
+                        || reading.head().infoLabels().contains(Head.RELAYED))
                 && (only == null || only.equals(reading.key()))
                 && (!(message.stateData().get(SystemState.FORMER_LABELS) instanceof Map<?, ?> former)
                         || former.isEmpty()
                         || hasFormerLabels(reading, former));
+    }
+
+    /** Whether the series go on with other labels. */
+    boolean areRelabelled() {
+        return message.stateData().containsKey(SystemState.FORMER_LABELS);
     }
 
     private static boolean hasFormerLabels(Reading reading, Map<?, ?> former) {

@@ -48,7 +48,7 @@ record MessageTemplate(
     private static final char INFO = '\u0001';
 
     /** Info labels without a label. They are written as labels with an empty value. */
-    private static final List<String> MARKS = List.of(Head.RELAYED, Head.QUERIED, Head.ENDED);
+    private static final List<String> MARKS = List.of(Head.RELAYED, Head.QUERIED, Head.ENDED, Head.UNAWAITED);
 
     static MessageTemplate of(Telemetry telemetry) {
         Head head = telemetry.head();

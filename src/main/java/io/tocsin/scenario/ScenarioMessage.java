@@ -4,6 +4,7 @@ import io.tocsin.bus.Decoded;
 import io.tocsin.bus.Limits;
 import io.tocsin.bus.TelemetryJson;
 import io.tocsin.model.Head;
+import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Telemetry;
 import io.vertx.core.json.JsonArray;
@@ -28,11 +29,17 @@ record ScenarioMessage(JsonObject json, Telemetry telemetry, boolean stamped) {
      */
     static ScenarioMessage of(JsonObject written, Instant first) {
         JsonObject json = written.copy();
-        Decoded decoded = TelemetryJson.decode(json, first, limits(infoLabels(json.remove("info_labels"))));
+        Set<String> infoLabels = infoLabels(json.remove("info_labels"));
+        Decoded decoded = TelemetryJson.decode(json, first, limits(infoLabels));
         if (!decoded.rejected().isEmpty()) {
             throw new IllegalArgumentException(decoded.rejected().get(0).error());
         }
-        return new ScenarioMessage(json, decoded.accepted().get(0), json.getValue("timestamp") != null);
+        Telemetry message = decoded.accepted().get(0);
+        // the decoder keeps only the names of labels, and this mark is none
+        if (message instanceof LatencyMetric latency && infoLabels.contains(Head.UNAWAITED)) {
+            message = latency.with(latency.head().without(infoLabels));
+        }
+        return new ScenarioMessage(json, message, json.getValue("timestamp") != null);
     }
 
     /** The labels that distinguish no series, as those of a scrape target do not for its check. */

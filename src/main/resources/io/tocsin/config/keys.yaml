@@ -564,5 +564,8 @@ configuration:
       one_per_node: {list: true, about: metrics of an exporter that runs once on a node}
       buckets: {list: true, about: buckets of histograms that are kept as counters}
       background: {list: true, about: histograms and summaries of operations that no caller waits for}
+      foreground: {list: true, about: "histograms and summaries of operations that users wait for, so that their latency may page"}
+      own_node: {list: true, about: "metrics whose label node is the exporter's own, and becomes exported_node"}
+      own_cluster: {list: true, about: the same for the label cluster}
       success_signs: {list: true, about: "gauges that are 0 while the exporter cannot collect, so that no missing series ends"}
       error_signs: {list: true, about: gauges that say the same by any other value than 0}

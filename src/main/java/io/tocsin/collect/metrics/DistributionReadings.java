@@ -32,6 +32,7 @@ final class DistributionReadings {
     private static final long IDLE_AFTER = Duration.ofMinutes(5).toMillis();
 
     private final Origin origin;
+    private final Origin ofStatistics;
     private final String name;
     private final KeptBuckets kept;
 
@@ -52,21 +53,16 @@ final class DistributionReadings {
     /** The round in which that was last reported. */
     private long idleReported;
 
-    /**
-     * For one histogram or summary.
-     *
-     * @param name without {@code _bucket}, {@code _sum} or {@code _count}
-     * @param background whether no caller waits for its operations
-     * @param kept null if no bucket is kept
-     */
-    DistributionReadings(Origin origin, String name, boolean background, KeptBuckets kept) {
-        this.kept = kept;
+    /** @param rule that of its name without {@code _bucket}, {@code _sum} or {@code _count} */
+    DistributionReadings(Origin origin, MetricNames.Rule rule) {
+        this.kept = rule.buckets();
         this.origin = origin;
-        this.name = name;
+        this.name = rule.name();
         String unit =
                 MILLIS.keySet().stream().filter(name::endsWith).findFirst().orElse(null);
-        boolean latency = unit != null && name.length() > unit.length() && !background;
+        boolean latency = unit != null && name.length() > unit.length() && !rule.background();
         this.operation = latency ? name.substring(0, name.length() - unit.length()) : null;
+        this.ofStatistics = latency && !rule.foreground() ? origin.marked(Head.UNAWAITED) : origin;
         this.toMillis = latency ? MILLIS.get(unit) : 1;
     }
 
@@ -140,7 +136,7 @@ final class DistributionReadings {
      */
     void statistic(Percentile statistic, double value, double operations, long at, SampleBatch batch) {
         int place = statistic.ordinal();
-        Head head = head(at, batch, place);
+        Head head = ofStatistics.head(batch.observed(at), batch.receivedAt(), batch.ttl(), keys[place]);
         add(
                 operation == null
                         ? new Metric(head, name + "_" + statistic.wire(), value)

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * @param successSigns gauges that are 0 while their exporter cannot collect, so that the series which it leaves out have not ended
  * @param errorSigns gauges that say the same by any other value than 0
  * @param buckets the buckets of histograms that become readings, as counters do
+ * @param foreground histograms and summaries of operations that users wait for, so that their latency may page; {@code background} wins
+ * @param ownNode metrics whose label {@code node} is the exporter's own, and names no node of Tocsin
+ * @param ownCluster the same for the label {@code cluster}
  */
 public record ExporterSettings(
         List<String> counters,
@@ -29,7 +32,10 @@ public record ExporterSettings(
         List<Computed> computed,
         List<String> successSigns,
         List<String> errorSigns,
-        List<Bucket> buckets) {
+        List<Bucket> buckets,
+        List<String> foreground,
+        List<String> ownNode,
+        List<String> ownCluster) {
     /**
      * The metrics in which node_exporter and windows_exporter describe the host that they run on. A target that has one proves
      * by its answer that its node is up; other exporters, such as mysqld_exporter, may run on another host.
@@ -55,6 +61,33 @@ public record ExporterSettings(
         successSigns = List.copyOf(successSigns);
         errorSigns = List.copyOf(errorSigns);
         buckets = List.copyOf(buckets);
+        foreground = List.copyOf(foreground);
+        ownNode = List.copyOf(ownNode);
+        ownCluster = List.copyOf(ownCluster);
+    }
+
+    /** With no histogram that users wait for, and no labels that are known to be an exporter's own. */
+    public ExporterSettings(
+            List<String> counters,
+            List<String> drop,
+            List<String> onePerNode,
+            List<String> background,
+            List<Computed> computed,
+            List<String> successSigns,
+            List<String> errorSigns,
+            List<Bucket> buckets) {
+        this(
+                counters,
+                drop,
+                onePerNode,
+                background,
+                computed,
+                successSigns,
+                errorSigns,
+                buckets,
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     /** With no signs of failure but the built-in ones, and no buckets. */
@@ -77,7 +110,10 @@ public record ExporterSettings(
                 joined(computed, more.computed),
                 joined(successSigns, more.successSigns),
                 joined(errorSigns, more.errorSigns),
-                joined(buckets, more.buckets));
+                joined(buckets, more.buckets),
+                joined(foreground, more.foreground),
+                joined(ownNode, more.ownNode),
+                joined(ownCluster, more.ownCluster));
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {

@@ -26,6 +26,8 @@ final class MetricNames {
      * @param dropped whether its samples become no readings of their own
      * @param onePerNode whether job and instance distinguish no series
      * @param background whether no caller waits for its operations
+     * @param foreground whether users wait for them
+     * @param ownLabels those of {@code node} and {@code cluster} that are known to be its exporter's own
      * @param sign how it tells whether a scrape is healthy; null if it does not
      * @param buckets those that are kept if it is a histogram; null for none
      * @param uses the computed readings that it is part of
@@ -35,6 +37,8 @@ final class MetricNames {
             boolean dropped,
             boolean onePerNode,
             boolean background,
+            boolean foreground,
+            List<String> ownLabels,
             String name,
             ScrapeSign.Kind sign,
             KeptBuckets buckets,
@@ -69,6 +73,9 @@ final class MetricNames {
     private final Predicate<String> dropped;
     private final Predicate<String> onePerNode;
     private final Predicate<String> background;
+    private final Predicate<String> foreground;
+    private final Predicate<String> ownNode;
+    private final Predicate<String> ownCluster;
     private final Predicate<String> successSigns;
     private final Predicate<String> errorSigns;
     private final Map<String, Rule> rules = new ConcurrentHashMap<>();
@@ -79,6 +86,9 @@ final class MetricNames {
         this.dropped = anyOf(settings.drop());
         this.onePerNode = anyOf(settings.onePerNode());
         this.background = anyOf(settings.background());
+        this.foreground = anyOf(settings.foreground());
+        this.ownNode = anyOf(settings.ownNode());
+        this.ownCluster = anyOf(settings.ownCluster());
         this.successSigns = anyOf(settings.successSigns());
         this.errorSigns = anyOf(settings.errorSigns());
     }
@@ -91,6 +101,8 @@ final class MetricNames {
                     dropped.test(name),
                     onePerNode.test(name),
                     background.test(name),
+                    foreground.test(name),
+                    ownLabels(name),
                     name,
                     sign(name),
                     KeptBuckets.of(name, settings),
@@ -101,6 +113,13 @@ final class MetricNames {
             rules.put(name, known);
         }
         return known;
+    }
+
+    private List<String> ownLabels(String name) {
+        if (ownNode.test(name)) {
+            return ownCluster.test(name) ? List.of(OwnLabels.NODE, OwnLabels.CLUSTER) : List.of(OwnLabels.NODE);
+        }
+        return ownCluster.test(name) ? List.of(OwnLabels.CLUSTER) : List.of();
     }
 
     private ScrapeSign.Kind sign(String name) {

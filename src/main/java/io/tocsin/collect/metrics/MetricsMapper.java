@@ -41,6 +41,7 @@ public final class MetricsMapper {
     private final SharedValues<Set<String>> labelNames = new SharedValues<>();
     private final SharedValues<Origin> origins = new SharedValues<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final OwnLabels ownLabels;
     private volatile Exporters exporters;
 
     /** The settings of exporters, and the series that are grouped as they say. */
@@ -74,6 +75,8 @@ public final class MetricsMapper {
         this.places = places;
         this.registry = registry;
         this.exporters = with(exporters);
+        this.ownLabels =
+                new OwnLabels(mapping, name -> this.exporters.names().of(name).ownLabels());
     }
 
     private Exporters with(ExporterSettings settings) {
@@ -104,6 +107,11 @@ public final class MetricsMapper {
     /** For the series that a protocol remembers. */
     public SeriesPlaces places() {
         return places;
+    }
+
+    /** Tells an exporter's own labels from those that name a node or cluster. A protocol asks it before it finds a series. */
+    public OwnLabels ownLabels() {
+        return ownLabels;
     }
 
     /** Calls back when series that were found before are outdated, on any thread. */
@@ -177,9 +185,7 @@ public final class MetricsMapper {
                 own ? counter ? texts.shared(CounterRate.nameOf(name)) : rule.name() : null,
                 counter,
                 members.isEmpty() ? null : members.toArray(GroupMember[]::new),
-                whole
-                        ? new WholeHistogram(new DistributionReadings(origin, name, rule.background(), rule.buckets()))
-                        : null);
+                whole ? new WholeHistogram(new DistributionReadings(origin, rule)) : null);
     }
 
     /**
@@ -224,7 +230,7 @@ public final class MetricsMapper {
         if (exporters.groups().sweep(receivedAt.toEpochMilli())) {
             listeners.forEach(Runnable::run);
         }
-        return new SampleBatch(receivedAt, ttl, pools);
+        return new SampleBatch(receivedAt, ttl, pools, ownLabels);
     }
 
     /** The role of a series in a histogram or summary; -1 if it belongs to none. */
@@ -272,7 +278,7 @@ public final class MetricsMapper {
                         key -> new Distribution(
                                 key,
                                 known.groups(),
-                                new DistributionReadings(origin, rule.name(), rule.background(), rule.buckets()),
+                                new DistributionReadings(origin, rule),
                                 type != MetricType.UNKNOWN));
         add(group.member(Double.doubleToLongBits(bound) * 31 + part, part, bound), members);
     }

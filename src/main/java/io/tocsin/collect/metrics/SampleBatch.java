@@ -29,6 +29,7 @@ public final class SampleBatch {
     private final List<Telemetry> telemetry = new ArrayList<>();
     private final List<SeriesGroup> groups = new ArrayList<>();
     private final ZfsPools pools;
+    private final OwnLabels ownLabels;
     private final List<ZfsPools.Dataset> datasets = new ArrayList<>();
     private Instant observed;
     private long observedMillis;
@@ -36,7 +37,8 @@ public final class SampleBatch {
     /** No reading is dated earlier, milliseconds since 1970. */
     private long earliest;
 
-    SampleBatch(Instant receivedAt, Duration ttl, ZfsPools pools) {
+    SampleBatch(Instant receivedAt, Duration ttl, ZfsPools pools, OwnLabels ownLabels) {
+        this.ownLabels = ownLabels;
         this.pools = pools;
         this.receivedAt = receivedAt;
         this.receivedMillis = receivedAt.toEpochMilli();
@@ -122,6 +124,7 @@ public final class SampleBatch {
             telemetry.addAll(pools.disks(datasets));
             datasets.clear();
         }
+        ownLabels.drainFormerNodes(receivedAt, telemetry);
         return telemetry;
     }
 

@@ -73,6 +73,11 @@ public final class TargetSeries {
         }
     }
 
+    /** Whether a series has left and has not ended yet, as while its exporter cannot look. Its return does not make it new. */
+    public synchronized boolean isMissing(MetricSeries series) {
+        return !missing.isEmpty() && series.sources().stream().allMatch(source -> missing.containsKey(source.id()));
+    }
+
     /** Notes that a series is there which was not in the scrape before. A group is asked at the end whether it goes on. */
     public synchronized void returned(MetricSeries series) {
         if (!missing.isEmpty()) {

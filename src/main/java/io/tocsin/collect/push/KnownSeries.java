@@ -3,6 +3,7 @@ package io.tocsin.collect.push;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.TargetSeries;
 import java.time.Instant;
+import java.util.function.Function;
 
 /** A series that was pushed before: where its samples go, or why they are refused; and its interval. */
 final class KnownSeries {
@@ -18,6 +19,35 @@ final class KnownSeries {
 
     /** The timestamp of its stale marker; 0 unless that is its newest sample. */
     private long staleAt;
+
+    /** Null unless it only stands for a series whose node or cluster depends on the labels of its target. */
+    private Waiting waiting;
+
+    /** A series that waits for the series {@code up} of its target, which a sender puts after the other samples of a scrape. */
+    private static final class Waiting {
+        private final Function<Boolean, KnownSeries> find;
+        private KnownSeries found;
+        private long since;
+        private long skippedAt;
+
+        Waiting(Function<Boolean, KnownSeries> find) {
+            this.find = find;
+        }
+
+        synchronized KnownSeries settled(long receivedAt, long timestamp) {
+            if (found == null) {
+                since = since == 0 ? receivedAt : since;
+                found = find.apply(receivedAt - since >= PushingTarget.SPREAD);
+                if (found == null) {
+                    skippedAt = timestamp;
+                } else {
+                    // after a skipped sample, a counter is not new on its target
+                    found.intervalAt(skippedAt);
+                }
+            }
+            return found;
+        }
+    }
 
     private KnownSeries(MetricSeries series, ScrapedTargets.Up up, PushingTarget target, String fault) {
         this.target = target;
@@ -42,6 +72,22 @@ final class KnownSeries {
      */
     static KnownSeries refused(String fault) {
         return new KnownSeries(null, null, null, fault);
+    }
+
+    /**
+     * Stands for a series until its target is known.
+     *
+     * @param find is told whether the wait is over, and may return null until then
+     */
+    static KnownSeries waiting(Function<Boolean, KnownSeries> find) {
+        KnownSeries standIn = new KnownSeries(null, null, null, null);
+        standIn.waiting = new Waiting(find);
+        return standIn;
+    }
+
+    /** The series that takes a sample, which is mostly this one; null while it is {@link #waiting}. Milliseconds since 1970. */
+    KnownSeries settled(long receivedAt, long timestamp) {
+        return waiting == null ? this : waiting.settled(receivedAt, timestamp);
     }
 
     /** Null if it is refused. */

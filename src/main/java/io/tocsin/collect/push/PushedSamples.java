@@ -57,21 +57,22 @@ final class PushedSamples {
     }
 
     /** Adds a sample, with its timestamp in milliseconds since 1970; 0 if it has none. */
-    void add(KnownSeries series, double value, long timestamp) {
+    void add(KnownSeries found, double value, long timestamp) {
+        KnownSeries series = settled(found, timestamp);
         if (accepts(series, timestamp)) {
             batch(series, timestamp).add(series.series(), value, timestamp);
             scrapes.add(series, value, timeMs(timestamp));
             // a sender's clock may be ahead, and be set back
             long at = Math.min(timeMs(timestamp), receivedAt.toEpochMilli());
-            Telemetry end = series.up() == null ? null : series.up().take(value, at, receivedAt);
-            if (end != null) {
-                gone.add(end);
+            if (series.up() != null) {
+                gone.addAll(series.up().take(value, at, receivedAt));
             }
         }
     }
 
     /** Adds the increase of a counter between two instants. */
-    void addIncrease(KnownSeries series, double increase, long since, long timestamp) {
+    void addIncrease(KnownSeries found, double increase, long since, long timestamp) {
+        KnownSeries series = settled(found, timestamp);
         if (accepts(series, timestamp)) {
             batch(series, timestamp).addIncrease(series.series(), increase, since, timestamp);
         }
@@ -79,7 +80,8 @@ final class PushedSamples {
 
     /** Adds a histogram, as {@link SampleBatch#addHistogram} takes it. */
     void addHistogram(
-            KnownSeries series, double[] bounds, long[] cumulativeCounts, double sum, long timestamp, boolean delta) {
+            KnownSeries found, double[] bounds, long[] cumulativeCounts, double sum, long timestamp, boolean delta) {
+        KnownSeries series = settled(found, timestamp);
         if (accepts(series, timestamp)) {
             taken--;
             histograms++;
@@ -93,7 +95,17 @@ final class PushedSamples {
         exemplars++;
     }
 
+    private KnownSeries settled(KnownSeries found, long timestamp) {
+        return found.settled(receivedAt.toEpochMilli(), timeMs(timestamp));
+    }
+
+    /** @param series null while it waits for its target; its sample then gives no reading, as the first one of a counter does */
     private boolean accepts(KnownSeries series, long timestamp) {
+        if (series == null) {
+            count();
+            taken++;
+            return false;
+        }
         if (series.fault() != null) {
             refuse(series.fault());
             return false;

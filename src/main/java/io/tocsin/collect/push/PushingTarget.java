@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class PushingTarget {
     /** A sender spreads the series of a target over several requests, which all arrive within this time. */
-    private static final long SPREAD = Duration.ofSeconds(30).toMillis();
+    static final long SPREAD = Duration.ofSeconds(30).toMillis();
 
     /** After a silence of this length, its series may have been forgotten. */
     private static final long SILENCE = Duration.ofMinutes(10).toMillis();

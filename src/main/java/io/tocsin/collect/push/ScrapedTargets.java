@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The targets of all senders, each with the newest sample of its series {@code up}. When the pod of an exporter is replaced or
@@ -33,17 +34,19 @@ final class ScrapedTargets {
     }
 
     /** The series {@code up} with these labels; null if the name is another one or they name no target. */
-    Up up(String name, Map<String, String> labels, MappingSettings mapping) {
+    Up up(String name, Map<String, String> labels, MappingSettings mapping, PushedInstance instance) {
         Target target = Target.of(name, labels, mapping);
-        return target == null ? null : new Up(target, labels);
+        return target == null ? null : new Up(target, labels, instance);
     }
 
     /** One of the series {@code up} of a target. */
     final class Up {
         private final Target target;
         private final Map<String, String> labels;
+        private final PushedInstance instance;
 
-        private Up(Target target, Map<String, String> labels) {
+        private Up(Target target, Map<String, String> labels, PushedInstance instance) {
+            this.instance = instance;
             this.target = target;
             this.labels = labels;
         }
@@ -56,27 +59,30 @@ final class ScrapedTargets {
          * Takes note of a sample. A backlog may arrive in any order.
          *
          * @param at its timestamp, or its arrival if that was earlier, milliseconds since 1970
-         * @return a message if it says that the target, or its series with former labels, are gone; else null
+         * @return messages if it says that the target, or its series with former labels, are gone
          */
-        Telemetry take(double value, long at, Instant receivedAt) {
+        List<Telemetry> take(double value, long at, Instant receivedAt) {
             synchronized (newest) {
                 Newest last = newest.get(target);
                 if (!Double.isNaN(value)) {
                     if (last == null || last.at <= at) {
                         newest.put(target, new Newest(labels, at));
                     }
-                    return null;
+                    return List.of();
                 }
                 if (last != null && !last.labels.equals(labels)) {
                     Map<String, String> former = mapper.formerLabels(labels, List.of(last.labels));
-                    return former.isEmpty() ? null : target.relabelled(former, receivedAt);
+                    return former.isEmpty() ? List.of() : List.of(target.relabelled(former, receivedAt));
                 }
                 if (last != null && last.at > at) {
-                    return null;
+                    return List.of();
                 }
                 newest.remove(target);
             }
-            return target.gone(receivedAt);
+            Telemetry gone = target.gone(receivedAt);
+            Stream<Telemetry> others =
+                    instance.otherNodes(gone.cluster()).stream().map(node -> node.gone(target.whyGone(), receivedAt));
+            return Stream.concat(Stream.of(gone), others).toList();
         }
     }
 
@@ -108,7 +114,11 @@ final class ScrapedTargets {
 
         /** The message that its series are gone. */
         Telemetry gone(Instant at) {
-            return gone(Map.of("reason", "Prometheus no longer finds the target " + named()), at);
+            return gone(Map.of("reason", whyGone()), at);
+        }
+
+        String whyGone() {
+            return "Prometheus no longer finds the target " + named();
         }
 
         /** The message that its series with former labels are gone; the target goes on with other labels. */

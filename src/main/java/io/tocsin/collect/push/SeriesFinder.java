@@ -6,6 +6,8 @@ import io.tocsin.bus.SeriesChecks;
 import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.OwnLabels;
+import io.tocsin.collect.metrics.ReportedNode;
 import io.tocsin.model.BoundedMap;
 import io.tocsin.model.Text;
 import java.io.IOException;
@@ -41,6 +43,10 @@ public final class SeriesFinder {
 
     /** By cluster, job and instance, the one of these that has the series {@code up}. */
     private final Map<List<String>, AtomicReference<PushingTarget>> instances =
+            Collections.synchronizedMap(BoundedMap.lastUsed(MOST_TARGETS));
+
+    /** By job and instance. */
+    private final Map<List<String>, PushedInstance> processes =
             Collections.synchronizedMap(BoundedMap.lastUsed(MOST_TARGETS));
 
     /** With the labels that name clusters and nodes. */
@@ -137,13 +143,52 @@ public final class SeriesFinder {
                 SeriesChecks.name(where, "labels", named);
             }
         }
+        if (!safe.containsKey("job") || !safe.containsKey("instance")) {
+            return known(valid, type, safe, null);
+        }
+        PushedInstance instance =
+                processes.computeIfAbsent(List.of(safe.get("job"), safe.get("instance")), any -> new PushedInstance());
+        List<String> own = mapper.ownLabels().of(valid, safe, false);
+        if (own.isEmpty()) {
+            return known(valid, type, safe, instance);
+        }
+        return KnownSeries.waiting(overdue -> {
+            Map<String, String> target = instance.targetOf(safe, own);
+            return target == null && !overdue
+                    ? null
+                    : known(valid, type, onTarget(safe, own, target == null ? Map.of() : target), instance);
+        });
+    }
+
+    /**
+     * Gives a series the node and cluster of its target. For example, Prometheus does not add its external label {@code cluster=shop}
+     * to a series of Elasticsearch that has {@code cluster=logs}, but it adds it to {@code up}.
+     */
+    private Map<String, String> onTarget(Map<String, String> labels, List<String> own, Map<String, String> target) {
+        List<String> colliding = own.stream()
+                .filter(name -> !labels.get(name).equals(target.get(name)))
+                .toList();
+        Map<String, String> taken = OwnLabels.exported(labels, colliding);
+        colliding.stream().filter(target::containsKey).forEach(name -> taken.put(name, target.get(name)));
+        mapper.ownLabels().moved(labels, taken);
+        return taken;
+    }
+
+    /** @param instance null if the series lacks a job or an instance */
+    private KnownSeries known(String name, MetricType type, Map<String, String> labels, PushedInstance instance) {
         PushingTarget target = senders.computeIfAbsent(
-                Arrays.asList(mapping.clusterOf(safe), mapping.nodeOf(safe), safe.get("job"), safe.get("instance")),
-                any -> target(safe));
-        return KnownSeries.of(mapper.series(valid, type, safe), targets.up(valid, safe, mapping), target);
+                Arrays.asList(
+                        mapping.clusterOf(labels), mapping.nodeOf(labels), labels.get("job"), labels.get("instance")),
+                any -> target(labels));
+        ScrapedTargets.Up up = targets.up(name, labels, mapping, instance);
+        if (instance != null) {
+            instance.add(ReportedNode.of(labels, mapping), up == null ? null : labels);
+        }
+        return KnownSeries.of(mapper.series(name, type, labels), up, target);
     }
 
     private PushingTarget target(Map<String, String> labels) {
+        mapper.ownLabels().noteFormerName(labels);
         String cluster = mapping.clusterOf(labels);
         List<String> instance = Arrays.asList(cluster, labels.get("job"), labels.get("instance"));
         return new PushingTarget(

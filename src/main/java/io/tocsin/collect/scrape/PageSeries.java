@@ -29,6 +29,11 @@ final class PageSeries {
         return one.ignored() && one.sign() == null ? null : one;
     }
 
+    /** Whether an earlier page had a series, and it has not ended since. Ask before {@link #found}. */
+    boolean isMissing(MetricSeries one) {
+        return series.isMissing(one);
+    }
+
     /** Takes the samples of a page, and passes them on to its batch. */
     ExpositionParser.Output<MetricSeries> into(SampleBatch batch, Instant now) {
         return new ExpositionParser.Output<>() {

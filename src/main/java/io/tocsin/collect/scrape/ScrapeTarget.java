@@ -152,8 +152,13 @@ record ScrapeTarget(String job, TargetAddress address, Map<String, String> label
      * @param last whether its job has no other target on its node
      */
     Telemetry gone(boolean last, Instant now) {
-        String reason = "job " + job + " no longer finds " + name();
+        String reason = whyGone();
         return gone(last ? Map.of("reason", reason, SystemState.CHECK, job) : Map.of("reason", reason), now);
+    }
+
+    /** The reason with which its alerts resolve when it is gone. */
+    String whyGone() {
+        return "job " + job + " no longer finds " + name();
     }
 
     /** Says that its series with former labels are gone; the target goes on with other labels. */

@@ -8,9 +8,11 @@ import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.Stagger;
 import io.tocsin.collect.TelemetryIntake;
 import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.ReportedNode;
 import io.tocsin.connect.Connector;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.model.RuleCoverage;
+import io.tocsin.model.Telemetry;
 import io.tocsin.model.Text;
 import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.StatusReport;
@@ -22,7 +24,9 @@ import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,9 +35,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Scrapes the targets of {@code collect.scrape}. Each target is scraped by one of the members that find it. Answers what is
@@ -55,6 +61,9 @@ public final class ScrapeVerticle extends VerticleBase {
     private Connector connector;
     private final Map<String, ScrapeJob> jobs = new LinkedHashMap<>();
     private final Map<ScrapeTarget, TargetScraper> scrapers = new ConcurrentHashMap<>();
+
+    /** What each target has reported apart from its own series. It outlasts the scraper until the target is reported as gone. */
+    private final Map<ScrapeTarget, Set<ReportedNode>> otherNodes = new HashMap<>();
 
     private Port<StatusReport> listPort;
     private Supplier<JsonArray> queries = JsonArray::new;
@@ -304,6 +313,8 @@ public final class ScrapeVerticle extends VerticleBase {
             }
             if (!present.contains(target)) {
                 job.leaves(target);
+            } else if (!isScrapedHere(target)) {
+                otherNodes.remove(target);
             }
         }
         List<ScrapeTarget> gone = job.gone();
@@ -319,6 +330,9 @@ public final class ScrapeVerticle extends VerticleBase {
                         all.continues(target)
                                 ? Future.succeededFuture()
                                 : reportGone(target, successors, !all.hasNodeOf(target)));
+                if (all.continues(target)) {
+                    otherNodes.remove(target);
+                }
             }
         }
         job.store();
@@ -338,15 +352,28 @@ public final class ScrapeVerticle extends VerticleBase {
      */
     private Future<?> reportGone(ScrapeTarget target, List<Map<String, String>> successors, boolean last) {
         Map<String, String> former = successors.isEmpty() ? Map.of() : mapper.formerLabels(target.labels(), successors);
-        if (!successors.isEmpty() && former.isEmpty()) {
-            return Future.succeededFuture();
-        }
-        return scope.intake()
-                .take(
-                        now -> new Decoded(
-                                List.of(successors.isEmpty() ? target.gone(last, now) : target.relabelled(former, now)),
-                                List.of()),
-                        false);
+        Future<?> report = successors.isEmpty()
+                ? send(now -> goneWithOtherNodes(target, last, now))
+                : former.isEmpty() ? Future.succeededFuture() : send(now -> List.of(target.relabelled(former, now)));
+        return report.onSuccess(any -> {
+            if (!scrapers.containsKey(target)) {
+                otherNodes.remove(target);
+            }
+        });
+    }
+
+    private Future<?> send(Function<Instant, List<Telemetry>> messages) {
+        return scope.intake().take(now -> new Decoded(messages.apply(now), List.of()), false);
+    }
+
+    /** What another target reports too goes on, as when one of a pair of federated Prometheus servers is removed. */
+    private List<Telemetry> goneWithOtherNodes(ScrapeTarget target, boolean last, Instant now) {
+        Stream<Telemetry> others = otherNodes.getOrDefault(target, Set.of()).stream()
+                .filter(node -> scrapers.keySet().stream()
+                        .noneMatch(other ->
+                                otherNodes.getOrDefault(other, Set.of()).contains(node)))
+                .map(node -> node.gone(target.whyGone(), now));
+        return Stream.concat(Stream.of(target.gone(last, now)), others).toList();
     }
 
     /** Each member scrapes the targets on its own host. */
@@ -355,7 +382,9 @@ public final class ScrapeVerticle extends VerticleBase {
     }
 
     private TargetScraper start(ScrapeJob job, ScrapeTarget target) {
-        TargetScraper scraper = new TargetScraper(scope, job.settings(), target, connection(job, target), lines);
+        Set<ReportedNode> reported = otherNodes.computeIfAbsent(target, any -> ConcurrentHashMap.newKeySet());
+        TargetScraper scraper =
+                new TargetScraper(scope, job.settings(), target, connection(job, target), lines, reported);
         scraper.start(stagger);
         return scraper;
     }

@@ -11,6 +11,8 @@ import io.tocsin.collect.metrics.ExporterSettings;
 import io.tocsin.collect.metrics.MetricSeries;
 import io.tocsin.collect.metrics.MetricType;
 import io.tocsin.collect.metrics.MetricsMapper;
+import io.tocsin.collect.metrics.OwnLabels;
+import io.tocsin.collect.metrics.ReportedNode;
 import io.tocsin.collect.metrics.SampleBatch;
 import io.tocsin.connect.HttpTarget;
 import io.tocsin.model.CheckResult;
@@ -55,6 +57,7 @@ final class TargetScraper {
     private final Duration ttl;
     private final TargetCoverage coverage;
     private final PageQueue.Place place;
+    private final Set<ReportedNode> otherNodes;
     private Runnable stopTimer = () -> {};
     private Stage stage = Stage.IDLE;
     private boolean stopped;
@@ -124,7 +127,15 @@ final class TargetScraper {
     /** What a scrape has found. */
     private record Scraped(List<Telemetry> telemetry, ParsedScrape parsed) {}
 
-    TargetScraper(Scope scope, ScrapeSettings job, ScrapeTarget target, HttpTarget http, SharedLines lines) {
+    /** @param otherNodes gets, on any thread, what the target reports apart from its own series */
+    TargetScraper(
+            Scope scope,
+            ScrapeSettings job,
+            ScrapeTarget target,
+            HttpTarget http,
+            SharedLines lines,
+            Set<ReportedNode> otherNodes) {
+        this.otherNodes = otherNodes;
         this.lines = lines;
         this.scope = scope;
         this.coverage = new TargetCoverage(scope.watched(), scope.workers());
@@ -484,10 +495,10 @@ final class TargetScraper {
     /** The series of a sample, with the labels of the target. */
     private MetricSeries series(String name, MetricType type, Map<String, String> own) throws SeriesText.Unreadable {
         describesHost |= ExporterSettings.OF_HOST.contains(name);
+        Map<String, String> labels = labelsOf(name, own);
         if (dropped != null && dropped.matcher(name).matches()) {
-            return pages.found(scope.mapper().dropped(name, type, target.labelsOf(own, job.honorLabels())));
+            return pages.found(scope.mapper().dropped(name, type, labels));
         }
-        Map<String, String> labels = target.labelsOf(own, job.honorLabels());
         check("name of the metric", name.length(), job.limits().labelName(), "label_name_length_limit");
         check("number of labels of " + name, labels.size(), job.limits().labels(), "label_limit");
         for (Map.Entry<String, String> label : own.entrySet()) {
@@ -504,14 +515,35 @@ final class TargetScraper {
         }
         checkName(name, scope.mapping().clusterOf(labels));
         checkName(name, scope.mapping().nodeOf(labels));
-        if (isRelayed(labels)) {
+        boolean relayed = isRelayed(labels);
+        if (relayed) {
             labels.put(Head.RELAYED, "");
+            scope.mapper().ownLabels().noteFormerName(labels);
+        }
+        boolean elsewhere = relayed
+                || !target.cluster()
+                        .equals(Objects.requireNonNullElse(scope.mapping().clusterOf(labels), Head.DEFAULT_CLUSTER));
+        if (elsewhere && otherNodes.size() < ReportedNode.MOST) {
+            otherNodes.add(ReportedNode.of(labels, scope.mapping()));
         }
         MetricSeries series = scope.mapper().series(name, type, labels);
-        if (knowsAllSeries && !series.ignored()) {
+        if (knowsAllSeries && !series.ignored() && !pages.isMissing(series)) {
             series.appeared();
         }
         return pages.found(series);
+    }
+
+    /** A sample that has an {@code instance} comes from elsewhere, as by federation, so its node and cluster are those of a target. */
+    private Map<String, String> labelsOf(String name, Map<String, String> own) {
+        Map<String, String> arrived = target.labelsOf(own, job.honorLabels());
+        OwnLabels ownLabels = scope.mapper().ownLabels();
+        List<String> colliding = ownLabels.of(name, own, !job.honorLabels() && !own.containsKey("instance"));
+        if (colliding.isEmpty()) {
+            return arrived;
+        }
+        Map<String, String> taken = target.labelsOf(OwnLabels.exported(own, colliding), job.honorLabels());
+        ownLabels.moved(arrived, taken);
+        return taken;
     }
 
     /** Whether a sample says that it is of another node or process than the target, so that it gives its node no labels. */

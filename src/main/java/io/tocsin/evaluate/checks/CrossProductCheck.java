@@ -6,6 +6,7 @@ import io.tocsin.evaluate.parse.FactPattern.Role;
 import io.tocsin.evaluate.parse.RuleOutline;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.model.ClusterHealth;
+import io.tocsin.model.NamedMetrics;
 import io.tocsin.model.TimeOfDay;
 import io.tocsin.model.Topology;
 import io.tocsin.model.Total;
@@ -26,7 +27,8 @@ final class CrossProductCheck {
     private static final Pattern EQUALITY = Pattern.compile("==|(?<!\\bnot )\\b(?:in|contains|memberOf)\\b");
 
     /** The fact types of which a session has one fact at most. */
-    private static final Set<Class<?>> SINGLE = Set.of(Topology.class, TimeOfDay.class, ClusterHealth.class);
+    private static final Set<Class<?>> SINGLE =
+            Set.of(Topology.class, TimeOfDay.class, ClusterHealth.class, NamedMetrics.class);
 
     private CrossProductCheck() {}
 

@@ -8,6 +8,7 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LatencyMetric;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
+import io.tocsin.model.NamedMetrics;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.ResourceUsage;
@@ -61,6 +62,7 @@ public final class FactTypes {
                 Total.class,
                 Alert.class,
                 Recurrence.class,
+                NamedMetrics.class,
                 TimeOfDay.class)) {
             TYPES.put(type.getSimpleName(), type);
         }

@@ -18,18 +18,20 @@ import org.drools.drl.ast.descr.PatternDescr;
 
 /**
  * The metrics that the rules of a set read, in a pattern, a window, a total, a trend or a row of a limit table. No conclusion depends
- * on a {@link Metric} with another name. A pattern without a literal name reads all metrics.
+ * on a {@link Metric} with another name. A pattern without a literal name or ending reads all metrics.
  *
  * @param all whether every metric is read, whatever its name
  * @param names the names that are read, as readings have them: a counter by the name of its rate
  * @param ofTables those of the names whose newest readings the rules of {@link io.tocsin.evaluate.tables.LimitDrl} judge
+ * @param endings all names that end in one of these are read too, such as {@code _up}
  */
-public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables) {
+public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, Set<String> endings) {
     private static final Set<String> NAME_FIELDS = Set.of("name", "metric");
 
     public ReadMetrics {
         names = Set.copyOf(names);
         ofTables = Set.copyOf(ofTables);
+        endings = Set.copyOf(endings);
     }
 
     /** Finds what files without errors read. The patterns of disabled rules count too, because {@code why-not} explains them. */
@@ -49,25 +51,29 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables) 
                 .flatMap(List::stream)
                 .map(needs -> needs.spec().metric())
                 .forEach(metric -> names.addAll(List.of(metric, CounterRate.nameOf(metric))));
+        Set<String> endings = new HashSet<>();
         for (RuleOutline rule : files.outlines()) {
             for (FactPattern pattern : rule.patterns()) {
                 if (pattern.type() == Metric.class) {
-                    List<List<String>> alternatives = RuleInputs.of(rule, pattern, -1)
-                            .map(ReadMetrics::literalNames)
-                            .toList();
-                    alternatives.forEach(names::addAll);
-                    all |= alternatives.contains(List.of())
-                            || isWholeForall(pattern, rule.tree().getLhs());
+                    for (RuleInput input : RuleInputs.of(rule, pattern, -1).toList()) {
+                        List<String> whole = literals(input, InputSelector.Operator.EQUALS);
+                        List<String> ends =
+                                whole.isEmpty() ? literals(input, InputSelector.Operator.ENDS_WITH) : List.of();
+                        names.addAll(whole);
+                        endings.addAll(ends);
+                        all |= whole.isEmpty() && ends.isEmpty();
+                    }
+                    all |= isWholeForall(pattern, rule.tree().getLhs());
                 }
             }
         }
-        return new ReadMetrics(all, names, ofTables);
+        return new ReadMetrics(all, names, ofTables, endings);
     }
 
-    /** Empty if the input accepts any name, or has one with an escape that only the compiler decodes. */
-    private static List<String> literalNames(RuleInput input) {
+    /** Empty if the input does not compare the name in this way, or with an escape that only the compiler decodes. */
+    private static List<String> literals(RuleInput input, InputSelector.Operator operator) {
         return input.selectors().stream()
-                .filter(one -> NAME_FIELDS.contains(one.field()) && one.operator() == InputSelector.Operator.EQUALS)
+                .filter(one -> NAME_FIELDS.contains(one.field()) && one.operator() == operator)
                 .map(InputSelector::values)
                 .filter(values -> values.stream().noneMatch(name -> name.contains("\\")))
                 .findFirst()
@@ -88,12 +94,12 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables) 
 
     /** Whether a rule reads the {@link Metric}s of a name. */
     public boolean contains(String name) {
-        return all || names.contains(name);
+        return all || names.contains(name) || name != null && endings.stream().anyMatch(name::endsWith);
     }
 
     /** Whether these rules read all that others do. */
     public boolean containsAll(ReadMetrics others) {
-        return all || !others.all && names.containsAll(others.names);
+        return all || !others.all && names.containsAll(others.names) && endings.containsAll(others.endings);
     }
 
     /** Whether a row of a limit table may judge a reading, or miss it. */

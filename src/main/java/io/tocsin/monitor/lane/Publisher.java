@@ -89,7 +89,10 @@ final class Publisher {
      */
     void telemetry(List<? extends Telemetry> messages) {
         for (Telemetry message : messages) {
-            if (!(message instanceof ClusterHealth) && !SeriesEnd.isOne(message) && !TargetLabels.isOne(message)) {
+            if (!(message instanceof ClusterHealth)
+                    && !SeriesEnd.isOne(message)
+                    && !TargetLabels.isOne(message)
+                    && !SystemState.isFormerNode(message)) {
                 queue(message);
             }
         }

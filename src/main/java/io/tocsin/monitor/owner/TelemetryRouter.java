@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.Failure;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.membership.Ownership;
+import io.tocsin.model.SystemState;
 import io.tocsin.model.Telemetry;
 import io.tocsin.monitor.lane.ClusterDirectory;
 import io.tocsin.platform.call.Refusals;
@@ -85,11 +86,16 @@ final class TelemetryRouter {
     }
 
     private TelemetryBatch withoutRejected(TelemetryBatch batch, List<String> rejected) {
-        if (batch.cluster() != null && clusterLimit.admits(batch.cluster())) {
+        if (batch.cluster() != null
+                && batch.messages().stream().limit(1).noneMatch(this::concernsNothing)
+                && clusterLimit.admits(batch.cluster())) {
             return batch;
         }
         List<Telemetry> accepted = new ArrayList<>(batch.messages().size());
         for (Telemetry one : batch.messages()) {
+            if (concernsNothing(one)) {
+                continue;
+            }
             if (clusterLimit.admits(one.cluster())) {
                 accepted.add(one);
             } else {
@@ -97,6 +103,11 @@ final class TelemetryRouter {
             }
         }
         return batch.part(accepted);
+    }
+
+    /** A message about a former node must not begin the cluster that an exporter's own label would have named. */
+    private boolean concernsNothing(Telemetry message) {
+        return SystemState.isFormerNode(message) && !directory.known().contains(message.cluster());
     }
 
     private Future<Void> send(TelemetryBatch batch, int attempt) {

@@ -202,8 +202,8 @@ final class WhyNotAnswer {
         private static final int MAX_CONSTRAINTS = 3;
 
         /** Facts that are no readings of a node. */
-        private static final Set<String> NOT_REPORTED =
-                Set.of("Alert", "Recurrence", "Source", "TimeOfDay", "Topology", "Total", "Trend", "Window");
+        private static final Set<String> NOT_REPORTED = Set.of(
+                "Alert", "NamedMetrics", "Recurrence", "Source", "TimeOfDay", "Topology", "Total", "Trend", "Window");
 
         private final WhyNotRequest request;
 

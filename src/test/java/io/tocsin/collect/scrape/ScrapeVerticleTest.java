@@ -107,7 +107,7 @@ class ScrapeVerticleTest {
                 response.setStatusCode(302).putHeader("Location", "/good").end();
             case "/broken" -> response.setStatusCode(500).end("no");
             case "/gateway" -> response.setStatusCode(502).end("no");
-            case "/names" -> response.end("temp 4\ntemp{node=\"" + "n".repeat(300) + "\"} 5\n");
+            case "/names" -> response.end("temp 4\nkube_temp{node=\"" + "n".repeat(300) + "\"} 5\n");
             case "/partly" -> response.end("temp 4\ntemp{ 5\n");
             case "/endless" -> endless(response.setChunked(true));
             case "/huge" ->
@@ -422,7 +422,8 @@ class ScrapeVerticleTest {
         vertx.deployVerticle(scrape(List.of(url("names")), List.of()));
         await().until(() -> check("names") != null);
         assertThat(check("names").details())
-                .containsEntry("problem", "line 2: temp.labels: expected a name of at most 256 characters, found 300");
+                .containsEntry(
+                        "problem", "line 2: kube_temp.labels: expected a name of at most 256 characters, found 300");
         assertThat(router.all(Metric.class)).extracting(Metric::node).containsOnly("web-1");
     }
 

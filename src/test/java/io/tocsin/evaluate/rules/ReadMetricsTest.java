@@ -46,6 +46,17 @@ class ReadMetricsTest {
                 .isEqualTo(expected);
     }
 
+    @Test
+    void patternWithAnEndingReadsOnlyTheNamesThatHaveIt() {
+        String rule =
+                "rule \"r\"\nwhen\n$m : Metric(name.endsWith(\"_up\"))\nthen\ninsertLogical(Finding.of(\"t\", $m));\nend\n";
+
+        ReadMetrics read = ReadMetrics.of(new RuleFiles(Map.of("own.drl", MonitorFixture.HEADER + rule)));
+
+        assertThat(read.contains("shop_up")).isTrue();
+        assertThat(read.contains("shop_uptime")).isFalse();
+    }
+
     /** One pattern without a name would give every series of every server a fact. */
     @Test
     void shippedRulesNameTheirMetrics() throws Exception {
