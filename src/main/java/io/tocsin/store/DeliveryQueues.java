@@ -28,6 +28,19 @@ final class DeliveryQueues {
     /** The receivers that keep incidents. */
     private final Set<String> keepingIncidents = new HashSet<>();
 
+    /** The receivers at which the types of alerts take turns. */
+    private final Set<String> takingTurns = new HashSet<>();
+
+    /** See {@link Outbox#takesTurns}. */
+    synchronized void takesTurns(String receiver, boolean takes) {
+        if (takes) {
+            takingTurns.add(receiver);
+        } else {
+            takingTurns.remove(receiver);
+        }
+        update(receiver, queue -> queue.takesTurns(takes));
+    }
+
     /** See {@link Outbox#keepsIncidents}. */
     synchronized void keepsIncidents(String receiver, boolean keeps) {
         if (keeps) {
@@ -42,6 +55,7 @@ final class DeliveryQueues {
         return queues.computeIfAbsent(receiver, any -> {
             DeliveryQueue queue = new DeliveryQueue(DeliveryQueue.WINDOW);
             queue.keepsIncidents(keepingIncidents.contains(receiver));
+            queue.takesTurns(takingTurns.contains(receiver));
             return queue;
         });
     }

@@ -63,6 +63,13 @@ public interface Outbox {
      */
     default void keepsIncidents(String receiver, boolean keeps) {}
 
+    /**
+     * Sets whether the types of alerts take turns at a receiver when more is due than {@link #due} may return. If so, and the receiver
+     * keeps incidents, the triggers that {@link io.tocsin.store.outbox.MergedTriggers} can merge count as one against that limit.
+     * Never blocks.
+     */
+    default void takesTurns(String receiver, boolean takes) {}
+
     /** When {@link #due} next has a notification, in the past if it has one now; empty if none waits. Never blocks. */
     Optional<Instant> nextDue(String receiver);
 

@@ -204,6 +204,11 @@ final class SqlOutbox implements Outbox {
     }
 
     @Override
+    public void takesTurns(String receiver, boolean takes) {
+        queues.takesTurns(receiver, takes);
+    }
+
+    @Override
     public void retryNow(String receiver, Instant now) {
         queues.update(receiver, queue -> queue.retryNow(now));
     }

@@ -9,7 +9,9 @@ import io.tocsin.model.Resolution;
 import io.tocsin.model.Severity;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Receiver;
+import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.store.outbox.DeliveryPlan;
+import io.tocsin.store.outbox.MergedTriggers;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -42,6 +44,7 @@ final class DeliveryAttempts {
 
     private final Receiver receiver;
     private final boolean takesEnds;
+    private final boolean keepsIncidents;
     private final OutageMessages messages;
     private final DeliveryThrottle throttle;
     private final Supplier<Instant> now;
@@ -61,14 +64,15 @@ final class DeliveryAttempts {
 
     DeliveryAttempts(
             Receiver receiver,
-            boolean takesEnds,
+            ReceiverSettings settings,
             OutageMessages messages,
             DeliveryThrottle throttle,
             Supplier<Instant> now,
             DispatchMeters meters,
             DispatchLog log) {
         this.receiver = receiver;
-        this.takesEnds = takesEnds;
+        this.takesEnds = settings.takesEnds();
+        this.keepsIncidents = settings.keepsIncidents();
         this.messages = messages;
         this.throttle = throttle;
         this.now = now;
@@ -171,6 +175,9 @@ final class DeliveryAttempts {
                     due.stream().filter(one -> skips(one).isEmpty()).toList();
             return !group.isEmpty() && takeQuota(group) ? List.of(group) : List.of();
         }
+        if (keepsIncidents) {
+            return events(due, room);
+        }
         List<Notification> usual = new ArrayList<>();
         List<Notification> partly = new ArrayList<>();
         List<Notification> refusedTwice = new ArrayList<>();
@@ -187,6 +194,19 @@ final class DeliveryAttempts {
                 .limit(room)
                 .filter(this::takeQuota)
                 .toList();
+    }
+
+    /** Each notification is an event of its own if there is room for all; otherwise the triggers of an incident share one. */
+    private List<List<Notification>> events(List<Notification> due, int room) {
+        List<Notification> needed =
+                due.stream().filter(one -> skips(one).isEmpty()).toList();
+        return (needed.size() <= room ? split(needed, 1) : MergedTriggers.of(needed))
+                .stream().limit(room).filter(this::takeQuota).toList();
+    }
+
+    /** The notifications of a message that are only merged into its first one. They share its success, but no other result. */
+    List<Notification> merged(List<Notification> message) {
+        return keepsIncidents ? message.subList(1, message.size()) : List.of();
     }
 
     private boolean takeQuota(List<Notification> message) {
@@ -292,7 +312,7 @@ final class DeliveryAttempts {
         throttle.take(begun);
         Future<DeliveryResult> attempt;
         try {
-            attempt = messages.send(notifications, begun)
+            attempt = (keepsIncidents ? messages.sendMerged(notifications, begun) : messages.send(notifications, begun))
                     .timeout(receiver.longestAttempt().toMillis(), TimeUnit.MILLISECONDS);
         } catch (RuntimeException e) {
             attempt = Future.failedFuture(e);

@@ -74,6 +74,9 @@ public final class DispatchVerticle extends VerticleBase {
     /** Alerts with a notification that is being sent or recorded; their next notification has to wait. */
     private final Set<String> busy = new HashSet<>();
 
+    /** Those of them whose trigger is merged into that of another alert, and so takes no room at the receiver. */
+    private final Set<String> merged = new HashSet<>();
+
     /** The attempts that have no result yet. */
     private final Set<Future<?>> underWay = new HashSet<>();
 
@@ -139,13 +142,7 @@ public final class DispatchVerticle extends VerticleBase {
         OutageMessages messages = new OutageMessages(
                 receiver, settings.updatesInPlace(), alertId -> outbox.progress(name, alertId), this::attempted);
         return new DeliveryAttempts(
-                receiver,
-                settings.takesEnds(),
-                messages,
-                new DeliveryThrottle(settings.rate()),
-                clock::instant,
-                meters,
-                log);
+                receiver, settings, messages, new DeliveryThrottle(settings.rate()), clock::instant, meters, log);
     }
 
     /** Enters the messages that the receiver accepts in the record for reports. */
@@ -265,7 +262,7 @@ public final class DispatchVerticle extends VerticleBase {
             Receiver former = receiver;
             settings = changed;
             receiver = withGroups(next);
-            outbox.keepsIncidents(name, changed.keepsIncidents());
+            describeToOutbox();
             attempts = attempts();
             attempts.limitBy(quota);
             meters.circuit.set(0);
@@ -296,7 +293,7 @@ public final class DispatchVerticle extends VerticleBase {
         timers = TimerClock.of(vertx, clock);
         wakeTimer = new WakeTimer(timers, shared, () -> context.runOnContext(woken -> sendDue()));
 
-        outbox.keepsIncidents(name, settings.keepsIncidents());
+        describeToOutbox();
         outboxClient = new OutboxClient(outbox, meters, log, context);
         recorder = new OutcomeRecorder(outboxClient, timers, context);
         ends = new EndAfterStart(outboxClient, handover, clock::instant);
@@ -315,6 +312,12 @@ public final class DispatchVerticle extends VerticleBase {
         vertx.eventBus().<Long>localConsumer(Address.CLOCK, jump -> clockJumped(Duration.ofMillis(jump.body())));
         sendDue();
         return wakeUps.completion();
+    }
+
+    private void describeToOutbox() {
+        outbox.keepsIncidents(name, settings.keepsIncidents());
+        // the log takes a storm as fast as it comes, so turns would only cost time
+        outbox.takesTurns(name, receiver.logged());
     }
 
     @Override
@@ -370,7 +373,7 @@ public final class DispatchVerticle extends VerticleBase {
             wakeTimer.cancel();
             return;
         }
-        int free = attempts.room(at, busy.size());
+        int free = attempts.room(at, busy.size() - merged.size());
         if (!lease.mayDeliver() || free <= 0) {
             wakeAt(lease.mayDeliver() ? attempts.nextStartAt(at) : wakeTimer.latest(at), at);
             return;
@@ -419,7 +422,7 @@ public final class DispatchVerticle extends VerticleBase {
             return;
         }
         // deliveries may have ended, or the receiver may have asked for a pause, since the outbox was queried
-        int free = attempts.room(clock.instant(), busy.size());
+        int free = attempts.room(clock.instant(), busy.size() - merged.size());
         List<DeliveryDecision> skipped = attempts.skipped(due); // what is sent now must not change that
         Instant now = clock.instant();
         Optional<Instant> gathered = attempts.gatherUntil(due, now);
@@ -481,16 +484,23 @@ public final class DispatchVerticle extends VerticleBase {
         message.forEach(one -> busy.add(one.alertId()));
         // the settings may be replaced meanwhile
         DeliveryAttempts begunBy = attempts;
+        List<Notification> others = begunBy.merged(message);
+        others.forEach(one -> merged.add(one.alertId()));
         Future<DeliveryResult> attempt = begunBy.begin(message, begun);
         underWay.add(attempt);
         attempt.onSuccess(outcome -> context.runOnContext(here -> {
             underWay.remove(attempt);
             if (begunBy.unsent(outcome, begun)) {
                 timers.after(ReceiverLeaseClient.RETRY, () -> context.runOnContext(again -> ended(message)));
-            } else {
-                record(begunBy.decide(message, begun, outcome));
-                status.ended(outcome);
+                return;
             }
+            if (others.isEmpty() || outcome instanceof DeliveryResult.Delivered) {
+                record(begunBy.decide(message, begun, outcome));
+            } else {
+                record(begunBy.decide(message.subList(0, 1), begun, outcome));
+                ended(others);
+            }
+            status.ended(outcome);
         }));
     }
 
@@ -516,6 +526,7 @@ public final class DispatchVerticle extends VerticleBase {
 
     private void ended(List<Notification> notifications) {
         notifications.forEach(one -> busy.remove(one.alertId()));
+        notifications.forEach(one -> merged.remove(one.alertId()));
         notifications.forEach(one -> handover.ended(one.alertId()));
         if (stopping != null && busy.isEmpty()) {
             stopping.tryComplete();

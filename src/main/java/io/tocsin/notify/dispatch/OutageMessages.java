@@ -74,6 +74,11 @@ final class OutageMessages {
         });
     }
 
+    /** Sends the first of some triggers, which stands for all of them. */
+    Future<DeliveryResult> sendMerged(List<Notification> triggers, Instant now) {
+        return receiver.deliver(triggers.get(0)).onSuccess(result -> listener.attempted(triggers, false, now, result));
+    }
+
     private Future<DeliveryResult> deliver(List<Notification> notifications, Instant now) {
         Future<DeliveryResult> sent = notifications.size() == 1
                 ? receiver.deliver(notifications.get(0))

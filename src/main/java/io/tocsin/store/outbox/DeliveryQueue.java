@@ -60,6 +60,9 @@ public final class DeliveryQueue {
     /** Null unless the receiver keeps incidents. */
     private IncidentOrder incidents;
 
+    /** Null unless the receiver has a rate limit that a storm can use up. */
+    private DeliveryTurns turns;
+
     private boolean moreStored;
     private long waiting;
     private int unwritten;
@@ -86,6 +89,13 @@ public final class DeliveryQueue {
         if (keeps != (incidents != null)) {
             incidents = keeps ? new IncidentOrder() : null;
             List.copyOf(alerts.values()).forEach(this::replan);
+        }
+    }
+
+    /** Sets whether the types of alerts {@linkplain DeliveryTurns take turns} when more is due than can be sent. */
+    public void takesTurns(boolean takes) {
+        if (takes != (turns != null)) {
+            turns = takes ? new DeliveryTurns() : null;
         }
     }
 
@@ -324,6 +334,7 @@ public final class DeliveryQueue {
     /**
      * The notifications to send now, one an alert, in the order of {@link DeliveryPriority}. Call {@link #skipSuperseded} before.
      *
+     * @param limit how many; if the queue {@link #takesTurns}, triggers that {@linkplain MergedTriggers can be merged} count as one
      * @param inFlight ids of the alerts to leave out
      * @param databaseUnavailable whether the database cannot be read; alerts with unread rows are then not held back
      */
@@ -331,17 +342,22 @@ public final class DeliveryQueue {
         Set<String> heldBack = moreStored && !databaseUnavailable ? unread : Set.of();
         IncidentOrder.UnderWay underWay = new IncidentOrder.UnderWay();
         inFlight.forEach(id -> addUnderWay(id, underWay));
-        List<Notification> due = new ArrayList<>();
-        order.stream()
+        Predicate<Notification> mayGo =
+                n -> incidents == null || !incidents.holdsBack(n, underWay, !databaseUnavailable);
+        Stream<Notification> ready = order.stream()
                 .flatMap(urgency -> Stream.concat(due(urgency, now, false), due(urgency, now, true)))
-                .filter(n -> !inFlight.contains(n.alertId()) && !heldBack.contains(n.alertId()))
-                .filter(n -> incidents == null || !incidents.holdsBack(n, underWay, !databaseUnavailable))
-                .limit(limit)
-                .forEachOrdered(n -> {
-                    due.add(n);
-                    alerts.get(n.alertId()).next().handedOut = true;
-                    addUnderWay(n.alertId(), underWay);
-                });
+                .filter(n -> !inFlight.contains(n.alertId()) && !heldBack.contains(n.alertId()));
+        Stream<Notification> next = turns == null
+                ? ready.filter(mayGo).limit(limit)
+                : turns.next(ready.filter(mayGo).toList(), limit, incidents).stream()
+                        // again, as each one that is handed out can hold back the following ones
+                        .filter(mayGo);
+        List<Notification> due = new ArrayList<>();
+        next.forEachOrdered(n -> {
+            due.add(n);
+            alerts.get(n.alertId()).next().handedOut = true;
+            addUnderWay(n.alertId(), underWay);
+        });
         return due;
     }
 
@@ -371,7 +387,8 @@ public final class DeliveryQueue {
         return order.stream()
                 .flatMap(urgency -> due(urgency, now, false))
                 .filter(n -> !inFlight.contains(n.alertId()))
-                .limit(limit)
+                // with turns, any of them can be next
+                .limit(turns == null ? limit : Integer.MAX_VALUE)
                 .filter(QuietWait::concerns)
                 .map(Notification::alertId)
                 .filter(id -> alerts.get(id).next().quietWait != QuietWait.OVER)

@@ -1,9 +1,11 @@
 package io.tocsin.store.outbox;
 
+import io.tocsin.model.BoundedMap;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.store.outbox.QueuedAlert.Entry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,6 +33,12 @@ final class IncidentOrder {
     /** The obsolete rows that the database still has as waiting, by the id of their incident. */
     private final Map<String, Set<Row>> obsolete = new HashMap<>();
 
+    /** The acknowledgements and resolves that wait, by the id of their incident. */
+    private final Map<String, Set<Row>> answers = new HashMap<>();
+
+    /** The incidents of which the receiver has accepted a trigger, and no resolve since. One that is forgotten counts as not open. */
+    private final Set<String> open = Collections.newSetFromMap(BoundedMap.lastAdded(DeliveryQueue.WINDOW));
+
     private final Map<QueuedAlert, List<Row>> listed = new HashMap<>();
 
     /** The incidents with a resolve whose rows have changed since {@link #dropEndedTriggers}. */
@@ -46,7 +54,7 @@ final class IncidentOrder {
     /** Has to follow each change of an alert. */
     void changed(QueuedAlert alert) {
         for (Row row : listed.getOrDefault(alert, List.of())) {
-            for (Map<String, Set<Row>> in : List.of(triggers, resolves, obsolete)) {
+            for (Map<String, Set<Row>> in : List.of(triggers, resolves, obsolete, answers)) {
                 in.computeIfPresent(row.incident, (any, rows) -> rows.remove(row) && rows.isEmpty() ? null : rows);
             }
         }
@@ -56,6 +64,10 @@ final class IncidentOrder {
             if (in != null) {
                 Row row = new Row(entry.row.notification().alert().incidentId(), alert, entry);
                 in.computeIfAbsent(row.incident, any -> new LinkedHashSet<>()).add(row);
+                if (in != obsolete && !DeliveryPlan.callsForAction(entry.row.change())) {
+                    answers.computeIfAbsent(row.incident, any -> new LinkedHashSet<>())
+                            .add(row);
+                }
                 rows.add(row);
                 if (resolves.containsKey(row.incident)) {
                     changed.add(row.incident);
@@ -77,7 +89,7 @@ final class IncidentOrder {
         if (!entry.row.waits()) {
             return null;
         }
-        return n.change() == ChangeKind.RESOLVED ? resolves : DeliveryPlan.triggers(n) ? triggers : null;
+        return n.change() == ChangeKind.RESOLVED ? resolves : DeliveryPlan.triggers(n) ? triggers : answers;
     }
 
     /** Marks the triggers that a resolve has made obsolete, and returns their alerts. */
@@ -117,6 +129,11 @@ final class IncidentOrder {
 
     /** Marks the resolves that would close the incident of a later trigger which the receiver has accepted, and returns their alerts. */
     Set<QueuedAlert> accepted(Notification sent, QueuedAlert itsAlert) {
+        if (DeliveryPlan.triggers(sent)) {
+            open.add(sent.alert().incidentId());
+        } else if (sent.change() == ChangeKind.RESOLVED) {
+            open.remove(sent.alert().incidentId());
+        }
         Set<QueuedAlert> marked = new LinkedHashSet<>();
         for (Row resolve : resolves.getOrDefault(sent.alert().incidentId(), Set.of())) {
             if (DeliveryPlan.triggers(sent) && follows(sent, itsAlert, resolve.notification())) {
@@ -125,6 +142,19 @@ final class IncidentOrder {
             }
         }
         return marked;
+    }
+
+    /** Whether the incident of a notification is known to be open at the receiver. */
+    boolean isOpen(Notification n) {
+        return open.contains(n.alert().incidentId());
+    }
+
+    /** Whether an acknowledgement or resolve waits that was decided between two triggers of its incident, or with one of them. */
+    boolean isAnsweredBetween(Notification one, Notification other) {
+        return answers.getOrDefault(one.alert().incidentId(), Set.of()).stream()
+                .map(answer -> answer.notification().createdAt())
+                .anyMatch(at -> Integer.signum(one.createdAt().compareTo(at))
+                        != Integer.signum(other.createdAt().compareTo(at)));
     }
 
     /** The incidents for which a trigger or a resolve may be on its way. */

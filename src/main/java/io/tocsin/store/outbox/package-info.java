@@ -8,6 +8,7 @@
  *   <li>{@link DeliveryPlan} has the table that says which waiting change is sent, and which is superseded.
  *   <li>{@link ChangeFilter} says which changes each kind of receiver needs.
  *   <li>{@link DeliveryPriority} decides which alert a receiver gets next.
+ *   <li>{@link DeliveryTurns} keeps a storm from delaying other alerts, and {@link MergedTriggers} makes one event of many triggers.
  *   <li>{@link IncidentOrder} orders triggers and resolves in an incident that alerts share.
  *   <li>{@link OutageMessage} makes one message of a cause and its consequences.
  *   <li>{@link RefusedNotifications} decides when a notification that was given up is tried again.

@@ -114,7 +114,9 @@ class RelabelledJobTest {
     void alertsContinueOverAReloadARestartAndAnotherFileOfTargets() throws Exception {
         start();
         awaitSubjects("job=pg}");
-        tocsin.skipping(900).until(() -> pagerDuty.events().size() >= TARGETS);
+        tocsin.skipping(900)
+                .until(() -> tocsin.http().metric("tocsin_notifications_total{outcome=\"sent\",receiver=\"pagerduty\"")
+                        >= TARGETS);
         Set<String> incidents = pagerDuty.incidents().keySet();
         for (JsonObject alert : alerts()) {
             assertThat(tocsin.run("ack", alert.getString("id")).code()).isZero();
