@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Memory, threads and wake-ups are measured on Linux only. Exits with 1 if the",
-            "servers were not scraped without failures, or if the outage has lost readings.",
+            "servers were not scraped without failures, or if the outage has lost readings",
+            "or kept an unrelated alert from PagerDuty.",
             "TOCSIN_JAVA_OPTS sets the heap of the appliance.",
             "",
             "Examples:",

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,9 @@ public final class IdleBench {
     private final BenchContext context;
     private final Benches.Idle plan;
     private final int earlySeconds;
+
+    /** By the name of an appliance; empty without an outage. */
+    private final Map<String, OutageWatch.Receivers> receivers = new HashMap<>();
 
     private IdleBench(BenchContext context, Benches.Idle plan) {
         this.context = context;
@@ -125,10 +129,14 @@ public final class IdleBench {
                 targets.toString(),
                 "TOCSIN__COLLECT__SCRAPE__NODE__EVERY",
                 EVERY_SECONDS + "s");
+        JsonObject config = new JsonObject();
+        if (plan.outage() > 0) {
+            receivers.put(name, OutageWatch.Receivers.start(context, folder.resolve("rules")));
+            config = receivers.get(name).config();
+        }
         long started = System.nanoTime();
-        MemberProcess process = new MemberSetup(
-                        folder, new JsonObject(), settings, List.of(MemberSetup.CONCURRENT_GC), jar)
-                .start(context);
+        MemberProcess process =
+                new MemberSetup(folder, config, settings, List.of(MemberSetup.CONCURRENT_GC), jar).start(context);
         return new Product(new Measurement(name, what), started, List.of(process));
     }
 
@@ -180,7 +188,7 @@ public final class IdleBench {
             throws IOException {
         context.show(plan.outage() + " servers are dead for " + OUTAGE.toSeconds() + " seconds");
         List<OutageWatch> watches = appliances.stream()
-                .map(one -> new OutageWatch(one.processes.get(0), one.result))
+                .map(one -> new OutageWatch(one.processes.get(0), receivers.get(one.result.name()), one.result))
                 .toList();
         for (Product product : products) {
             product.beginPeriod();

@@ -5,6 +5,9 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** A local PagerDuty: accepts events and records them as {@link Incidents}. */
 public final class PagerDutyStub implements AutoCloseable {
@@ -13,6 +16,15 @@ public final class PagerDutyStub implements AutoCloseable {
 
     private final Incidents incidents = new Incidents();
     private final HttpServer server;
+    private final Queue<Trigger> triggers = new ConcurrentLinkedQueue<>();
+
+    /**
+     * A trigger event.
+     *
+     * @param key its deduplication key
+     * @param nanos when it arrived, by {@code System.nanoTime}
+     */
+    public record Trigger(String key, String alertType, long nanos) {}
 
     public PagerDutyStub(Vertx vertx) {
         server = vertx.createHttpServer()
@@ -36,8 +48,11 @@ public final class PagerDutyStub implements AutoCloseable {
     private void record(JsonObject event, long now) {
         String key = event.getString("dedup_key");
         switch (event.getString("event_action")) {
-            case "trigger" ->
-                incidents.trigger(key, event.getJsonObject("payload").getString("source"), now);
+            case "trigger" -> {
+                JsonObject payload = event.getJsonObject("payload");
+                incidents.trigger(key, payload.getString("source"), now);
+                triggers.add(new Trigger(key, payload.getString("class", ""), now));
+            }
             case "resolve" -> incidents.resolve(key);
             default -> {}
         }
@@ -45,6 +60,11 @@ public final class PagerDutyStub implements AutoCloseable {
 
     public Incidents incidents() {
         return incidents;
+    }
+
+    /** All triggers so far, oldest first. */
+    public List<Trigger> triggers() {
+        return List.copyOf(triggers);
     }
 
     public String url() {
