@@ -352,7 +352,7 @@ public final class Appliance implements AutoCloseable {
                 Kinds.RECEIVERS,
                 new NotifyCalls(ports.notifiers(), ports.monitor(), ports.onCall()),
                 routes,
-                answerLinks::path,
+                answerLinks,
                 onCall);
         FormerReceivers former = new FormerReceivers(store, members.ownership(), problems);
         removedReceivers = new RemovedReceivers(

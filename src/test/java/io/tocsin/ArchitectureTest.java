@@ -265,7 +265,7 @@ class ArchitectureTest {
     /** Packages of which only some types may be used. */
     @ParameterizedTest(name = "{0} sees of {1} only {2}")
     @CsvSource(delimiter = '|', textBlock = """
-            notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore MessageLog SentMessage DocumentKind DocumentStore SharedDocuments DeliveryPlan ChangeFilter DeliveryTraits OutageMessage History Store StoreException | it delivers what was decided and records how it went
+            notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore MessageLog SentMessage DocumentKind DocumentStore SharedDocuments DeliveryPlan ChangeFilter DeliveryTraits OutageMessage MergedTriggers History Store StoreException | it delivers what was decided and records how it went
             notify | monitor.plan |                                      | it plans no notification
             api    | store | History Diagnostics AlertStatistics StoreException AuditLog Note NoteStore RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
             api    | silence | MatcherSet                                   | it filters alerts as silences do
@@ -505,6 +505,7 @@ class ArchitectureTest {
                 Map.entry("TraceStep", shown),
                 Map.entry("MemberView", shown),
                 Map.entry("Announcement", "the keys of the JSON that members of all releases exchange"),
+                Map.entry("NotifiedAlert", "the keys of the JSON with which an owner answers a query"),
                 Map.entry("ReceiverAnswer", "what a service says of an answer, each read by name"),
                 Map.entry("WhyNotRequest", "a copy of what a monitor knows, for another thread"),
                 Map.entry("LaneVerticle$Services", "is the part that keeps the constructors of a lane short"),

@@ -63,6 +63,7 @@ final class AnswerRoutes {
     private static final Duration SETTLED = Duration.ofSeconds(20);
 
     private final Answers answers;
+    private final DigestLinks digests;
     private final AnswerLinks links;
     private final SingleUse uses;
     private final BlockingReads reads;
@@ -77,6 +78,7 @@ final class AnswerRoutes {
 
     AnswerRoutes(
             Answers answers,
+            DigestLinks digests,
             AnswerLinks links,
             SingleUse uses,
             BlockingReads reads,
@@ -84,6 +86,7 @@ final class AnswerRoutes {
             ApiSources sources,
             AuditWriter auditor) {
         this.answers = answers;
+        this.digests = digests;
         this.links = links;
         this.uses = uses;
         this.reads = reads;
@@ -107,13 +110,15 @@ final class AnswerRoutes {
     }
 
     private void serve(RoutingContext ctx, Step step) {
-        valid(ctx)
-                .ifPresent(link -> read(link)
-                        .<Void>map(state -> {
-                            step.run(ctx, link, state);
-                            return null;
-                        })
-                        .onFailure(ctx::fail));
+        valid(ctx).ifPresent(link -> {
+            Future<Void> served = link.several() != null
+                    ? digests.serve(ctx, link)
+                    : read(link).map(state -> {
+                        step.run(ctx, link, state);
+                        return null;
+                    });
+            served.onFailure(ctx::fail);
+        });
     }
 
     /**
@@ -407,14 +412,18 @@ final class AnswerRoutes {
         };
     }
 
-    private void page(RoutingContext ctx, int status, Tone tone, String notice, Alert alert, Answer... choices) {
+    /** Sets the headers of a page, and returns whether the request asks for its notice alone, as the button of a push does. */
+    static boolean beginPage(RoutingContext ctx) {
         ctx.response()
                 .putHeader("Content-Security-Policy", AnswerPage.POLICY)
                 // ntfy's page in a browser sends the answer itself and reads the status
                 .putHeader("Access-Control-Allow-Origin", "*");
-        if ("application/json".equals(ctx.request().getHeader("Accept"))
-                && ctx.request().method().equals(HttpMethod.POST)) {
-            // the button of a push notification shows the sentence alone
+        return "application/json".equals(ctx.request().getHeader("Accept"))
+                && ctx.request().method().equals(HttpMethod.POST);
+    }
+
+    private void page(RoutingContext ctx, int status, Tone tone, String notice, Alert alert, Answer... choices) {
+        if (beginPage(ctx)) {
             Responses.json(ctx, status, JsonObject.of("notice", notice));
             return;
         }

@@ -2,6 +2,7 @@ package io.tocsin.api;
 
 import io.tocsin.api.answer.AnswerLinks;
 import io.tocsin.api.answer.Answers;
+import io.tocsin.api.answer.DigestAnswers;
 import io.tocsin.api.answer.SingleUse;
 import io.tocsin.api.runbook.Runbooks;
 import io.tocsin.bus.LogFamily;
@@ -259,9 +260,19 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new PageRoutes(page).routes());
         Answers answers = security.answers(
                 ports, id -> reads.read(() -> sources.history().life(id).map(Life::alert)));
+        DigestAnswers digests = new DigestAnswers(
+                answers,
+                ports.monitor().queries().caller(),
+                ids -> reads.read(() -> ids.stream()
+                        .flatMap(id -> sources.history().life(id).stream())
+                        .toList()),
+                sources.clock()::instant);
+        security.serveAnswers(ports, answers, digests);
         if (links != null) {
             SingleUse uses = new SingleUse(vertx, usedLinks);
-            routes.add(new AnswerRoutes(answers, links, uses, reads, runbooks, sources, security.auditor()).routes());
+            DigestLinks ofDigests = new DigestLinks(digests, uses, reads, sources.clock());
+            routes.add(new AnswerRoutes(answers, ofDigests, links, uses, reads, runbooks, sources, security.auditor())
+                    .routes());
         }
         security.addPushRoutes(routes, ports);
         security.addRoutes(routes, reads);

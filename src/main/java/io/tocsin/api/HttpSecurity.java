@@ -9,6 +9,7 @@ import io.tocsin.api.access.AuditWriter;
 import io.tocsin.api.access.RateLimiter;
 import io.tocsin.api.access.SessionRevocation;
 import io.tocsin.api.answer.Answers;
+import io.tocsin.api.answer.DigestAnswers;
 import io.tocsin.api.answer.ServiceAnswers;
 import io.tocsin.api.oidc.OidcProvider;
 import io.tocsin.bus.Address;
@@ -126,16 +127,20 @@ final class HttpSecurity {
     }
 
     /**
-     * Carries out and audits answers to notifications. Those that people give at the services of receivers are taken from now
-     * on.
+     * Carries out and audits answers to notifications.
      *
      * @param alerts reads a stored alert by its id
      */
     Answers answers(ApiPorts ports, Function<String, Future<Optional<Alert>>> alerts) {
-        Answers answers = new Answers(
+        return new Answers(
                 ports.monitor().commands().caller(), ports.monitor().silences().caller(), auditor, alerts);
-        ports.notifiers().answers().serve(vertx.getOrCreateContext(), new ServiceAnswers(answers, access, auditor));
-        return answers;
+    }
+
+    /** Takes the answers that people give at the services of receivers from now on. */
+    void serveAnswers(ApiPorts ports, Answers answers, DigestAnswers digests) {
+        ports.notifiers()
+                .answers()
+                .serve(vertx.getOrCreateContext(), new ServiceAnswers(answers, digests, access, auditor));
     }
 
     /** Null if users do not log in by OpenID Connect. */

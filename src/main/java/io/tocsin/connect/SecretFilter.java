@@ -11,8 +11,12 @@ public final class SecretFilter {
     /** Shorter texts occur by chance. */
     private static final int SHORTEST = 4;
 
-    /** The token of a link to answer a notification, with which a service may quote the message that it refuses. */
-    private static final Pattern ANSWER = Pattern.compile("(?<![\\w-])[\\w-]{20,}+\\.[0-9a-f]{32}");
+    /**
+     * The token of a link to answer a notification, with which a service may quote the message that it refuses. Of a link for several
+     * alerts, it is the expiry and the signature that follow their ids.
+     */
+    private static final Pattern ANSWER =
+            Pattern.compile("(?<![\\w-])(?:[\\w-]{20,}+|(?<=\\.)\\d{9,12})\\.[0-9a-f]{32}");
 
     private final List<String> secrets;
 

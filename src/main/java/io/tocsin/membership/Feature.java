@@ -35,6 +35,8 @@ public enum Feature {
     /** An earlier release runs the rules of its own folder. */
     SHARED_RULES(26, "shared rules"),
     HAND_BACK(27, "withdrawing, changing or passing on an acknowledgement"),
+    /** The query {@code notified}. */
+    NOTIFIED_QUERY(28, "this query"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
     RULE_LANGUAGE(28, "the rules of this release");
 
@@ -60,6 +62,7 @@ public enum Feature {
     public static Feature ofQuery(String what) {
         return switch (what) {
             case "incident", "silenced", "figures", "receivers", "facts" -> ALERT_QUERIES;
+            case "notified" -> NOTIFIED_QUERY;
             case "routed" -> ROUTING_QUERY;
             case "rule-inputs", "route-test-clusters" -> RULE_QUERIES;
             default -> null;

@@ -30,13 +30,17 @@ import java.util.stream.Collectors;
  * Several notifications in one message.
  *
  * @param notifications one for each alert, the most important first: open before resolved, critical before warning,
- *     unanswered before acknowledged, then higher escalation levels and older alerts
+ *     unanswered before acknowledged, then higher escalation levels and older alerts. If there are too many to name, the types of
+ *     equally important alerts take turns, so that a database that stops is named among 300 full disks
  * @param at when it is sent
  */
 public record Digest(List<Notification> notifications, Instant at) {
     /** So many alerts are named if the service has room for them. */
     @Limit("alerts that a message about several names")
     public static final int NAMED = 20;
+
+    /** The text of the link or button that acknowledges its alerts. */
+    public static final String ACKNOWLEDGE = "Acknowledge all";
 
     private static final int HEADLINE = 200;
     private static final int SHORTEST_SUMMARY = 20;
@@ -47,10 +51,12 @@ public record Digest(List<Notification> notifications, Instant at) {
     private static final Set<ChangeKind> PARTICIPLES =
             Set.of(ChangeKind.FIRED, ChangeKind.ESCALATED, ChangeKind.ACKNOWLEDGED, ChangeKind.RESOLVED);
 
-    private static final Comparator<Alert> MOST_IMPORTANT_FIRST = Comparator.comparing(
+    private static final Comparator<Alert> BY_STATE_AND_SEVERITY = Comparator.comparing(
                     (Alert alert) -> alert.state() == AlertState.RESOLVED)
             .thenComparing(Alert::severity, Comparator.reverseOrder())
-            .thenComparing(Alert::state)
+            .thenComparing(Alert::state);
+
+    private static final Comparator<Alert> MOST_IMPORTANT_FIRST = BY_STATE_AND_SEVERITY
             .thenComparing(Alert::level, Comparator.reverseOrder())
             .thenComparing(Alert::since)
             .thenComparing(Alert::id);
@@ -58,6 +64,20 @@ public record Digest(List<Notification> notifications, Instant at) {
     public Digest {
         notifications = notifications.stream()
                 .sorted(Comparator.comparing(Notification::alert, MOST_IMPORTANT_FIRST))
+                .toList();
+        notifications = notifications.size() > NAMED ? typesInTurn(notifications) : notifications;
+    }
+
+    private static List<Notification> typesInTurn(List<Notification> sorted) {
+        Map<List<Object>, Integer> counts = new HashMap<>();
+        Map<Notification, Integer> turns = new IdentityHashMap<>();
+        for (Notification one : sorted) {
+            Alert alert = one.alert();
+            turns.put(one, counts.merge(List.of(alert.alertType(), alert.severity(), alert.state()), 1, Integer::sum));
+        }
+        return sorted.stream()
+                .sorted(Comparator.comparing(Notification::alert, BY_STATE_AND_SEVERITY)
+                        .thenComparing(turns::get))
                 .toList();
     }
 

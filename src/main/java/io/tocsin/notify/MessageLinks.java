@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The links from a receiver's messages to Tocsin.
@@ -18,10 +18,10 @@ import java.util.function.Function;
  * @param base address of Tocsin's page; null for none
  * @param answers path below it at which a notification is answered without a log-in; empty for none
  */
-public record MessageLinks(String base, Function<Notification, Optional<String>> answers) {
+public record MessageLinks(String base, AnswerPaths answers) {
     /** Links to the page alone. */
     public static MessageLinks of(String base) {
-        return new MessageLinks(base, notification -> Optional.empty());
+        return new MessageLinks(base, AnswerPaths.NONE);
     }
 
     /** The page itself; empty if no base address is configured. */
@@ -36,8 +36,21 @@ public record MessageLinks(String base, Function<Notification, Optional<String>>
 
     /** Where the notification is answered; empty if only this host reaches the address, as phones do not. */
     public Optional<String> answer(Notification notification) {
+        return reachable(() -> answers.path(notification));
+    }
+
+    /**
+     * The same for a message about several alerts; empty also if none of those that it names waits for an acknowledgement.
+     *
+     * @param named how many alerts the message names
+     */
+    public Optional<String> answer(Digest digest, int named) {
+        return reachable(() -> NamedAlerts.of(digest, named).flatMap(answers::path));
+    }
+
+    private Optional<String> reachable(Supplier<Optional<String>> below) {
         return page().filter(url -> !Loopback.is(URI.create(url).getHost()))
-                .flatMap(url -> answers.apply(notification))
+                .flatMap(url -> below.get())
                 .flatMap(path -> AlertLinks.web(base.replaceAll("(?<!/)/+$", "") + path));
     }
 

@@ -12,6 +12,8 @@ package io.tocsin.notify;
  * @param account the person's account according to the receiver's settings; null if they name none
  * @param known whether the service shows the answer already, so that the receiver need not be notified of it
  * @param certain whether the answer was given in a message of this receiver, and not perhaps of another one with the same secret
+ * @param several the alerts of a message that are acknowledged with their groups, of which {@code alertId} is the first; null for
+ *     a message about one alert
  */
 public record ReceiverAnswer(
         String receiver,
@@ -22,7 +24,22 @@ public record ReceiverAnswer(
         String name,
         String account,
         boolean known,
-        boolean certain) {
+        boolean certain,
+        NamedAlerts several) {
+    /** One to a message about one alert. */
+    public ReceiverAnswer(
+            String receiver,
+            Answer.Way way,
+            Answer what,
+            String alertId,
+            String person,
+            String name,
+            String account,
+            boolean known,
+            boolean certain) {
+        this(receiver, way, what, alertId, person, name, account, known, certain, null);
+    }
+
     /** One that is certain to come from its receiver if the service shows it already. */
     public ReceiverAnswer(
             String receiver,

@@ -5,6 +5,6 @@ import io.vertx.core.json.JsonObject;
 
 /** Carries out what people answer at the services of receivers, if they may. */
 public interface ReceiverAnswers {
-    /** Returns the alert, or the silence. The reason of a {@linkplain Refusals#isFinal final refusal} is for that person. */
+    /** Returns the alert, the silence, or for several alerts a {@code notice}. The reason of a {@linkplain Refusals#isFinal final refusal} is for that person. */
     Future<JsonObject> carryOut(ReceiverAnswer answer);
 }

@@ -1,11 +1,9 @@
 package io.tocsin.notify;
 
 import io.tocsin.connect.Connector;
-import io.tocsin.model.Notification;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -26,7 +24,7 @@ public record ReceiverServices(
         Supplier<Instant> now,
         FencingCheck fence,
         Function<String, CompletionStage<List<Map<String, String>>>> progress,
-        Function<Notification, Optional<String>> answerPaths) {
+        AnswerPaths answerPaths) {
 
     /** Without links to answer notifications. */
     public ReceiverServices(
@@ -34,7 +32,7 @@ public record ReceiverServices(
             Supplier<Instant> now,
             FencingCheck fence,
             Function<String, CompletionStage<List<Map<String, String>>>> progress) {
-        this(connector, now, fence, progress, notification -> Optional.empty());
+        this(connector, now, fence, progress, AnswerPaths.NONE);
     }
 
     /** For a process without other members, and a receiver without recorded progress. */
@@ -44,7 +42,7 @@ public record ReceiverServices(
     }
 
     /** The same with links to answer notifications. */
-    public ReceiverServices answeredAt(Function<Notification, Optional<String>> paths) {
+    public ReceiverServices answeredAt(AnswerPaths paths) {
         return new ReceiverServices(connector, now, fence, progress, paths);
     }
 

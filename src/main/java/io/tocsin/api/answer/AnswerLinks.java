@@ -4,6 +4,8 @@ import io.tocsin.api.access.SessionKey;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Tokens;
+import io.tocsin.notify.AnswerPaths;
+import io.tocsin.notify.NamedAlerts;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -18,7 +20,7 @@ import java.util.function.UnaryOperator;
  * Makes and checks the links by which a notification is answered without a log-in. The signature covers the notification, its
  * receiver and the expiry. Members that share {@code accounts.session_key} accept each other's links.
  */
-public final class AnswerLinks {
+public final class AnswerLinks implements AnswerPaths {
     /** Where links lead; the token follows. */
     public static final String PATH = "/answer/";
 
@@ -58,8 +60,14 @@ public final class AnswerLinks {
      * @param alertId the alert
      * @param by the person or the receiver in whose name it answers
      * @param expires when it becomes invalid
+     * @param several the alerts that its message names, of which {@code alertId} is the first; null for a message about one alert
      */
-    public record Link(String name, String alertId, String by, Instant expires) {
+    public record Link(String name, String alertId, String by, Instant expires, NamedAlerts several) {
+        /** That of a message about one alert. */
+        public Link(String name, String alertId, String by, Instant expires) {
+            this(name, alertId, by, expires, null);
+        }
+
         /** Whether it came with a test message, which no stored alert belongs to. */
         public boolean test() {
             return alertId.startsWith(TEST);
@@ -67,6 +75,7 @@ public final class AnswerLinks {
     }
 
     /** The path of the link for a notification; empty if its alert is over, or there are no links. */
+    @Override
     public Optional<String> path(Notification notification) {
         String id = notification.alertId();
         if (off() || !notification.alert().open() && !id.startsWith(TEST)) {
@@ -80,6 +89,17 @@ public final class AnswerLinks {
         return Optional.of(PATH + Tokens.encode(bytes) + "." + HexFormat.of().formatHex(signature(payload)));
     }
 
+    /** The path of the link for a message about several alerts; empty if there are no links. */
+    @Override
+    public Optional<String> path(NamedAlerts named) {
+        if (off()) {
+            return Optional.empty();
+        }
+        // it has no "|", so its signature is never that of a link for one alert
+        String payload = named.text() + "." + now.get().plus(valid).getEpochSecond();
+        return Optional.of(PATH + payload + "." + HexFormat.of().formatHex(signature(payload)));
+    }
+
     /** Whether there are no links; those of earlier messages do not work then. */
     public boolean off() {
         return valid.isZero();
@@ -90,6 +110,9 @@ public final class AnswerLinks {
         int dot = token.indexOf('.');
         if (off() || dot < 1 || token.length() > MAX_LENGTH) {
             return Optional.empty();
+        }
+        if (dot < token.lastIndexOf('.')) {
+            return readOfSeveral(token);
         }
         String payload;
         byte[] signature;
@@ -108,6 +131,21 @@ public final class AnswerLinks {
                 parts[0],
                 names.apply(parts[2]),
                 Instant.ofEpochSecond(Long.parseLong(parts[3]))));
+    }
+
+    private Optional<Link> readOfSeveral(String token) {
+        String payload = token.substring(0, token.lastIndexOf('.'));
+        if (!Tokens.equal(payload + "." + HexFormat.of().formatHex(signature(payload)), token)) {
+            return Optional.empty();
+        }
+        int dot = payload.lastIndexOf('.');
+        return NamedAlerts.parse(payload.substring(0, dot))
+                .map(named -> new Link(
+                        payload.substring(0, dot),
+                        named.firstId(),
+                        names.apply(named.receiver()),
+                        Instant.ofEpochSecond(Long.parseLong(payload.substring(dot + 1))),
+                        named));
     }
 
     private byte[] signature(String payload) {

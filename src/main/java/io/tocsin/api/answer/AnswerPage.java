@@ -7,12 +7,15 @@ import io.tocsin.model.AlertNames;
 import io.tocsin.model.Headline;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Rules;
+import io.tocsin.model.Severity;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeText;
+import io.tocsin.monitor.port.NotifiedAlert;
 import io.tocsin.notify.Answer;
+import io.tocsin.notify.Digest;
 import io.tocsin.notify.NotificationText;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -25,6 +28,7 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -43,6 +47,9 @@ public final class AnswerPage {
     private static final int FIRST_CHARACTERS = 300;
 
     private static final int FIRST_LINES = 6;
+
+    /** The most alerts in a list; further ones are counted. */
+    private static final int LISTED = 100;
 
     private static final String DURATION_FORM = """
             <form class="duration" method="post" action="?"><input type="hidden" name="answer" value="ack">
@@ -80,15 +87,10 @@ public final class AnswerPage {
      */
     public static Buffer of(Tone tone, String notice, Alert alert, List<Answer> choices, String runbook, Instant now) {
         AnswerPage page = new AnswerPage(now);
-        page.head(alert);
-        if (notice != null) {
-            page.html
-                    .append("<p role=\"status\" class=\"notice ")
-                    .append(tone.name().toLowerCase(Locale.ROOT))
-                    .append("\">")
-                    .append(page.timed(notice))
-                    .append("</p>\n");
-        }
+        page.head(
+                alert == null ? "Tocsin" : Headline.of(alert),
+                alert == null || !alert.open() ? null : alert.severity());
+        page.notice(tone, notice);
         if (alert != null) {
             page.alert(alert);
         }
@@ -100,11 +102,84 @@ public final class AnswerPage {
         if (runbook != null) {
             page.html.append("<section id=\"runbook\"><h2>Runbook</h2>\n" + runbook + "</section>\n");
         }
-        return Buffer.buffer(page.html + "</main><script>" + SCRIPT + "</script></body></html>\n");
+        return page.end();
     }
 
-    private void head(Alert alert) {
-        String title = alert == null ? "Tocsin" : Headline.of(alert);
+    /**
+     * The page of a message about several alerts: the button, then what a press leaves, and then what it acknowledges.
+     *
+     * @param notice as for one alert
+     * @param button whether the link can acknowledge
+     */
+    public static Buffer of(Tone tone, String notice, DigestScope scope, boolean button, Instant now) {
+        AnswerPage page = new AnswerPage(now);
+        List<NotifiedAlert> waiting = scope.waiting();
+        String title = !waiting.isEmpty()
+                ? DigestAnswers.alerts(waiting.size()) + " to acknowledge"
+                : scope.acknowledged() > 0
+                        ? DigestAnswers.alerts(scope.acknowledged()) + " acknowledged"
+                        : "The alerts of this message";
+        Severity highest = waiting.isEmpty() ? null : waiting.get(0).severity();
+        page.head(title, highest);
+        page.notice(tone, notice);
+        if (highest != null) {
+            page.html.append("<p class=\"severity\">" + highest.wire() + "</p>\n");
+        }
+        page.html.append("<h1>" + title + "</h1>\n");
+        if (!waiting.isEmpty()) {
+            String more = waiting.size() == 1 ? "" : ", and " + Digest.number(waiting.size() - 1) + " more";
+            page.html.append("<p class=\"message\">" + page.timed(waiting.get(0).title()) + more + "</p>\n");
+        }
+        if (button) {
+            page.html.append("<form method=\"post\" action=\"?\"><button class=\"ack\" name=\"answer\" value=\"ack\">"
+                    + Digest.ACKNOWLEDGE + "</button></form>\n");
+        }
+        List<DigestScope.Left> left = scope.left();
+        page.list(
+                (button ? "Not included: " : "Not acknowledged: ") + DigestAnswers.alerts(left.size()),
+                left,
+                one -> page.item(one.alert(), ", " + one.why()));
+        page.list("In this message and its groups", waiting, one -> page.item(one, ""));
+        page.html.append("<p class=\"more\">");
+        page.link("Open in Tocsin", "../#/now");
+        page.html.append("</p>\n");
+        return page.end();
+    }
+
+    private <T> void list(String heading, List<T> all, Function<T, String> item) {
+        if (all.isEmpty()) {
+            return;
+        }
+        html.append("<h2>" + heading + "</h2>\n<ul class=\"alerts\">\n");
+        all.stream().limit(LISTED).map(item).forEach(html::append);
+        if (all.size() > LISTED) {
+            html.append("<li>and " + Digest.number(all.size() - LISTED) + " more</li>\n");
+        }
+        html.append("</ul>\n");
+    }
+
+    private String item(NotifiedAlert alert, String remark) {
+        String severity = alert.severity().wire();
+        return "<li class=\"" + severity + "\"><a href=\"../#/alerts/" + Text.html(alert.id()) + "\">"
+                + timed(alert.title()) + "</a><small><b>" + severity + "</b>" + remark + "</small></li>\n";
+    }
+
+    private void notice(Tone tone, String notice) {
+        if (notice != null) {
+            html.append("<p role=\"status\" class=\"notice ")
+                    .append(tone.name().toLowerCase(Locale.ROOT))
+                    .append("\">")
+                    .append(timed(notice))
+                    .append("</p>\n");
+        }
+    }
+
+    private Buffer end() {
+        return Buffer.buffer(html + "</main><script>" + SCRIPT + "</script></body></html>\n");
+    }
+
+    /** @param severity gives the page its colour; null if nothing needs a response */
+    private void head(String title, Severity severity) {
         html.append("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n")
                 .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
                 .append("<meta name=\"robots\" content=\"noindex\">\n<title>")
@@ -112,10 +187,7 @@ public final class AnswerPage {
                 .append("</title>\n<style>")
                 .append(STYLE)
                 .append("</style></head>\n<body><main class=\"")
-                .append(
-                        alert == null || !alert.open()
-                                ? "over"
-                                : alert.severity().wire())
+                .append(severity == null ? "over" : severity.wire())
                 .append("\">\n");
     }
 

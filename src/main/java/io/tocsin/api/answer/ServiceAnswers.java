@@ -6,6 +6,7 @@ import io.tocsin.api.access.AuditWriter;
 import io.tocsin.api.access.Role;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Text;
+import io.tocsin.notify.Answer;
 import io.tocsin.notify.ReceiverAnswer;
 import io.tocsin.notify.ReceiverAnswers;
 import io.tocsin.platform.call.Refusals;
@@ -19,12 +20,14 @@ import io.vertx.core.json.JsonObject;
  */
 public final class ServiceAnswers implements ReceiverAnswers {
     private final Answers answers;
+    private final DigestAnswers digests;
     private final AccessControl access;
     private final AuditWriter auditor;
 
     /** @param auditor gets an entry for each response */
-    public ServiceAnswers(Answers answers, AccessControl access, AuditWriter auditor) {
+    public ServiceAnswers(Answers answers, DigestAnswers digests, AccessControl access, AuditWriter auditor) {
         this.answers = answers;
+        this.digests = digests;
         this.access = access;
         this.auditor = auditor;
     }
@@ -45,17 +48,18 @@ public final class ServiceAnswers implements ReceiverAnswers {
             return Refusals.failed(Failure.UNAUTHENTICATED, refusal);
         }
         String notified = answer.known() ? answer.receiver() : null;
-        return answers.give(
-                answer.what(),
-                answer.alertId(),
-                new Responder(
-                        answer.actor(),
-                        access.required(),
-                        answer.way(),
-                        null,
-                        null,
-                        notified,
-                        answer.certain() ? answer.receiver() : null));
+        Responder by = new Responder(
+                answer.actor(),
+                access.required(),
+                answer.way(),
+                null,
+                null,
+                notified,
+                answer.certain() ? answer.receiver() : null);
+        return answer.several() == null
+                ? answers.give(answer.what(), answer.alertId(), by)
+                : digests.acknowledge(answer.several(), new LinkResponse(Answer.ACK, false, null), by)
+                        .map(result -> JsonObject.of("notice", result.noticeWithRest()));
     }
 
     /** Why a person may not answer, and what to change; null if the person may. */

@@ -8,6 +8,8 @@
  *   <li>{@link AnswerLinks} makes and checks the link in a notification, and {@link AnswerPage} is the page with the
  *       buttons behind it.
  *   <li>{@link Answers} decides what a response does, and how long it silences.
+ *   <li>{@link DigestScope} decides which alerts a press on a message about several stands for, and {@link DigestAnswers}
+ *       acknowledges them.
  *   <li>{@link ServiceAnswers} decides who may respond through a service.
  * </ul>
  */

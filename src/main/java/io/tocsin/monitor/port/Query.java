@@ -63,6 +63,19 @@ public record Query<R>(Class<R> result, JsonObject json) {
         return of(JsonArray.class, "incident").with("incident_id", id);
     }
 
+    /**
+     * The open alerts that decide what a press on a message about several alerts acknowledges, each as a {@link NotifiedAlert}.
+     *
+     * @param ids the alerts that the message names
+     * @param types their types, as far as they are known
+     */
+    public static Query<JsonArray> notified(String receiver, List<String> ids, List<String> types) {
+        return of(JsonArray.class, "notified")
+                .with("receiver", receiver)
+                .with("alert_ids", new JsonArray(ids))
+                .with("alert_types", new JsonArray(types));
+    }
+
     /** {@code [{id, alerts}]} of each lane: how many alerts each silence suppresses. */
     public static Query<JsonArray> silenced() {
         return of(JsonArray.class, "silenced");

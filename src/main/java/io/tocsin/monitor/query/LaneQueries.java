@@ -52,6 +52,7 @@ public final class LaneQueries {
                         ? openAmong(monitors.values(), query.getJsonArray("alert_ids"))
                         : clusterOfAlert(monitors.values(), query.getString("alert_id"));
             case "incident" -> ofIncident(monitors.values(), query.getString("incident_id"));
+            case "notified" -> NotifiedAlerts.of(monitors.values(), query);
             case "tally" -> countOpenAlerts(monitors.values());
             case "silenced" -> SilencedAlerts.of(monitors.values(), query);
             case "figures" -> PresentFigures.of(monitors, query);

@@ -6,8 +6,8 @@ import io.tocsin.connect.ProxySettings;
 import io.tocsin.membership.ApplianceClock;
 import io.tocsin.membership.Membership;
 import io.tocsin.membership.Ownership;
-import io.tocsin.model.Notification;
 import io.tocsin.model.WayKind;
+import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.FencingCheck;
 import io.tocsin.notify.KindContext;
 import io.tocsin.notify.NotifyCalls;
@@ -40,10 +40,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -60,7 +58,7 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
     private final Routes routes;
     private final ApplianceClock clock;
     private final MeterRegistry registry;
-    private final Function<Notification, Optional<String>> answerPaths;
+    private final AnswerPaths answerPaths;
     private final OnCall onCall;
     private final MessageRecorder sentMessages;
     private final Deployments delivering;
@@ -108,7 +106,7 @@ public final class NotifyPart implements AppliancePart<NotifySettings> {
             ReceiverKinds kinds,
             NotifyCalls calls,
             Routes routes,
-            Function<Notification, Optional<String>> answerPaths,
+            AnswerPaths answerPaths,
             OnCall onCall) {
         this.vertx = member.vertx();
         this.store = member.store();

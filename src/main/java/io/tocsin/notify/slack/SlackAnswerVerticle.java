@@ -10,6 +10,7 @@ import io.tocsin.model.TimeText;
 import io.tocsin.notify.Callback;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.FencingCheck;
+import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.ReceiverAnswer;
 import io.tocsin.notify.ReceiverAnswers;
 import io.tocsin.notify.WebhookClient;
@@ -161,6 +162,9 @@ final class SlackAnswerVerticle extends VerticleBase {
         if (!clicks.add(click)) {
             return;
         }
+        NamedAlerts several = NamedAlerts.parse(click.alertId())
+                .filter(any -> click.button() == SlackButton.ACKNOWLEDGE)
+                .orElse(null);
         App app = signed.stream()
                 .filter(one -> click.isIn(one.settings.channel()))
                 .findFirst()
@@ -169,12 +173,13 @@ final class SlackAnswerVerticle extends VerticleBase {
                 app.settings.name(),
                 SlackKind.BUTTON,
                 click.button().answer(),
-                click.alertId(),
+                several == null ? click.alertId() : several.firstId(),
                 click.user(),
                 click.name(),
                 app.settings.answers().accounts().get(click.user()),
                 false,
-                signed.size() == 1 || click.isIn(app.settings.channel()));
+                signed.size() == 1 || click.isIn(app.settings.channel()),
+                several);
         answers.carryOut(answer)
                 .onSuccess(done -> confirm(click, app, answer, done))
                 .onFailure(fault -> tell(
@@ -186,11 +191,13 @@ final class SlackAnswerVerticle extends VerticleBase {
     }
 
     /**
-     * Tells what no notification tells: a silence, an escalation that goes to others only, that another person was faster, and an
-     * acknowledgement between two returns of a problem.
+     * Tells what no notification tells: a silence, an escalation that goes to others only, that another person was faster, an
+     * acknowledgement between two returns of a problem, and what a press for several alerts has left.
      */
     private void confirm(SlackClick click, App app, ReceiverAnswer answer, JsonObject done) {
-        if (click.button() == SlackButton.SILENCE && done.containsKey("acknowledged_for")) {
+        if (answer.several() != null) {
+            tell(click, app, done.getString("notice"));
+        } else if (click.button() == SlackButton.SILENCE && done.containsKey("acknowledged_for")) {
             tell(
                     click,
                     app,

@@ -207,7 +207,11 @@ final class SlackAppReceiver implements Receiver {
     @Override
     public Future<DeliveryResult> deliver(Digest digest) {
         boolean plain = digest.notifications().stream().anyMatch(SlackReceiver::plain);
-        JsonObject message = plain ? SlackDigest.fallback(digest, wording) : SlackDigest.of(digest, wording);
+        JsonObject message = plain
+                ? SlackDigest.fallback(digest, wording)
+                : settings.answers() == null
+                        ? SlackDigest.of(digest, wording)
+                        : SlackDigest.withButton(digest, wording);
         // no later change of one of the alerts may replace this message, so its place is not recorded
         return post.post(message.put("channel", settings.channel()), answer -> SlackReceiver.classify(answer, plain));
     }

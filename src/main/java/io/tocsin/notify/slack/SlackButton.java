@@ -4,6 +4,8 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertPhase;
 import io.tocsin.model.AlertState;
 import io.tocsin.notify.Answer;
+import io.tocsin.notify.Digest;
+import io.tocsin.notify.NamedAlerts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -40,8 +42,7 @@ enum SlackButton {
 
     /** Adds the buttons that apply to an alert to its message; none to plain text and once it is resolved. */
     static JsonObject addTo(JsonObject message, Alert alert) {
-        JsonArray attachments = message.getJsonArray("attachments");
-        if (attachments == null || !alert.open()) {
+        if (message.getJsonArray("attachments") == null || !alert.open()) {
             return message;
         }
         JsonArray buttons = new JsonArray();
@@ -52,7 +53,21 @@ enum SlackButton {
         if (alert.state() == AlertState.FIRING && AlertPhase.of(alert).mayBePassedOn()) {
             buttons.add(ESCALATE.on(alert));
         }
-        attachments
+        return add(message, buttons);
+    }
+
+    /**
+     * Adds the button of a message about several alerts. It has the id of {@link #ACKNOWLEDGE}, so that a member of an earlier release
+     * tells the person that it knows no such alert, and does not ignore the click.
+     */
+    static void addTo(JsonObject message, NamedAlerts named) {
+        add(
+                message,
+                JsonArray.of(ACKNOWLEDGE.with(Digest.ACKNOWLEDGE, named.text()).put("style", "primary")));
+    }
+
+    private static JsonObject add(JsonObject message, JsonArray buttons) {
+        message.getJsonArray("attachments")
                 .getJsonObject(0)
                 .getJsonArray("blocks")
                 .add(new JsonObject().put("type", "actions").put("elements", buttons));
@@ -60,10 +75,14 @@ enum SlackButton {
     }
 
     private JsonObject on(Alert alert) {
+        return with(answer.button(), alert.id());
+    }
+
+    private JsonObject with(String text, String value) {
         return new JsonObject()
                 .put("type", "button")
                 .put("action_id", id)
-                .put("text", SlackMessage.plainText(answer.button(), 75))
-                .put("value", alert.id());
+                .put("text", SlackMessage.plainText(text, 75))
+                .put("value", value);
     }
 }

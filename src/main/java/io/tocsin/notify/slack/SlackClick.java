@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param channelName its name with a leading {@code #}; null if Slack does not give it
  * @param message time stamp of the message, which identifies it in the channel
  * @param button the button
- * @param alertId the alert
+ * @param alertId the alert, or for several the {@link io.tocsin.notify.NamedAlerts#text}
  * @param at time stamp of the click
  */
 record SlackClick(

@@ -3,6 +3,7 @@ package io.tocsin.notify.slack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Notification;
 import io.tocsin.notify.Digest;
+import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.template.Wording;
 import io.vertx.core.json.JsonArray;
@@ -45,6 +46,13 @@ final class SlackDigest {
                 SlackText.escape(summary(digest, wording), SlackMessage.LINE),
                 SlackMessage.colour(first.alert()),
                 blocks);
+    }
+
+    /** The same with a button, unless none of the alerts that it names waits for an acknowledgement. */
+    static JsonObject withButton(Digest digest, Wording wording) {
+        JsonObject message = of(digest, wording);
+        NamedAlerts.of(digest, named(digest, wording).size()).ifPresent(named -> SlackButton.addTo(message, named));
+        return message;
     }
 
     /** The line that a notification of Slack's app shows. */

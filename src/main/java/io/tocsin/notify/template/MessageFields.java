@@ -144,7 +144,11 @@ public final class MessageFields {
         Line counts = new Line(String.join("; ", digest.countsBelowTitle()), NOTE);
         List<Line> lines = new ArrayList<>(counts.text().isEmpty() ? List.of() : List.of(counts));
         int unnamed = all.size();
-        int room = textBytes - counts.bytes(format) - more(all.size()).bytes(format);
+        // Discord counts the link as a part of the text
+        int link = links.answer(digest, Digest.NAMED).map(String::length).orElse(0);
+        int room = Math.min(textBytes, MessageTemplate.MAX_TEXT - link)
+                - counts.bytes(format)
+                - more(all.size()).bytes(format);
         for (Digest.Line named : digest.lines(wording.zone())) {
             Line line = new Line(named.text(), NAMED_LINE);
             room -= line.bytes(format);
@@ -159,8 +163,10 @@ public final class MessageFields {
         }
         Map<String, Object> message = fields.message(all, digest.title(wording.zone()), lines);
         message.put("link", fields.page());
-        // that of the first alert would answer no other
-        message.put("answer_link", null);
+        message.put(
+                "answer_link",
+                links.answer(digest, all.size() - unnamed).map(Link::new).orElse(null));
+        message.put("answer_label", Digest.ACKNOWLEDGE);
         message.put("runbook_link", null);
         return message;
     }
@@ -221,6 +227,7 @@ public final class MessageFields {
         message.put("text", rows(lines));
         message.put("lines", rows(lines));
         message.put("count", all.size());
+        message.put("several", all.size() > 1);
         message.put("receiver", first.receiver());
         message.put("page", page());
         Map<String, String> own = new HashMap<>();
@@ -285,6 +292,7 @@ public final class MessageFields {
         fields.put("output", rows(lines(jobOutput(notification, wording))));
         fields.put("link", links.alert(alert).map(Link::new).orElse(null));
         fields.put("answer_link", links.answer(notification).map(Link::new).orElse(null));
+        fields.put("answer_label", alert.ack() == null ? "Acknowledge or silence" : "Silence or resolve");
         // without the link to answer, which only a template that asks for it gets
         Map<String, String> addresses = AlertLinks.others(alert);
         AlertLinks.runbookUrl(alert).ifPresent(url -> addresses.put("Runbook", url));

@@ -8,7 +8,9 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
+import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.Digest;
+import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.NotificationText;
 import io.tocsin.notify.template.Wording;
 import io.tocsin.notify.webpush.PushMessage.Show;
@@ -23,7 +25,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,7 +49,7 @@ final class PushComposer {
     private static final Duration DIGEST_FORGOTTEN = Duration.ofDays(1);
 
     private final Wording wording;
-    private final Function<Notification, Optional<String>> answerPaths;
+    private final AnswerPaths answerPaths;
 
     /** The latest alerts that got a notification of their own, oldest first. */
     private final Set<String> shownAlone = Collections.newSetFromMap(BoundedMap.lastAdded(MOST_REMOVED));
@@ -60,7 +61,7 @@ final class PushComposer {
     private Instant lastDigest;
 
     /** @param answerPaths as in {@link io.tocsin.notify.ReceiverServices} */
-    PushComposer(Wording wording, Function<Notification, Optional<String>> answerPaths) {
+    PushComposer(Wording wording, AnswerPaths answerPaths) {
         this.wording = wording;
         this.answerPaths = answerPaths;
     }
@@ -98,7 +99,7 @@ final class PushComposer {
             removes.add(DIGEST);
         }
         continued(notification).limit(MOST_REMOVED - 1).forEach(removes::add);
-        Optional<String> answer = answerPaths.apply(notification).map(path -> path.substring(1));
+        Optional<String> answer = answerPaths.path(notification).map(path -> path.substring(1));
         return new PushMessage(
                 alert.id(),
                 alert.revision(),
@@ -126,7 +127,7 @@ final class PushComposer {
         return one.alert().severity() == Severity.CRITICAL ? Show.URGENT : Show.RING;
     }
 
-    /** A digest has no buttons: a tap opens the list, in which a person sees what is acknowledged. */
+    /** A tap opens the page on which its alerts are acknowledged, or the list of alerts if it names none that needs that. */
     PushMessage of(Digest digest) {
         List<Notification> all = digest.notifications();
         remember(digest);
@@ -143,6 +144,8 @@ final class PushComposer {
                 .sorted(Comparator.comparing(id -> !shownAlone.contains(id)))
                 .limit(MOST_REMOVED)
                 .toList();
+        Optional<String> answer =
+                NamedAlerts.of(digest, LINES).flatMap(answerPaths::path).map(path -> path.substring(1));
         return new PushMessage(
                 DIGEST,
                 0,
@@ -151,8 +154,8 @@ final class PushComposer {
                 Stream.concat(digest.countsBelowTitle().stream(), lines)
                         .map(Text::clean)
                         .collect(Collectors.joining("\n")),
-                ALERT_LIST,
-                null,
+                answer.orElse(ALERT_LIST),
+                answer.orElse(null),
                 removes);
     }
 

@@ -14,7 +14,7 @@ import java.util.Locale;
  * @param tag names the notification; a later message with the same tag replaces it
  * @param revision a message does not replace one with a higher revision
  * @param page what a tap opens, relative to the page
- * @param answer the path that takes Acknowledge and Silence, relative to the page; null for no buttons
+ * @param answer the path that takes Acknowledge, and for one alert Silence, relative to the page; null for no buttons
  * @param removes the tags of other notifications that are outdated
  */
 record PushMessage(

@@ -4,7 +4,7 @@ format: plain
 body: |
   {
     {{#fields.tag}}"tag": "{{fields.tag}}", {{/fields.tag}}"title": "{{emoji}} {{title}}",
-    "body": "{{text}}{{#link}}\nOpen in Tocsin: {{link}}{{/link}}{{#answer_link}}\n{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}: {{answer_link}}{{/answer_link}}{{#runbook_link}}\nRunbook: {{runbook_link}}{{/runbook_link}}",
+    "body": "{{text}}{{#link}}\nOpen in Tocsin: {{link}}{{/link}}{{#answer_link}}\n{{answer_label}}: {{answer_link}}{{/answer_link}}{{#runbook_link}}\nRunbook: {{runbook_link}}{{/runbook_link}}",
     "type": "{{#critical}}failure{{/critical}}{{#warning}}warning{{/warning}}{{#info}}info{{/info}}{{#resolved}}success{{/resolved}}",
     "format": "text"
   }

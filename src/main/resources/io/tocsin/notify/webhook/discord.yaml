@@ -7,7 +7,7 @@ body: |
     "content": "{{emoji}} **{{title}}**",
     "allowed_mentions": {"parse": []},
     "embeds": [{
-      "description": "{{text}}{{#link}}\n[Open in Tocsin]({{link}}){{/link}}{{#answer_link}} · [{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}]({{answer_link}}){{/answer_link}}{{#runbook_link}} · [Runbook]({{runbook_link}}){{/runbook_link}}",
+      "description": "{{text}}{{#link}}\n[Open in Tocsin]({{link}}){{/link}}{{#answer_link}} · [{{answer_label}}]({{answer_link}}){{/answer_link}}{{#runbook_link}} · [Runbook]({{runbook_link}}){{/runbook_link}}",
       "color": {{#critical}}13710392{{/critical}}{{#warning}}16759040{{/warning}}{{#info}}3113463{{/info}}{{#resolved}}3055683{{/resolved}}
     }]
   }

@@ -11,7 +11,7 @@ body: |
       "card": {"sections": [{"widgets": [
         {"textParagraph": {"text": "{{emoji}} <b>{{title}}</b>{{#lines}}<br>{{.}}{{/lines}}"}}
         {{#link}}
-        , {"buttonList": {"buttons": [{{#answer_link}}{"text": "{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}", "onClick": {"openLink": {"url": "{{answer_link}}"}}}, {{/answer_link}}{"text": "Open in Tocsin", "onClick": {"openLink": {"url": "{{link}}"}}}]}}
+        , {"buttonList": {"buttons": [{{#answer_link}}{"text": "{{answer_label}}", "onClick": {"openLink": {"url": "{{answer_link}}"}}}, {{/answer_link}}{"text": "Open in Tocsin", "onClick": {"openLink": {"url": "{{link}}"}}}]}}
         {{/link}}
         {{#runbook_link}}
         , {"buttonList": {"buttons": [{"text": "Runbook", "onClick": {"openLink": {"url": "{{runbook_link}}"}}}]}}

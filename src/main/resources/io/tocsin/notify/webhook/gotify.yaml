@@ -9,7 +9,7 @@ headers:
 body: |
   {
     "title": "{{emoji}} {{title}}",
-    "message": "{{text}}{{#link}}\nOpen in Tocsin: {{link}}{{/link}}{{#answer_link}}\n{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}: {{answer_link}}{{/answer_link}}{{#runbook_link}}\nRunbook: {{runbook_link}}{{/runbook_link}}",
+    "message": "{{text}}{{#link}}\nOpen in Tocsin: {{link}}{{/link}}{{#answer_link}}\n{{answer_label}}: {{answer_link}}{{/answer_link}}{{#runbook_link}}\nRunbook: {{runbook_link}}{{/runbook_link}}",
     "priority": {{#acknowledged_by}}2{{/acknowledged_by}}{{^acknowledged_by}}{{#critical}}8{{/critical}}{{#warning}}5{{/warning}}{{#info}}2{{/info}}{{#resolved}}2{{/resolved}}{{/acknowledged_by}},
     "extras": {
       {{#link}}"client::notification": {"click": {"url": "{{#answer_link}}{{answer_link}}{{/answer_link}}{{^answer_link}}{{link}}{{/answer_link}}"}},{{/link}}

@@ -11,9 +11,9 @@ headers:
 body: |
   {
     "msgtype": "m.text",
-    "body": "{{{emoji}}} {{{title}}}\n{{{text}}}{{#link}}\nOpen in Tocsin: {{link}}{{/link}}{{#answer_link}}\n{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}: {{answer_link}}{{/answer_link}}{{#runbook_link}}\nRunbook: {{runbook_link}}{{/runbook_link}}",
+    "body": "{{{emoji}}} {{{title}}}\n{{{text}}}{{#link}}\nOpen in Tocsin: {{link}}{{/link}}{{#answer_link}}\n{{answer_label}}: {{answer_link}}{{/answer_link}}{{#runbook_link}}\nRunbook: {{runbook_link}}{{/runbook_link}}",
     "format": "org.matrix.custom.html",
-    "formatted_body": "{{emoji}} <b>{{title}}</b>{{#lines}}<br>{{.}}{{/lines}}{{#link}}<br><a href=\"{{link}}\">Open in Tocsin</a>{{/link}}{{#answer_link}} · <a href=\"{{answer_link}}\">{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}</a>{{/answer_link}}{{#runbook_link}} · <a href=\"{{runbook_link}}\">Runbook</a>{{/runbook_link}}",
+    "formatted_body": "{{emoji}} <b>{{title}}</b>{{#lines}}<br>{{.}}{{/lines}}{{#link}}<br><a href=\"{{link}}\">Open in Tocsin</a>{{/link}}{{#answer_link}} · <a href=\"{{answer_link}}\">{{answer_label}}</a>{{/answer_link}}{{#runbook_link}} · <a href=\"{{runbook_link}}\">Runbook</a>{{/runbook_link}}",
     "m.mentions": {}
   }
 fallback: |

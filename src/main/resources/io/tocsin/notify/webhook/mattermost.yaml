@@ -6,7 +6,7 @@ body: |
     {{#fields.channel}}"channel": "{{{fields.channel}}}", {{/fields.channel}}"attachments": [{
       "fallback": "{{{emoji}}} {{{title}}}",
       "color": "{{#critical}}#D13438{{/critical}}{{#warning}}#FFB900{{/warning}}{{#info}}#2F81F7{{/info}}{{#resolved}}#2EA043{{/resolved}}",
-      "text": "{{emoji}} **{{title}}**\n{{text}}{{#link}}\n[Open in Tocsin]({{link}}){{/link}}{{#answer_link}} · [{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}]({{answer_link}}){{/answer_link}}{{#runbook_link}} · [Runbook]({{runbook_link}}){{/runbook_link}}"
+      "text": "{{emoji}} **{{title}}**\n{{text}}{{#link}}\n[Open in Tocsin]({{link}}){{/link}}{{#answer_link}} · [{{answer_label}}]({{answer_link}}){{/answer_link}}{{#runbook_link}} · [Runbook]({{runbook_link}}){{/runbook_link}}"
     }]
   }
 fallback: |

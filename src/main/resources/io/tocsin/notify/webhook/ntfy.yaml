@@ -9,7 +9,7 @@ headers:
   # the page of an answer needs no log-in
   Click: "{{#answer_link}}{{answer_link}}{{/answer_link}}{{^answer_link}}{{link}}{{/answer_link}}"
   # the first button works without opening the app
-  Actions: '{{#answer_link}}[{{^acknowledged_by}}{"action": "http", "label": "Acknowledge", "url": "{{answer_link}}", "body": "answer=ack", "clear": true}, {{/acknowledged_by}}{"action": "view", "label": "Silence or resolve", "url": "{{answer_link}}"}{{#runbook_link}}, {"action": "view", "label": "Runbook", "url": "{{runbook_link}}"}{{/runbook_link}}]{{/answer_link}}{{^answer_link}}{{#runbook_link}}[{"action": "view", "label": "Runbook", "url": "{{runbook_link}}"}]{{/runbook_link}}{{/answer_link}}'
+  Actions: '{{#answer_link}}[{{#several}}{"action": "http", "label": "{{answer_label}}", "url": "{{answer_link}}", "body": "answer=ack", "clear": true}, {"action": "view", "label": "Show alerts", "url": "{{answer_link}}"}{{/several}}{{^several}}{{^acknowledged_by}}{"action": "http", "label": "Acknowledge", "url": "{{answer_link}}", "body": "answer=ack", "clear": true}, {{/acknowledged_by}}{"action": "view", "label": "Silence or resolve", "url": "{{answer_link}}"}{{#runbook_link}}, {"action": "view", "label": "Runbook", "url": "{{runbook_link}}"}{{/runbook_link}}{{/several}}]{{/answer_link}}{{^answer_link}}{{#runbook_link}}[{"action": "view", "label": "Runbook", "url": "{{runbook_link}}"}]{{/runbook_link}}{{/answer_link}}'
 body: "{{text}}"
 fallback: "{{title}}: {{text}}"
 accepted: '"id"'

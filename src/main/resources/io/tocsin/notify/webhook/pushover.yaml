@@ -5,7 +5,7 @@ push: true
 fields:
   token: write the API token of an application from https://pushover.net/apps/build, or its file as token_file
   user: write the key of a user or a group
-body: "token={{fields.token}}&user={{fields.user}}&title={{emoji}}+{{title}}&message={{text}}{{#answer_link}}&url={{answer_link}}&url_title={{^acknowledged_by}}Acknowledge+or+silence{{/acknowledged_by}}{{#acknowledged_by}}Silence+or+resolve{{/acknowledged_by}}{{/answer_link}}{{^answer_link}}{{#link}}&url={{link}}&url_title=Open+in+Tocsin{{/link}}{{/answer_link}}"
+body: "token={{fields.token}}&user={{fields.user}}&title={{emoji}}+{{title}}&message={{text}}{{#answer_link}}&url={{answer_link}}&url_title={{answer_label}}{{/answer_link}}{{^answer_link}}{{#link}}&url={{link}}&url_title=Open+in+Tocsin{{/link}}{{/answer_link}}"
 fallback: "token={{fields.token}}&user={{fields.user}}&message={{emoji}}+{{title}}"
 accepted: '"status"\s*:\s*1\b'
 # a wrong key, a user without a device, and the 429 with which the messages of a month are used up

@@ -19,7 +19,7 @@ body: |
           , {"type": "RichTextBlock", "spacing": "Small", "inlines": [{"type": "TextRun", "text": "{{.}}"}]}
           {{/lines}}
         ],
-        "actions": [{{#answer_link}}{"type": "Action.OpenUrl", "title": "{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}", "url": "{{answer_link}}"}, {{/answer_link}}{{#link}}{"type": "Action.OpenUrl", "title": "Open in Tocsin", "url": "{{link}}"}{{#runbook_link}}, {{/runbook_link}}{{/link}}{{#runbook_link}}{"type": "Action.OpenUrl", "title": "Runbook", "url": "{{runbook_link}}"}{{/runbook_link}}]
+        "actions": [{{#answer_link}}{"type": "Action.OpenUrl", "title": "{{answer_label}}", "url": "{{answer_link}}"}, {{/answer_link}}{{#link}}{"type": "Action.OpenUrl", "title": "Open in Tocsin", "url": "{{link}}"}{{#runbook_link}}, {{/runbook_link}}{{/link}}{{#runbook_link}}{"type": "Action.OpenUrl", "title": "Runbook", "url": "{{runbook_link}}"}{{/runbook_link}}]
       }
     }]
   }

@@ -7,7 +7,7 @@ body: |
   {
     "chat_id": "{{fields.chat}}",
     "parse_mode": "HTML",
-    "text": "{{emoji}} <b>{{title}}</b>\n{{text}}{{#link}}\n<a href=\"{{link}}\">Open in Tocsin</a>{{/link}}{{#answer_link}} · <a href=\"{{answer_link}}\">{{^acknowledged_by}}Acknowledge or silence{{/acknowledged_by}}{{#acknowledged_by}}Silence or resolve{{/acknowledged_by}}</a>{{/answer_link}}{{#runbook_link}} · <a href=\"{{runbook_link}}\">Runbook</a>{{/runbook_link}}",
+    "text": "{{emoji}} <b>{{title}}</b>\n{{text}}{{#link}}\n<a href=\"{{link}}\">Open in Tocsin</a>{{/link}}{{#answer_link}} · <a href=\"{{answer_link}}\">{{answer_label}}</a>{{/answer_link}}{{#runbook_link}} · <a href=\"{{runbook_link}}\">Runbook</a>{{/runbook_link}}",
     "link_preview_options": {"is_disabled": true}
   }
 fallback: |

@@ -11,13 +11,17 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
+import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.SampleNotifications;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +54,38 @@ class AnswerLinksTest {
         assertThat(links("b", Duration.ofHours(24), NOW).read(token)).isEmpty();
         assertThat(links("a", Duration.ZERO, NOW).read(token)).as("turned off").isEmpty();
         assertThat(token).matches("[A-Za-z0-9_-]+\\.[0-9a-f]{32}").hasSizeLessThan(120);
+    }
+
+    @Test
+    void linkThatAReleaseHasSentStillWorks() {
+        String sent = "MDEyMzQ1Njc4OWFiLTF8MnxtYWlsfDE4MDAwMDAwMDA.804d9a198ddca190d6fe8e54b5de81d7";
+        assertThat(links("a", Duration.ofHours(24), NOW).read(sent))
+                .contains(new Link(
+                        "0123456789ab-1|2|mail", "0123456789ab-1", "mail", Instant.ofEpochSecond(1_800_000_000)));
+    }
+
+    @Test
+    void linkForSeveralAlertsIsShortEnoughForPushoverAndCannotBeChanged() {
+        Map<String, Severity> twenty = new LinkedHashMap<>();
+        IntStream.range(0, 20).forEach(i -> twenty.put("0123456789ab-" + (100 + i), Severity.values()[i % 3]));
+        NamedAlerts named = new NamedAlerts("ann-phone", NOW.plusNanos(1500), twenty);
+        AnswerLinks links = links("a", Duration.ofHours(24), NOW);
+        String token = links.path(named).orElseThrow().substring(AnswerLinks.PATH.length());
+
+        assertThat(links.read(token).orElseThrow())
+                .returns(named, Link::several)
+                .returns("ann", Link::by);
+        assertThat("https://tocsin.example.org/answer/" + token).hasSizeLessThanOrEqualTo(512);
+        assertThat(links("b", Duration.ofHours(24), NOW).read(token)).isEmpty();
+        assertThat(links("a", Duration.ZERO, NOW).read(token)).as("turned off").isEmpty();
+        for (int at = 0; at < token.length(); at++) {
+            assertThat(links.read(token.substring(0, at))).as("cut at %s", at).isEmpty();
+            assertThat(links.read(token.substring(0, at) + token.substring(at + 1)))
+                    .as("without %s", at)
+                    .isEmpty();
+        }
+        assertThat(new SecretFilter(List.of()).quote("refused: /answer/" + token, 1000))
+                .doesNotContain(token.substring(token.lastIndexOf('.') + 1));
     }
 
     @Test

@@ -12,8 +12,10 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
+import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.Digest;
+import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.template.WordingSettings;
@@ -38,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each preset keeps the contract of its service, whatever alerts contain. */
 @ExtendWith(VertxExtension.class)
 class PresetTest {
+    private static final String LONGEST_PATH = "/answer/" + "a".repeat(444);
     private static final String EVIL =
             "<!channel> <@U1> <b>x</b> @all @everyone :fire: [x](http://evil) `b` *x* _x_ ~x~ |"
                     + " \"q\" \\ & &lt; {{title}} \u001b[31m\n# x \u202e 漢字🚨 ";
@@ -78,8 +81,17 @@ class PresetTest {
         FakeChat chat = FakeChat.start(vertx, () -> now, contract);
         WebhookReceiver receiver = new WebhookReceiver(
                 settings(chat, contract, WordingSettings.BUILT_IN),
-                ReceiverServices.of(new Connector(vertx), () -> now)
-                        .answeredAt(told -> told.alert().open() ? Optional.of("/answer/a_b-c.0f") : Optional.empty()));
+                ReceiverServices.of(new Connector(vertx), () -> now).answeredAt(new AnswerPaths() {
+                    @Override
+                    public Optional<String> path(Notification told) {
+                        return told.alert().open() ? Optional.of("/answer/a_b-c.0f") : Optional.empty();
+                    }
+
+                    @Override
+                    public Optional<String> path(NamedAlerts named) {
+                        return Optional.of(LONGEST_PATH);
+                    }
+                }));
         for (ChangeKind change : List.of(ChangeKind.FIRED, ChangeKind.ACKNOWLEDGED, ChangeKind.RESOLVED)) {
             for (Severity severity : Severity.values()) {
                 deliver(receiver, chat, SampleNotifications.alert("n1", severity, state(change), 2), change);
@@ -110,6 +122,9 @@ class PresetTest {
             assertThat(chat.last().body() + chat.last().headers().get("Title"))
                     .contains("300 warnings fired")
                     .containsPattern("2[89]\\d more");
+            assertThat(chat.last().body() + chat.last().headers().get("Actions"))
+                    .contains("Acknowledge all", LONGEST_PATH)
+                    .doesNotContain("or silence", "or resolve");
         }
         refusedLayoutIsSentAsPlainText(receiver, chat);
         assertThat(chat.violations()).isEmpty();

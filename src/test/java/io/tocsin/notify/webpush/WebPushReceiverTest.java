@@ -15,9 +15,11 @@ import io.tocsin.model.NotificationState;
 import io.tocsin.model.Secret;
 import io.tocsin.model.Severity;
 import io.tocsin.model.WayKind;
+import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.DeliveryResult;
 import io.tocsin.notify.DeliveryResult.Retry;
 import io.tocsin.notify.Digest;
+import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.ReceiverServices;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.notify.webpush.PushDevices.Subscription;
@@ -88,9 +90,18 @@ class WebPushReceiverTest {
         store = new DeviceStore(vertx, documents);
         receiver = new WebPushReceiver(
                 new PushWaySettings("ann", ZoneOffset.UTC, settings),
-                ReceiverServices.of(new Connector(vertx), () -> now)
-                        .answeredAt(one -> Optional.of("/answer/token")
-                                .filter(any -> one.alert().open())),
+                ReceiverServices.of(new Connector(vertx), () -> now).answeredAt(new AnswerPaths() {
+                    @Override
+                    public Optional<String> path(Notification one) {
+                        return Optional.of("/answer/token")
+                                .filter(any -> one.alert().open());
+                    }
+
+                    @Override
+                    public Optional<String> path(NamedAlerts named) {
+                        return Optional.of("/answer/of-" + named.severities().size());
+                    }
+                }),
                 store,
                 people);
     }
@@ -343,10 +354,12 @@ class WebPushReceiverTest {
         JsonObject storm = digest(0, 5000, ChangeKind.FIRED);
         assertThat(storm.getString("title")).startsWith("🚨 5,000 alerts, first n");
         assertThat(storm.getMap()).containsEntry("tag", "digest").containsEntry("show", "urgent");
+        assertThat(storm.getMap()).containsEntry("answer", "answer/of-4").containsEntry("page", "answer/of-4");
         assertThat(digest(5000, 9999, ChangeKind.FIRED).getString("tag")).isEqualTo("digest");
 
         JsonObject half = digest(5000, 10_000, ChangeKind.RESOLVED);
         assertThat(half.getString("show")).isEqualTo("quiet");
+        assertThat(half.getString("answer")).isNull();
         assertThat(half.getJsonArray("removes"))
                 .contains(change("n9999", 1, ChangeKind.FIRED).alertId());
 

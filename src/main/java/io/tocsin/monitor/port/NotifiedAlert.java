@@ -1,0 +1,95 @@
+package io.tocsin.monitor.port;
+
+import io.tocsin.model.Alert;
+import io.tocsin.model.Headline;
+import io.tocsin.model.Life;
+import io.tocsin.model.Schedule;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Text;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * An alert as one receiver knows it; see {@link Query#notified}.
+ *
+ * @param namedAs the id by which the message names it, which is that of an earlier alert if its problem has come back; null if the
+ *     message does not name it
+ * @param group equal for alerts of one cluster, type and {@code group_by}
+ * @param within alerts with the same {@code group} are a group if they fire within this time of one another
+ * @param title its headline
+ * @param raisedAt when its severity rose; null unless that was its last change of severity
+ * @param acknowledged whether it is acknowledged, for everybody or for the receiver's team
+ * @param suppressed whether a silence, a maintenance window or a cause holds it back
+ */
+public record NotifiedAlert(
+        String id,
+        String namedAs,
+        String group,
+        Duration within,
+        String title,
+        Severity severity,
+        Instant firedAt,
+        Instant raisedAt,
+        boolean acknowledged,
+        boolean suppressed) {
+    /** The default {@code group_wait}. A storm is one storm also if its route does not group, or names a shorter time. */
+    private static final Duration LEAST_WITHIN = Duration.ofSeconds(30);
+
+    private static final int TITLE = 200;
+
+    /**
+     * Describes an alert that has fired.
+     *
+     * @param groupBy as {@link io.tocsin.model.Route#group}
+     * @param groupWait as {@link io.tocsin.model.Route#grouping}
+     */
+    public static NotifiedAlert of(Life life, String receiver, String namedAs, String groupBy, Duration groupWait) {
+        Alert alert = life.alert();
+        Schedule.Rise rise = life.tracking().schedule().rise();
+        boolean forTeam = !alert.teamAcks().given().isEmpty()
+                && life.tracking().paging().relieved().contains(receiver);
+        return new NotifiedAlert(
+                alert.id(),
+                namedAs,
+                String.join("\n", alert.cluster(), alert.alertType(), groupBy),
+                groupWait.compareTo(LEAST_WITHIN) > 0 ? groupWait : LEAST_WITHIN,
+                Text.cut(Headline.of(alert), TITLE),
+                alert.severity(),
+                alert.firedAt() == null ? alert.since() : alert.firedAt(),
+                rise == null ? null : rise.at(),
+                alert.acknowledged() || forTeam,
+                !life.phase().mayNotify());
+    }
+
+    /** The form in which members send it to each other. */
+    public JsonObject json() {
+        return new JsonObject()
+                .put("id", id)
+                .put("named_as", namedAs)
+                .put("group", group)
+                .put("within_ms", within.toMillis())
+                .put("title", title)
+                .put("severity", severity.name())
+                .put("fired_at", firedAt.toString())
+                .put("raised_at", raisedAt == null ? null : raisedAt.toString())
+                .put("acknowledged", acknowledged)
+                .put("suppressed", suppressed);
+    }
+
+    /** Reads its {@link #json}. */
+    public static NotifiedAlert of(JsonObject json) {
+        String raisedAt = json.getString("raised_at");
+        return new NotifiedAlert(
+                json.getString("id"),
+                json.getString("named_as"),
+                json.getString("group"),
+                Duration.ofMillis(json.getLong("within_ms")),
+                json.getString("title"),
+                Severity.valueOf(json.getString("severity")),
+                Instant.parse(json.getString("fired_at")),
+                raisedAt == null ? null : Instant.parse(raisedAt),
+                json.getBoolean("acknowledged"),
+                json.getBoolean("suppressed"));
+    }
+}
