@@ -3,7 +3,8 @@
 
 drop:
   - "*_created"
-  - "*_build_info"
+  - "*exporter_build_info"
+  - go_build_info
   - go_info
   - go_memstats_*
   - go_sched_*

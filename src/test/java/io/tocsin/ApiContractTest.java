@@ -710,6 +710,21 @@ class ApiContractTest {
         assertDescribed(ofAlert, 400, call("POST", "/api/v1/alerts/none/hands-off", "{}"));
     }
 
+    @Test
+    void reportedChangeAnswersAsDescribed() {
+        send(component("deployed", "c", "healthy"));
+        String report = "POST /api/v1/changes";
+        examples(report, "/api/v1/changes");
+        assertThat(json("/api/v1/alerts?alert_type=reported_change&node=web-2").getJsonArray("alerts"))
+                .hasSize(1);
+        JsonObject body = JsonObject.of("cluster", "none", "nodes", List.of("web-1"), "message", "deployed");
+        assertDescribed(report, 404, call("POST", "/api/v1/changes", body.encode()));
+        assertDescribed(
+                report,
+                400,
+                call("POST", "/api/v1/changes", body.put("nodes", "web-1").encode()));
+    }
+
     /** Each with a part of the error. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

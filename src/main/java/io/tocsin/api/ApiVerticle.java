@@ -221,6 +221,7 @@ public final class ApiVerticle extends VerticleBase {
         routes.add(new RunbookRoutes(reads, sources.history(), runbooks).routes());
         routes.add(new WhyRoutes(ports.monitor().queries(), ports.replays(), reads, sources.history(), sources.clock())
                 .routes());
+        routes.add(new ChangeRoutes(ports.monitor().commands().caller()).routes());
         routes.add(new CommandRoutes(ports.monitor().commands().caller()).routes());
         routes.add(new BulkRoutes(
                         ports.monitor().commands(),

@@ -9,6 +9,7 @@
  *   <li>The path, role, parameters, limits and response of a call are in the routes of its noun, such as
  *       {@link AlertRoutes}. Each call is also described in {@code api/openapi.json}.
  *   <li>{@link NodeRoutes} serves {@code nodes} and {@code checks}.
+ *   <li>{@link ChangeRoutes} takes the changes that deploy scripts report.
  *   <li>{@link CommandRoutes} serves {@code ack}, {@code escalate}, {@code resolve}, {@code forget} and
  *       {@code hands-off}, and {@link BulkRoutes} does so for several alerts.
  *   <li>{@link ServiceRoutes} serves {@code /-/healthy}, {@code /-/ready} and {@code /metrics}.

@@ -35,6 +35,9 @@ public final class CommandKeys {
     /** Stops recovery actions. */
     public static final CommandKeys HANDS_OFF = of("requested_by").and("message", "reason");
 
+    /** Reports a change. */
+    public static final CommandKeys CHANGE = of("nodes", "message", "cluster", "reported_by");
+
     /** Silences alerts that are named by other keys. */
     public static final CommandKeys SILENCE = of("created_by", "for")
             .and("from", "starts_at")

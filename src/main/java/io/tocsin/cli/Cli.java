@@ -39,6 +39,7 @@ import io.tocsin.cli.run.InitCommand;
 import io.tocsin.cli.run.ReloadCommand;
 import io.tocsin.cli.run.RunCommand;
 import io.tocsin.cli.run.StatusCommand;
+import io.tocsin.cli.sources.ChangeCommand;
 import io.tocsin.cli.sources.CheckInCommand;
 import io.tocsin.cli.sources.ForgetCommand;
 import io.tocsin.cli.sources.TargetsCommand;
@@ -143,6 +144,7 @@ public final class Cli {
         all.put("notify", () -> new NotifyCommand());
         all.put("checkin", () -> new CheckInCommand());
         all.put("targets", () -> new TargetsCommand());
+        all.put("change", () -> new ChangeCommand());
         all.put("forget", () -> new ForgetCommand());
         all.put("hands-off", () -> new HandsOffCommand());
         all.put("why", () -> new WhyCommand());

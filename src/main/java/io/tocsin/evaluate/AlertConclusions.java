@@ -49,6 +49,7 @@ public final class AlertConclusions {
     /** What the rows of tables of routes conclude, by alert. */
     private final Map<String, RowRouting> rows = new HashMap<>();
 
+    private final OpenChanges changes;
     private final Function<String, RuleMarks> marks;
     private final Consumer<String> changed;
     private final Predicate<String> reaches;
@@ -58,6 +59,7 @@ public final class AlertConclusions {
     /**
      * Without conclusions.
      *
+     * @param changes says which conclusions are void
      * @param marks those of a rule, by its name
      * @param changed gets the id of an alert when a conclusion about it begins or ends
      * @param reaches whether a name leads to a receiver at present
@@ -65,6 +67,7 @@ public final class AlertConclusions {
      * @param ofDefaultRule the names to which a default rule routes when it says a name
      */
     AlertConclusions(
+            OpenChanges changes,
             Function<String, RuleMarks> marks,
             Consumer<String> changed,
             Predicate<String> reaches,
@@ -72,6 +75,7 @@ public final class AlertConclusions {
             Function<String, List<String>> ofDefaultRule) {
         this.ofDefaultRule = ofDefaultRule;
         this.deserted = deserted;
+        this.changes = changes;
         this.marks = marks;
         this.changed = changed;
         this.reaches = reaches;
@@ -121,6 +125,9 @@ public final class AlertConclusions {
      * @throws NullPointerException if an id or a receiver is missing, so that it is the rule that fails
      */
     Runnable add(Object conclusion, String rule, Runnable before) {
+        if (changes.voids(conclusion, alertOf(conclusion), rule)) {
+            return () -> {};
+        }
         if (before instanceof Drawn same && same.conclusion.equals(conclusion)) {
             return same;
         }

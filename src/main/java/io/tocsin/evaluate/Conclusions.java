@@ -65,13 +65,20 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     /** The match whose right side runs; null if none does. Read by other threads. */
     private volatile Match match;
 
+    private final OpenChanges changes = new OpenChanges(name -> this.rules.rule(name));
+
     Conclusions(RuleSet rules, String cluster, CountedSeriesNames countedNames) {
         this.countedNames = countedNames;
         this.rules = rules;
         this.cluster = cluster;
         this.findings = new StandingFindings(rules, cluster, this::mark, countedNames);
-        this.alerts =
-                new AlertConclusions(rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+        this.alerts = new AlertConclusions(
+                changes, rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+    }
+
+    /** The open alerts that are changes. */
+    OpenChanges changes() {
+        return changes;
     }
 
     /** Collects the conclusions of a new session from now on. */
@@ -308,7 +315,8 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
             markedAlerts.addAll(alerts.alerts());
         }
         findings = new StandingFindings(rules, cluster, this::mark, countedNames);
-        alerts = new AlertConclusions(rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+        alerts = new AlertConclusions(
+                changes, rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
         healths.clear();
         staleMatches.reset();
         match = null;

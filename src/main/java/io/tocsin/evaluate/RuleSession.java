@@ -404,6 +404,7 @@ public final class RuleSession implements AutoCloseable {
         if (alert.firedAt() != null) {
             countFiring(alert.key(), alert.node(), alert.firedAt());
         }
+        conclusions.changes().put(alert);
         routeRows.apply(alert, clock.getCurrentTime());
         if (alert.node() == null) {
             facts.sources().silentNodes().put(alert);

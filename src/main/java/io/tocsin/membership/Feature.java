@@ -37,6 +37,7 @@ public enum Feature {
     HAND_BACK(27, "withdrawing, changing or passing on an acknowledgement"),
     /** The query {@code notified}. */
     NOTIFIED_QUERY(28, "this query"),
+    REPORTED_CHANGES(28, "reporting a change"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
     RULE_LANGUAGE(28, "the rules of this release");
 

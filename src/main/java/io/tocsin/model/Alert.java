@@ -238,6 +238,11 @@ public record Alert(
         return ack != null;
     }
 
+    /** Whether it is a {@link Change}, and so no problem: a rule has marked it, and no exception has raised its severity. */
+    public boolean change() {
+        return severity() == Severity.INFO && Change.isMarked(symptom);
+    }
+
     /** The acknowledgements that the teams which it affects have given for themselves. */
     public TeamAcks teamAcks() {
         return incident == null ? TeamAcks.NONE : incident.teamAcks();

@@ -1,6 +1,7 @@
 package io.tocsin.model;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -115,6 +116,24 @@ public record Finding(
     /** For information only; no person is paged. */
     public Finding info(String message) {
         return severity(Severity.INFO, message);
+    }
+
+    /**
+     * Something was done to the node, which its next alerts name; see {@link Change}. The severity is info.
+     *
+     * @param message a few words that can follow "Before this:", such as {@code new kernel 6.12.9}
+     */
+    public Finding change(String message) {
+        return info(message).context(Change.MARK, true);
+    }
+
+    /** For a change: it happened at the time that is the value of a metric, such as the boot time, and not when it was found. */
+    public Finding changedAt(Metric timestamp) {
+        if (timestamp.receivedAt() == null) {
+            return this;
+        }
+        Instant at = timestamp.head().order().minusMillis(Math.round(timestamp.ageSeconds() * 1000));
+        return context(Change.AT, Rules.time(at));
     }
 
     /** Needs attention within the working day. */

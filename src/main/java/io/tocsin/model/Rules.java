@@ -29,6 +29,9 @@ public final class Rules {
     /** Compiled expressions by their text. */
     private static final Map<String, BoundedRegex> EXPRESSIONS = new ConcurrentHashMap<>();
 
+    private static final List<String> VERSION_LABELS =
+            List.of("release", "short_version", "redis_version", "rabbitmq_version", "server_version", "version");
+
     private Rules() {}
 
     /** A duration in seconds. */
@@ -256,6 +259,30 @@ public final class Rules {
         return Objects.equals(labels.get("instance"), other.get("instance"))
                 && Objects.equals(labels.get("job"), other.get("job"))
                 && Objects.equals(labels.get("target"), other.get("target"));
+    }
+
+    /**
+     * The version in the labels of a metric such as {@code node_uname_info}: the first of {@code release}, {@code short_version},
+     * {@code redis_version}, {@code rabbitmq_version}, {@code server_version} and {@code version} that it has; empty if it has none.
+     */
+    public static String version(Reading info) {
+        for (String name : VERSION_LABELS) {
+            String version = info == null ? null : info.labels().get(name);
+            if (version != null) {
+                return version;
+            }
+        }
+        return "";
+    }
+
+    /** Whether a reading has another {@link #version} than a former one of the same target, at most half an hour earlier. */
+    public static boolean hasNewVersion(Reading info, Reading former) {
+        return !version(info).isEmpty()
+                && !version(former).isEmpty()
+                && !version(info).equals(version(former))
+                && sameTarget(info.labels(), former.labels())
+                && info.receivedAt().isAfter(former.receivedAt())
+                && !info.receivedAt().isAfter(former.receivedAt().plus(minutes(30)));
     }
 
     /** Whether two alerts began within {@link Incident#ONE_OUTAGE} of one another. */

@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 final class AlertNotifications {
     private final AlertRegistry alerts;
 
+    private final RuleSession session;
     private final Reminders reminders;
     private final PagingReview paging;
     private final MaintenanceReports reports;
@@ -54,6 +55,7 @@ final class AlertNotifications {
             Supplier<Recipients> recipients,
             ClusterSnapshot restored) {
         this.alerts = alerts;
+        this.session = session;
 
         this.reminders = new Reminders(delays::routes);
         this.paging = new PagingReview(recipients);
@@ -77,9 +79,22 @@ final class AlertNotifications {
     void plan(Instant now) {
         incidents.passOn(cause -> notified(cause, now), incidentReceivers, now);
         for (StepBuilder.ChangedAlert alert : alerts.step().alerts(alerts::life)) {
+            rememberNotified(alert, alerts.changes().named(alert.life, alert.transitions(), this::nodesBehind, now));
             pipeline.run(alert, alerts.step(), life -> rememberNotified(alert, life), recipients.get(), outputs, now);
             paging.planned(alert.life, now);
         }
+    }
+
+    /** The nodes that an alert about several lists, or else those of its consequences. */
+    private Set<String> nodesBehind(Alert alert) {
+        Set<String> nodes = new HashSet<>(session.nodesOf(alert));
+        if (nodes.isEmpty()) {
+            session.concluded().consequences(alert.id()).stream()
+                    .map(alerts::life)
+                    .filter(life -> life != null && life.alert().node() != null)
+                    .forEach(life -> nodes.add(life.alert().node()));
+        }
+        return nodes;
     }
 
     /** The receivers of an open alert, with those of the teams that it affects. */
@@ -89,7 +104,7 @@ final class AlertNotifications {
         return recipients.get().of(alert, names, now).keySet();
     }
 
-    /** Stores which receivers were notified, unless the alert has resolved meanwhile. */
+    /** Stores what planning has added to an alert, such as the receivers that were notified, unless the alert has resolved meanwhile. */
     private void rememberNotified(StepBuilder.ChangedAlert alert, Life life) {
         if (life == alert.life) {
             return;

@@ -67,6 +67,7 @@ public final class AlertRegistry {
 
     private final EndedAlerts ended = new EndedAlerts();
     private final Episodes episodes;
+    private final RecentChanges changes;
     private final Deadlines deadlines = new Deadlines();
     private final AlertSuppressor suppressor;
     private final AlertNotifications notifications;
@@ -93,6 +94,7 @@ public final class AlertRegistry {
             ClusterSnapshot restored) {
         ConsequenceWait wait =
                 new ConsequenceWait(evidence, senders, ended, settings.session().defaultTtl());
+        this.changes = new RecentChanges(restored);
         this.escalations = new EscalationPlanner(session, recipients);
         this.delays = new RowDelays(session, recipients);
         this.affected = new AffectedTeams(this, session, escalations, delays, recipients);
@@ -152,6 +154,11 @@ public final class AlertRegistry {
     /** What plans their notifications. */
     AlertNotifications notifications() {
         return notifications;
+    }
+
+    /** The recent changes of the nodes. */
+    RecentChanges changes() {
+        return changes;
     }
 
     /** What continues restored alerts under other subjects. */
@@ -249,6 +256,7 @@ public final class AlertRegistry {
         step = new StepBuilder();
         ended.endStep();
         episodes.expire(now, counters);
+        changes.expire(now);
         escalations.endStep();
         return finished;
     }
@@ -608,6 +616,7 @@ public final class AlertRegistry {
     /** Has an alert stored as it is. */
     private void record(Life life, List<Transition> transitions, boolean discarded) {
         unstoredFigures.remove(life.alert().key());
+        changes.note(life.alert());
         step.changed(life, transitions, discarded);
     }
 
@@ -619,6 +628,7 @@ public final class AlertRegistry {
             return;
         }
         open.put(key, life);
+        changes.note(life.alert());
         if (!step.refreshed(life)
                 && !before.alert().symptom().equals(life.alert().symptom())) {
             // newest last

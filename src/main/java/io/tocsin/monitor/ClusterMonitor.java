@@ -238,7 +238,8 @@ public final class ClusterMonitor implements AutoCloseable {
                         stored.recovered(),
                         stored.lifeFloor(),
                         stored.unreported())
-                .withInterrupted(stored.interrupted());
+                .withInterrupted(stored.interrupted())
+                .withChanges(stored.changes());
     }
 
     private void reassess(List<Life> restored, Predicate<Life> rulesChanged) {
@@ -677,6 +678,7 @@ public final class ClusterMonitor implements AutoCloseable {
         List<Alert> ended =
                 alerts.end(life -> node.equals(life.alert().node()), new Signal.Gone(cause, because, by), now);
         settleReadings();
+        alerts.changes().forget(node);
         return ended;
     }
 

@@ -55,6 +55,8 @@ final class CommandExecutor {
             return monitor.forget(gone.node(), reason, name(gone.by()));
         } else if (command instanceof Command.HandsOffNode off) {
             return handsOffNode(off.node(), name(off.by()), message(off.reason()), now);
+        } else if (command instanceof Command.ReportChange change) {
+            return new ReportedChanges(monitor.session(), alerts, evidence, settleLoop).report(change, now);
         } else if (command instanceof Command.Expiry expiry) {
             monitor.enableExpiry(expiry.enabled());
         } else if (command instanceof Command.RulesVerdict verdict) {

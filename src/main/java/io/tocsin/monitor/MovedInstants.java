@@ -85,7 +85,10 @@ final class MovedInstants {
                         restored.lifeFloor(),
                         restored.unreported())
                 .withInterrupted(
-                        restored.interrupted().stream().map(this::replace).toList());
+                        restored.interrupted().stream().map(this::replace).toList())
+                .withChanges(restored.changes().stream()
+                        .map(one -> one.movedTo(replace(one.at())))
+                        .toList());
     }
 
     private Life replace(Life life) {

@@ -28,6 +28,7 @@
  *   <li>{@link EscalationPlanner} decides when the next level is due or is passed over, and {@link Reminders} when a
  *       contact method repeats.
  *   <li>{@link Episodes} knows from which resolved alert a critical one takes over its escalation.
+ *   <li>{@link RecentChanges} tells an alert which changes came before it, and {@link ReportedChanges} takes those of deploy scripts.
  *   <li>{@link RecoveryPlanner} decides when a recovery action begins.
  * </ul>
  *

@@ -2,13 +2,16 @@ package io.tocsin.notify;
 
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Change;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Limit;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
+import io.tocsin.model.TimeText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,6 +137,24 @@ public record Digest(List<Notification> notifications, Instant at) {
     /** The {@link #counts} for a message that has the {@link #title}; none if they would repeat it. */
     public List<String> countsBelowTitle() {
         return isOneAnswer() ? List.of() : counts();
+    }
+
+    /** The {@link #countsBelowTitle}, and a line with the changes that most nodes of the open alerts share. Not escaped. */
+    public List<String> belowTitle(ZoneId zone) {
+        Map<String, List<Change>> ofNodes = new HashMap<>();
+        for (Notification one : isOneAnswer() ? List.<Notification>of() : notifications) {
+            if (one.alert().open() && one.alert().node() != null) {
+                ofNodes.computeIfAbsent(
+                                one.alert().cluster() + "/" + one.alert().node(), any -> new ArrayList<>())
+                        .addAll(ChangesBefore.of(one.alert()));
+            }
+        }
+        List<String> lines = new ArrayList<>(countsBelowTitle());
+        List<Change> shared = ChangesBefore.select(ofNodes.values());
+        if (!shared.isEmpty()) {
+            lines.add(Text.clean(TimeText.in(ChangesBefore.line(shared), zone, at)));
+        }
+        return lines;
     }
 
     /** The most important alerts in one line, {@code n1: db is unhealthy; n2 is down; n3 is down; and 4 more}. */

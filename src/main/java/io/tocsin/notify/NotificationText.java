@@ -5,6 +5,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
 import io.tocsin.model.AlertNames;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.Headline;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Limit;
@@ -199,6 +200,9 @@ public final class NotificationText {
                     : alert.ack().message();
             lines.add(told ? note == null || note.isBlank() ? "" : "Note: " + note : answered(alert.ack()));
         }
+        if (!over) {
+            lines.add(ChangesBefore.line(ChangesBefore.of(alert)));
+        }
         if (!over && !value(alert).isEmpty()) {
             lines.add("Value: " + value(alert));
         }
@@ -316,6 +320,13 @@ public final class NotificationText {
     public static Optional<String> whenFired(Alert alert) {
         String then = alert.firedMessage();
         return then == null || then.equals(alert.message()) ? Optional.empty() : Optional.of("when it fired: " + then);
+    }
+
+    /** The changes that came before an alert, {@code rebooted at 02:58 CET, new kernel 6.12.9}; empty if there were none. */
+    public static Optional<String> changesBefore(Notification notification, ZoneId zone) {
+        return Optional.of(ChangesBefore.text(notification.alert()))
+                .filter(text -> !text.isEmpty())
+                .map(text -> Text.clean(TimeText.in(text, zone, notification.createdAt())));
     }
 
     /** Why the alert ended, with the value since: {@code back to normal for 15s, now 61}. */

@@ -4,6 +4,7 @@ import io.tocsin.bus.LabelsJson;
 import io.tocsin.bus.LifeJson;
 import io.tocsin.evaluate.ResumePoint;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Change;
 import io.tocsin.model.Life;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
@@ -56,6 +57,10 @@ final class ClusterSnapshotJson {
                 .put("recovered", encodeLives(snapshot.recovered()))
                 .put("unreported", encodeLives(snapshot.unreported()))
                 .put("interrupted", encodeLives(snapshot.interrupted()))
+                .put(
+                        "changes",
+                        new JsonArray(
+                                snapshot.changes().stream().map(Change::encode).toList()))
                 .put("lives", lives)
                 .put("life_floor", snapshot.lifeFloor())
                 .put("sources", sources)
@@ -106,7 +111,10 @@ final class ClusterSnapshotJson {
                         decodeLives(json.getJsonArray("recovered", new JsonArray())),
                         json.getLong("life_floor", 0L),
                         decodeLives(json.getJsonArray("unreported", new JsonArray())))
-                .withInterrupted(decodeLives(json.getJsonArray("interrupted", new JsonArray())));
+                .withInterrupted(decodeLives(json.getJsonArray("interrupted", new JsonArray())))
+                .withChanges(json.getJsonArray("changes", new JsonArray()).stream()
+                        .map(one -> Change.decode(((JsonObject) one).getMap()))
+                        .toList());
     }
 
     /** A detail without its settings and readings. */

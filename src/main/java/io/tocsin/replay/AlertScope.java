@@ -169,7 +169,8 @@ final class AlertScope {
                 all.lifeFloor(),
                 own(all.unreported().stream()),
                 StateBlocks.ofNodes(all.state(), nodes, metrics),
-                own(all.interrupted().stream()));
+                own(all.interrupted().stream()),
+                all.changes().stream().filter(one -> hasNode(one.node())).toList());
     }
 
     private List<Life> own(Stream<Life> lives) {

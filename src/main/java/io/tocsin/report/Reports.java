@@ -210,7 +210,8 @@ public final class Reports {
         }
         return new Past(
                 period,
-                Problem.fold(withCauses(alerts, worded)),
+                Problem.fold(
+                        withCauses(alerts.stream().filter(one -> !one.change()).toList(), worded)),
                 asExperienced(messages),
                 store.notes().verdicts(period.from()),
                 completeSince);

@@ -5,6 +5,7 @@ import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.model.Alert;
 import io.tocsin.model.Because;
+import io.tocsin.model.Change;
 import io.tocsin.platform.settings.ShippedFiles;
 import java.io.File;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 /**
  * Recognizes the alerts that a user's rules add to a shipped scenario. Its cases expect exact lists, and were written without
  * knowing those rules, so they ignore an alert of a type that no shipped rule raises. If the user has written that type into
- * the scenario, it counts like any other. Thread-safe.
+ * the scenario, it counts like any other. Every scenario treats changes in that way. Thread-safe.
  */
 final class AddedAlerts {
     private final RuleSet rules;
@@ -49,6 +50,10 @@ final class AddedAlerts {
      * @param because the findings behind the alert
      */
     boolean isAdded(Alert alert, List<Because> because) {
+        // a case about a process that restarts in a loop need not list each restart
+        if (Change.isRoutedOnlyByType(alert)) {
+            return !names(scenario, alert.alertType());
+        }
         return shippedTypes != null
                 && !shippedTypes.contains(alert.alertType())
                 && !because.isEmpty()

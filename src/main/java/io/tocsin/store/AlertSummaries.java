@@ -3,6 +3,7 @@ package io.tocsin.store;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Change;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.store.AlertSummary.Handling;
@@ -21,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads many alerts for reports. It reads columns, and unpacks only the alerts that an earlier version has written last. Every
+ * Reads many alerts for reports. It reads columns, and unpacks only the alerts of the severity info, and those that an earlier version has written last. Every
  * method blocks, and throws {@link StoreException}.
  */
 public final class AlertSummaries {
@@ -31,7 +32,11 @@ public final class AlertSummaries {
     /** The most slices that {@link #completeOld} writes at a time: a second or two. */
     private static final int SLICES = 40;
 
-    private static final String COMPLETE = "summary_revision = revision AND document = ''";
+    /** No column says whether an alert with the severity info is a change. */
+    private static final String COMPLETE = "summary_revision = revision AND document = '' AND severity <> 'info'";
+
+    /** Each deploy to a fleet leaves a thousand of these, which would take the places of problems. */
+    private static final String NOT_REPORTED = "(alert_type <> '" + Change.REPORTED + "' OR severity <> 'info')";
 
     /** Begins with {@link Rows#ALERT}, of which the last two are null unless the alert has to be unpacked. */
     private static final String SELECT = "SELECT id, CASE WHEN " + COMPLETE + " THEN NULL ELSE document END,"
@@ -63,13 +68,14 @@ public final class AlertSummaries {
     }
 
     /**
-     * The alerts that fired in a time, the newest first.
+     * The alerts that fired in a time, the newest first, without the changes that scripts have reported.
      *
      * @param until the first instant after that time
      * @param worded whether they have their {@link AlertSummary#wording}
      */
     public List<AlertSummary> fired(Instant from, Instant until, boolean worded, int limit) {
-        String sql = select(worded) + "fired_at >= ? AND fired_at < ? ORDER BY fired_at DESC LIMIT ?";
+        String sql =
+                select(worded) + NOT_REPORTED + " AND fired_at >= ? AND fired_at < ? ORDER BY fired_at DESC LIMIT ?";
         return reader.read(
                 "reading the alerts of a period",
                 h -> StatementBatch.query(
@@ -132,7 +138,8 @@ public final class AlertSummaries {
                     unpacked == null ? handling(row) : handling(unpacked, name(row, 14)),
                     !worded
                             ? null
-                            : unpacked == null ? wording(row) : new Wording(unpacked.message(), unpacked.labels()));
+                            : unpacked == null ? wording(row) : new Wording(unpacked.message(), unpacked.labels()),
+                    unpacked != null && unpacked.change());
         }
 
         private String name(ResultSet row, int column) throws SQLException {

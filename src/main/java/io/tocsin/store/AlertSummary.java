@@ -15,6 +15,7 @@ import java.util.Map;
  * @param node null for an alert about a whole cluster
  * @param resolvedAt null while it is open
  * @param wording null unless it was asked for
+ * @param change as {@link Alert#change}
  */
 public record AlertSummary(
         String id,
@@ -24,10 +25,24 @@ public record AlertSummary(
         Instant firedAt,
         Instant resolvedAt,
         Handling handling,
-        Wording wording) {
+        Wording wording,
+        boolean change) {
     /** In the order in which they fired. */
     public static final Comparator<AlertSummary> EARLIEST_FIRST =
             Comparator.comparing(AlertSummary::firedAt).thenComparing(AlertSummary::id);
+
+    /** Of an alert that is no change. */
+    public AlertSummary(
+            String id,
+            AlertKey key,
+            String node,
+            Severity severity,
+            Instant firedAt,
+            Instant resolvedAt,
+            Handling handling,
+            Wording wording) {
+        this(id, key, node, severity, firedAt, resolvedAt, handling, wording, false);
+    }
 
     /** Of an alert that has fired, without its wording. */
     public static AlertSummary of(Alert alert) {
@@ -40,7 +55,8 @@ public record AlertSummary(
                 alert.firedAt(),
                 end,
                 Handling.of(alert),
-                null);
+                null,
+                alert.change());
     }
 
     /**

@@ -4,6 +4,7 @@ import static io.tocsin.store.LeaseClaims.Kind.CLUSTER;
 
 import io.tocsin.bus.LabelsJson;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Change;
 import io.tocsin.model.Episode;
 import io.tocsin.model.Life;
 import io.tocsin.model.SeenSource;
@@ -19,8 +20,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Claims monitored clusters for this process, reads what is stored of them, and releases them. */
 final class ClusterLeases {
@@ -48,6 +51,10 @@ final class ClusterLeases {
             AND fired_at IS NOT NULL AND NOT EXISTS (SELECT 1 FROM alert later
                 WHERE later.subject = alert.subject AND later.alert_type = alert.alert_type AND later.began_at >= alert.began_at
                     AND later.cluster || '' = alert.cluster AND later.life > alert.life AND later.fired_at IS NOT NULL)""";
+
+    // the mark of a change is in the packed alert
+    private static final String MAYBE_CHANGES =
+            "SELECT " + Rows.LIFE + ENDED_LATELY + " AND fired_at IS NOT NULL AND muted <> 2 AND severity = 'info'";
 
     private static final String FIRED = "SELECT alert_type, subject, node, fired_at, severity, resolved_at"
             + ENDED_LATELY + " AND fired_at IS NOT NULL AND muted <> 2 ORDER BY fired_at, id";
@@ -134,27 +141,46 @@ final class ClusterLeases {
                 recent + ClusterSnapshot.RECENT.minus(Episode.LONGEST_GAP).toMillis() * 1000;
         List<StoredLife> lastToEnd = StatementBatch.query(c, LAST_TO_END, StoredLife::new, cluster, withinGap);
         List<ClusterSnapshot.Fired> fired = fired(c, cluster, recent);
+        List<StoredLife> maybeChanges = StatementBatch.query(c, MAYBE_CHANGES, StoredLife::new, cluster, recent);
         List<StoredLife> unreported = StatementBatch.query(c, UNREPORTED, StoredLife::new, cluster);
         Map<Integer, byte[]> state = SeriesStates.read(c, cluster);
-        return () -> new ClusterSnapshot(
-                epoch,
-                open.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList(),
-                lives,
-                sources,
-                fired,
-                muted.stream().map(rows::life).toList(),
-                recovered.stream().map(rows::life).toList(),
-                lifeFloor,
-                unreported.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList(),
-                state,
-                interrupted(lastToEnd));
+        return () -> {
+            List<Life> endedLast = lastToEnd.stream().map(rows::life).toList();
+            return new ClusterSnapshot(
+                    epoch,
+                    open.stream().map(rows::life).sorted(Life.OLDEST_FIRST).toList(),
+                    lives,
+                    sources,
+                    fired,
+                    muted.stream().map(rows::life).toList(),
+                    recovered.stream().map(rows::life).toList(),
+                    lifeFloor,
+                    unreported.stream()
+                            .map(rows::life)
+                            .sorted(Life.OLDEST_FIRST)
+                            .toList(),
+                    state,
+                    interrupted(endedLast),
+                    changes(maybeChanges, endedLast));
+        };
+    }
+
+    /** The changes among some resolved alerts, the oldest first. */
+    private List<Change> changes(List<StoredLife> maybeChanges, List<Life> endedLast) {
+        // one that an exception has made a warning is found among the alerts that are unpacked anyway
+        Stream<Life> raised = endedLast.stream().filter(life -> life.alert().severity() != Severity.INFO);
+        return Stream.concat(maybeChanges.stream().map(rows::life), raised)
+                .map(life -> Change.of(life.alert()))
+                .filter(Objects::nonNull)
+                .distinct()
+                .sorted(Comparator.comparing(Change::at).thenComparing(Change::alertId))
+                .toList();
     }
 
     /** Those of some resolved alerts that are the last of their key and have left an escalation. */
-    private List<Life> interrupted(List<StoredLife> ended) {
+    private static List<Life> interrupted(List<Life> ended) {
         Map<AlertKey, Life> last = new HashMap<>();
         ended.stream()
-                .map(rows::life)
                 .sorted(Comparator.comparing((Life life) -> life.tracking().life()))
                 .forEach(life -> last.put(life.alert().key(), life));
         return last.values().stream()

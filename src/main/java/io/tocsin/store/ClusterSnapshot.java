@@ -1,6 +1,7 @@
 package io.tocsin.store;
 
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Change;
 import io.tocsin.model.Life;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Severity;
@@ -23,6 +24,7 @@ import java.util.Map;
  * @param unreported alerts that ended during a maintenance and wait for the report about it
  * @param state the trends, windows and totals, as blocks of bytes by number; nobody may change the bytes
  * @param interrupted resolved alerts whose escalation may wait for a return; of several with one key, the latest counts
+ * @param changes the changes of nodes whose alerts ended at most {@link #RECENT} before the newest end; may have open ones too
  */
 public record ClusterSnapshot(
         long epoch,
@@ -35,7 +37,8 @@ public record ClusterSnapshot(
         long lifeFloor,
         List<Life> unreported,
         Map<Integer, byte[]> state,
-        List<Life> interrupted) {
+        List<Life> interrupted,
+        List<Change> changes) {
     /** How far before the newest end {@link #fired} and {@link #recovered} go back. */
     public static final Duration RECENT = Duration.ofHours(1);
 
@@ -49,6 +52,35 @@ public record ClusterSnapshot(
         unreported = List.copyOf(unreported);
         state = Map.copyOf(state);
         interrupted = List.copyOf(interrupted);
+        changes = List.copyOf(changes);
+    }
+
+    /** Without changes. */
+    public ClusterSnapshot(
+            long epoch,
+            List<Life> open,
+            Map<AlertKey, Long> lives,
+            List<SeenSource> sources,
+            List<Fired> fired,
+            List<Life> muted,
+            List<Life> recovered,
+            long lifeFloor,
+            List<Life> unreported,
+            Map<Integer, byte[]> state,
+            List<Life> interrupted) {
+        this(
+                epoch,
+                open,
+                lives,
+                sources,
+                fired,
+                muted,
+                recovered,
+                lifeFloor,
+                unreported,
+                state,
+                interrupted,
+                List.of());
     }
 
     /** Without interrupted escalations. */
@@ -83,13 +115,41 @@ public record ClusterSnapshot(
     /** The same with other trends, windows and totals. */
     public ClusterSnapshot withState(Map<Integer, byte[]> other) {
         return new ClusterSnapshot(
-                epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, other, interrupted);
+                epoch,
+                open,
+                lives,
+                sources,
+                fired,
+                muted,
+                recovered,
+                lifeFloor,
+                unreported,
+                other,
+                interrupted,
+                changes);
     }
 
     /** The same with other interrupted escalations. */
     public ClusterSnapshot withInterrupted(List<Life> others) {
         return new ClusterSnapshot(
-                epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, state, others);
+                epoch, open, lives, sources, fired, muted, recovered, lifeFloor, unreported, state, others, changes);
+    }
+
+    /** The same with other changes. */
+    public ClusterSnapshot withChanges(List<Change> others) {
+        return new ClusterSnapshot(
+                epoch,
+                open,
+                lives,
+                sources,
+                fired,
+                muted,
+                recovered,
+                lifeFloor,
+                unreported,
+                state,
+                interrupted,
+                others);
     }
 
     /** Of a cluster of which nothing is known but some open alerts. */

@@ -4,6 +4,7 @@ import io.tocsin.evaluate.RuleSet;
 import io.tocsin.evaluate.SeriesLimit;
 import io.tocsin.evaluate.SessionSettings;
 import io.tocsin.model.Alert;
+import io.tocsin.model.Change;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -125,12 +126,16 @@ final class Playback implements AutoCloseable {
         planned.addAll(cluster.commit().transaction().notifications());
         return planned.stream()
                 .filter(one -> one.state() != NotificationState.SKIPPED && (one.first() || NEWS.contains(one.change())))
+                .filter(one -> !Change.isRoutedOnlyByType(one.alert()))
                 .filter(one -> one.receiver().equals(one.alert().severity() == Severity.INFO ? "log" : "slack"))
                 .toList();
     }
 
+    /** Without changes, as a drill ends with the restart that repairs its program. */
     List<Alert> openAlerts() {
-        return cluster.monitor().openAlerts();
+        return cluster.monitor().openAlerts().stream()
+                .filter(one -> !Change.isRoutedOnlyByType(one))
+                .toList();
     }
 
     /** The rules that have failed, each with the reason. */

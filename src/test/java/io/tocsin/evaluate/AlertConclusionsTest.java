@@ -16,8 +16,13 @@ import org.junit.jupiter.api.Test;
 
 class AlertConclusionsTest {
     private final List<String> changed = new ArrayList<>();
-    private final AlertConclusions conclusions =
-            new AlertConclusions(rule -> RuleMarks.NONE, changed::add, name -> true, names -> false, List::of);
+    private final AlertConclusions conclusions = new AlertConclusions(
+            new OpenChanges(name -> null),
+            rule -> RuleMarks.NONE,
+            changed::add,
+            name -> true,
+            names -> false,
+            List::of);
 
     @Test
     void conclusionStandsAsLongAsAnyOfItsMatchesInWhateverOrderTheyEnd() {

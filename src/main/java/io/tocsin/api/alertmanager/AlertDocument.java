@@ -1,6 +1,7 @@
 package io.tocsin.api.alertmanager;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.Fingerprint;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.UnknownImpact;
@@ -55,7 +56,9 @@ final class AlertDocument {
     private static JsonObject annotations(Alert alert) {
         JsonObject annotations = new JsonObject().put("summary", alert.message());
         alert.symptom().context().forEach((name, value) -> {
-            if (!name.equals(GENERATOR) && !name.equals(UnknownImpact.SEVERITY_ASSUMED)) {
+            if (name.equals(ChangesBefore.CONTEXT) && value instanceof List) {
+                annotations.put(name, ChangesBefore.text(alert));
+            } else if (!name.equals(GENERATOR) && !name.equals(UnknownImpact.SEVERITY_ASSUMED)) {
                 annotations.put(name, value.toString());
             }
         });

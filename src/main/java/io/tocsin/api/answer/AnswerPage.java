@@ -4,6 +4,7 @@ import io.tocsin.model.Ack;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertLinks;
 import io.tocsin.model.AlertNames;
+import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.Headline;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Rules;
@@ -207,6 +208,7 @@ public final class AnswerPage {
         html.append("<dl>\n");
         fact("Value", alert.open() ? NotificationText.value(alert) : "");
         fact("Since", time(alert.since()));
+        fact("Before this", ChangesBefore.text(alert));
         fact("Cluster", alert.cluster().equals("default") ? "" : alert.cluster());
         acknowledgements(alert);
         suppression(alert.suppression());

@@ -54,7 +54,7 @@ public final class AlertsCommand extends RemoteCommand {
             description = "Maximum number of problems or alerts. Default: 200.")
     private int limit;
 
-    @Option(names = "--unfold", description = "Give each consequence a row of its own.")
+    @Option(names = "--unfold", description = "Give each consequence and each change a row of its own.")
     private boolean unfold;
 
     @Override
@@ -84,6 +84,12 @@ public final class AlertsCommand extends RemoteCommand {
         }
         List<OpenProblem> rows =
                 unfold ? alerts.stream().map(OpenProblem::alone).toList() : OpenProblem.fold(alerts);
+        long changes =
+                unfold ? 0 : alerts.stream().filter(OpenProblem::isChange).count();
+        if (rows.isEmpty()) {
+            reply.note("no problems, and " + Text.counted(changes, "change") + "; --unfold lists each alert");
+            return Exit.NEGATIVE;
+        }
         print(rows.subList(0, Math.min(limit, rows.size())));
         Long total = alerts.size() < most ? null : ApiOption.count(api(), filter.query());
         if (total != null && total > most) {
@@ -98,9 +104,13 @@ public final class AlertsCommand extends RemoteCommand {
                     Locale.ROOT, "%,d of %,d rows; --limit %d shows all", limit, rows.size(), rows.size()));
         }
         if (rows.size() < alerts.size()) {
-            long pending = alerts.stream().filter(OpenProblem::isPending).count();
+            long pending = rows.stream()
+                    .map(OpenProblem::alert)
+                    .filter(OpenProblem::isPending)
+                    .count();
             reply.note(Text.counted(rows.size() - pending, "problem") + " with "
-                    + Text.counted(alerts.size() - pending, "alert")
+                    + Text.counted(alerts.size() - pending - changes, "alert")
+                    + (changes == 0 ? "" : ", and " + Text.counted(changes, "change"))
                     + (pending == 0 ? "" : ", and " + pending + " pending") + "; --unfold lists each alert");
         }
         return 0;

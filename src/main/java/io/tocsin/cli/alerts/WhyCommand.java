@@ -13,6 +13,7 @@ import io.tocsin.cli.output.LineBreaks;
 import io.tocsin.cli.output.NumberedRuleText;
 import io.tocsin.cli.output.ServerTimes;
 import io.tocsin.cli.output.Table;
+import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Text;
 import java.time.DateTimeException;
@@ -72,7 +73,13 @@ public final class WhyCommand extends RemoteCommand {
         }
 
         /** A table if that fits the width, or else a list. */
-        List<String> lines(JsonNode transitions, JsonNode notifications, int width) {
+        List<String> lines(JsonNode changes, JsonNode transitions, JsonNode notifications, int width) {
+            changes.forEach(change -> add(
+                    Json.text(change, "at"),
+                    "○ change",
+                    "info",
+                    Json.text(change, "alert_id"),
+                    Json.text(change, "message")));
             transitions.forEach(this::transition);
             notifications.forEach(this::notification);
             entries.sort(Comparator.comparing(Entry::at));
@@ -294,7 +301,7 @@ public final class WhyCommand extends RemoteCommand {
             remarks("state", states.get(true), Json.text(alert, "since"));
             remarks("suppressed by", states.get(false), Json.text(alert, "since"));
             List<String> timeline = new AlertTimeline(ansi, times)
-                    .lines(why.path("transitions"), why.path("notifications"), width - INDENT);
+                    .lines(changesBefore(alert), why.path("transitions"), why.path("notifications"), width - INDENT);
             if (!timeline.isEmpty()) {
                 heading("timeline");
                 timeline.forEach(line -> lines.add("    " + line));
@@ -303,6 +310,10 @@ public final class WhyCommand extends RemoteCommand {
                 heading("no notifications");
             }
             return List.copyOf(lines);
+        }
+
+        private static JsonNode changesBefore(JsonNode alert) {
+            return alert.path("context").path(ChangesBefore.CONTEXT);
         }
 
         private void routed(JsonNode reasons) {
@@ -348,6 +359,12 @@ public final class WhyCommand extends RemoteCommand {
             lines.add(Json.text(alert, "message"));
             field("id", Json.text(alert, "id"));
             field("since", when(Json.text(alert, "since")));
+            field(
+                    "before",
+                    changesBefore(alert)
+                            .valueStream()
+                            .map(change -> Json.text(change, "message"))
+                            .collect(Collectors.joining(", ")));
             field("value", value(alert));
             field("changed", Json.text(alert.path("context"), "changed_by_exception"));
             String then = Json.text(alert, "fired_message");

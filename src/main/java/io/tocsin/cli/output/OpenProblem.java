@@ -2,6 +2,7 @@ package io.tocsin.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tocsin.model.AlertKey;
+import io.tocsin.model.Change;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.model.Text;
@@ -37,8 +38,14 @@ public record OpenProblem(JsonNode alert, List<JsonNode> consequences) {
         return new OpenProblem(alert, List.of());
     }
 
-    /** The problems of open alerts, in the order of the alerts that stand for them. */
-    public static List<OpenProblem> fold(List<JsonNode> alerts) {
+    /** Whether an alert, as the API returns it, is a {@link Change}. */
+    public static boolean isChange(JsonNode alert) {
+        return alert.path("context").path(Change.MARK).booleanValue() && severity(alert) == Severity.INFO;
+    }
+
+    /** The problems of open alerts, in the order of the alerts that stand for them. Changes are left out. */
+    public static List<OpenProblem> fold(List<JsonNode> open) {
+        List<JsonNode> alerts = open.stream().filter(one -> !isChange(one)).toList();
         ProblemFolding folding = new ProblemFolding(alerts.stream()
                 .filter(one -> one.hasNonNull("fired_at"))
                 .map(OpenProblem::summary)

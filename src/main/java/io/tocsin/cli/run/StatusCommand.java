@@ -107,18 +107,18 @@ public final class StatusCommand extends RemoteCommand {
     private static JsonNode problems(ApiClient api, JsonNode alerts) {
         long fired = alerts.valueStream().mapToLong(JsonNode::asLong).sum()
                 - alerts.path("pending").asLong();
-        if (fired < 2 || fired > OpenProblem.MOST_FOLDED) {
+        if (fired < 2 && !alerts.has("info") || fired > OpenProblem.MOST_FOLDED) {
             return null;
         }
         try {
-            List<OpenProblem> problems =
-                    OpenProblem.fold(ApiOption.alerts(api, "&state=firing,acknowledged", OpenProblem.MOST_FOLDED));
+            List<JsonNode> open = ApiOption.alerts(api, "&state=firing,acknowledged", OpenProblem.MOST_FOLDED);
+            List<OpenProblem> problems = OpenProblem.fold(open);
             ObjectNode counts = alerts.<ObjectNode>deepCopy().retain("pending");
             for (OpenProblem problem : problems) {
                 String severity = Json.text(problem.alert(), "severity");
                 counts.put(severity, counts.path(severity).asInt() + 1);
             }
-            return problems.stream().allMatch(one -> one.consequences().isEmpty()) ? null : counts;
+            return problems.size() == open.size() ? null : counts;
         } catch (Exit unavailable) {
             return null;
         }

@@ -17,7 +17,7 @@ public final class CommentCheck {
     private static final Pattern LABEL =
             Pattern.compile("(?<![\\w])(Input|Withdrawn|Why[^:.]{0,80}|Noise|Runbook):(?=\\s|$)");
     private static final Pattern RUNBOOK = Pattern.compile("(?<![\\w])Runbook:\\s*(\\S+)(?s:(.*))");
-    private static final String[] SEVERITIES = {".info", ".warning", ".critical", ".severity"};
+    private static final String[] SEVERITIES = {".info", ".warning", ".critical", ".severity", ".change"};
 
     private final RuleOutline rule;
     private final String comment;

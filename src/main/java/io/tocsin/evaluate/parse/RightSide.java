@@ -62,6 +62,9 @@ public final class RightSide {
 
     /** The severity of a finding; null if it is computed. */
     public Severity severity() {
+        if (first(".change") != null) {
+            return Severity.INFO;
+        }
         Call call = first(".info", ".warning", ".critical", ".severity");
         return call == null
                 ? Severity.WARNING

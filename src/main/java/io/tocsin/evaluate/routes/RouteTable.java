@@ -1,6 +1,7 @@
 package io.tocsin.evaluate.routes;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.Change;
 import io.tocsin.model.Head;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
@@ -72,12 +73,17 @@ public final class RouteTable {
      * @param inHours whether hours include the present; asked only for those on which the result depends
      */
     public List<RouteRow> applyingTo(Alert alert, Predicate<RowHours> inHours) {
-        return ofEachLabelSet(alert, labels -> applyingTo(labels, alert.severity(), inHours));
+        return ofEachLabelSet(alert, labels -> applyingTo(labels, alert.severity(), inHours, rowsFor(alert)));
     }
 
     /** The rows that would apply to an alert if it had another severity. */
     List<RouteRow> applyingAs(Severity severity, Alert alert, Predicate<RowHours> inHours) {
-        return ofEachLabelSet(alert, labels -> applyingTo(labels, severity, inHours));
+        return ofEachLabelSet(alert, labels -> applyingTo(labels, severity, inHours, row -> true));
+    }
+
+    /** The rows that may apply to an alert at all. */
+    private static Predicate<RouteRow> rowsFor(Alert alert) {
+        return Change.isRoutedOnlyByType(alert) ? row -> row.names(alert.alertType()) : row -> true;
     }
 
     private List<RouteRow> ofEachLabelSet(Alert alert, Function<UnaryOperator<String>, List<RouteRow>> search) {
@@ -97,6 +103,7 @@ public final class RouteTable {
                 labels -> candidates(labels).stream()
                         .map(Numbered::row)
                         .filter(row -> matches(row, labels, alert.severity()))
+                        .filter(rowsFor(alert))
                         .toList());
     }
 
@@ -116,7 +123,8 @@ public final class RouteTable {
                     default -> labels.getOrDefault(name, labels.getOrDefault(SentLabels.plain(name), ""));
                 },
                 severity,
-                hours -> hours.include(at, zone));
+                hours -> hours.include(at, zone),
+                row -> true);
     }
 
     /** The names that the rows of {@link #applyingTo(Map, Severity, Instant, ZoneId)} route to, in their order. */
@@ -127,11 +135,14 @@ public final class RouteTable {
         return names;
     }
 
-    private List<RouteRow> applyingTo(UnaryOperator<String> labels, Severity severity, Predicate<RowHours> inHours) {
+    private List<RouteRow> applyingTo(
+            UnaryOperator<String> labels, Severity severity, Predicate<RowHours> inHours, Predicate<RouteRow> among) {
         List<RouteRow> found = new ArrayList<>(2);
         for (Numbered one : candidates(labels)) {
             RowHours hours = one.row.condition().hours();
-            if (matches(one.row, labels, severity) && (hours.isAlways() || inHours.test(hours))) {
+            if (matches(one.row, labels, severity)
+                    && among.test(one.row)
+                    && (hours.isAlways() || inHours.test(hours))) {
                 found.add(one.row);
                 if (!one.row.continues()) {
                     break;

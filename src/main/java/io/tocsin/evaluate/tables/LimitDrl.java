@@ -190,16 +190,17 @@ public final class LimitDrl {
 
     /** @param still whether it is the rule that keeps an alert open */
     private static String rule(LimitRow row, String left, Field field, boolean still, boolean marked) {
-        LimitType shown = row.direction().shown;
+        LimitType shown = row.shownSide();
         String limit = number(still ? row.clear() : row.limit());
-        String calls = (shown == null ? "" : "." + shown.wire() + "(" + limit + ")")
+        String calls = (row.changesAtTimestamp() ? ".changedAt($r)" : "")
+                + (shown == null ? "" : "." + shown.wire() + "(" + limit + ")")
                 + (still || row.hold().isZero() ? "" : "\n        .holdFor(" + quoted(Text.duration(row.hold())) + ")")
                 + (row.runbook() == null ? "" : "\n        .runbook(" + quoted(row.runbook()) + ")");
         return RULE.formatted(
                 row.rule().name() + (still ? ", until " + limit : ""),
                 left,
                 row.alertType(),
-                row.severity().wire(),
+                row.change() ? "change" : row.severity().wire(),
                 row.message(still).drl(row, field.name(), marked, name -> labelOfMatch(name, field)),
                 row.showsValue() ? "\n        .value($r." + field.name() + "())" : "",
                 calls);

@@ -4,6 +4,7 @@ import io.tocsin.evaluate.exceptions.ClearingLevel;
 import io.tocsin.evaluate.parse.WindowNeeds;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.model.Finding;
+import io.tocsin.model.LimitType;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleRef;
@@ -31,6 +32,7 @@ import java.util.Set;
  * @param clear the value at which an open alert ends; the limit itself where the column is empty
  * @param hold how long the metric must stay beyond the limit before the alert fires
  * @param severity the severity of the alert
+ * @param change whether the alert is marked as a change; its severity is info then
  * @param message the message of the alert; null for the standard one
  * @param runbook the runbook of the alert; null where the table gives a reason for having none
  * @param text the line as written
@@ -49,6 +51,7 @@ public record LimitRow(
         double clear,
         Duration hold,
         Severity severity,
+        boolean change,
         RowMessage message,
         String runbook,
         String text) {
@@ -114,7 +117,7 @@ public record LimitRow(
     private LimitRow with(RuleRef rule, double limit, double clear) {
         return new LimitRow(
                 rule, alert, metric, timestamp, node, labels, window, direction, unit, limit, clear, hold, severity,
-                message, runbook, text);
+                change, message, runbook, text);
     }
 
     /** The same with another limit, which its {@linkplain ClearingLevel clearing level} follows. */
@@ -165,7 +168,17 @@ public record LimitRow(
 
     /** Whether its alert has a value. The code of a state means nothing to people once a message says it in words. */
     boolean showsValue() {
-        return direction != LimitDirection.EQUALS || message == null;
+        return !change && (direction != LimitDirection.EQUALS || message == null);
+    }
+
+    /** The side of the limit that its alert shows; null if it shows none. The limit of a change only says how long it stays open. */
+    LimitType shownSide() {
+        return change ? null : direction.shown;
+    }
+
+    /** Whether it is a change whose metric says when it happened, as the boot time does. */
+    boolean changesAtTimestamp() {
+        return change && timestamp == TimestampFigure.AGE && direction == LimitDirection.MIN;
     }
 
     Finding findingBeyondLimit(Object fact) {
@@ -179,9 +192,11 @@ public record LimitRow(
     private Finding finding(Object fact, boolean still) {
         Finding finding =
                 fact instanceof Window of ? Finding.of(alertType(), of) : Finding.of(alertType(), (Reading) fact);
-        finding = finding.severity(severity, message(still).text(this, fact));
+        String text = message(still).text(this, fact);
+        finding = change ? finding.change(text) : finding.severity(severity, text);
+        finding = changesAtTimestamp() ? finding.changedAt((Metric) fact) : finding;
         finding = showsValue() ? finding.value(figure(fact)) : finding;
-        finding = direction.shown == null ? finding : finding.limit(still ? clear : limit, direction.shown);
+        finding = shownSide() == null ? finding : finding.limit(still ? clear : limit, shownSide());
         return runbook == null ? finding : finding.runbook(runbook);
     }
 }

@@ -44,6 +44,20 @@ final class LimitRowParser {
 
     private static final Pattern FIGURE_OVER_PERIOD = Pattern.compile("(?i)(\\S++)\\s++(?:over\\s++)?+(\\S++)");
 
+    /** What the column severity can say. */
+    private enum SeverityWord implements Wire {
+        INFO(Severity.INFO),
+        WARNING(Severity.WARNING),
+        CRITICAL(Severity.CRITICAL),
+        CHANGE(Severity.INFO);
+
+        private final Severity severity;
+
+        SeverityWord(Severity severity) {
+            this.severity = severity;
+        }
+    }
+
     private final TableLine line;
     private final LimitColumns columns;
     private final List<RuleProblem> problems;
@@ -67,7 +81,7 @@ final class LimitRowParser {
         double limit = absence ? 0 : number(LIMIT, unit);
         double clear = absence ? 0 : clear(direction, limit, unit);
         Duration hold = hold();
-        Severity severity = oneOf(SEVERITY, cell(SEVERITY), Severity.values());
+        SeverityWord severity = oneOf(SEVERITY, cell(SEVERITY), SeverityWord.values());
         String runbook = runbook();
         String alert = alert();
         RowMessage message = message(unit);
@@ -75,13 +89,31 @@ final class LimitRowParser {
         if (absence) {
             checkAbsence(message);
         }
+        if (absence && severity == SeverityWord.CHANGE) {
+            report(SEVERITY, "a metric that is absent is no change", "write info, warning or critical");
+        }
         if (direction == null || severity == null) {
             return null;
         }
         RuleRef place = new RuleRef("", line.file(), line.number());
         return new LimitRow(
-                        place, alert, metric, timestamp, node, labels, window, direction, unit, limit, clear, hold,
-                        severity, message, runbook, text())
+                        place,
+                        alert,
+                        metric,
+                        timestamp,
+                        node,
+                        labels,
+                        window,
+                        direction,
+                        unit,
+                        limit,
+                        clear,
+                        hold,
+                        severity.severity,
+                        severity == SeverityWord.CHANGE,
+                        message,
+                        runbook,
+                        text())
                 .named();
     }
 

@@ -8,6 +8,7 @@ import io.tocsin.model.AlertState;
 import io.tocsin.model.Because;
 import io.tocsin.model.Cause;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.Episode;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Life;
@@ -267,6 +268,7 @@ final class AlertUpdate {
     }
 
     Decision decision(boolean discarded) {
+        symptom = ChangesBefore.kept(before.alert().symptom(), symptom);
         // the stored alert names the rules that explain it
         boolean otherRules = hasFindings && !ruleHash.equals(before.alert().ruleHash());
         if (transitions.isEmpty() && !trackingChanged && !otherRules) {

@@ -6,6 +6,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Cause;
+import io.tocsin.model.Change;
 import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Escalation;
 import io.tocsin.model.FlapDetection;
@@ -88,6 +89,7 @@ public final class Lifecycle {
     private static final String RULES_CHANGED = "policy changed";
     private static final String NO_NEWS = "no news since stale_after; the last known state is unknown now";
 
+    private static final String CHANGE_ENDED = "a change ends by itself";
     private static final String SERIES_ENDED = "its series has ended: the source no longer reports it";
 
     private final String ruleHash;
@@ -280,7 +282,7 @@ public final class Lifecycle {
                 findings.cause(),
                 new Resolution(
                         now,
-                        ended ? SERIES_ENDED : because,
+                        Change.isMarked(update.symptom) ? CHANGE_ENDED : ended ? SERIES_ENDED : because,
                         null,
                         findings.outcome().value()));
     }

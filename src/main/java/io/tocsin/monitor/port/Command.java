@@ -1,9 +1,12 @@
 package io.tocsin.monitor.port;
 
 import io.tocsin.membership.Feature;
+import io.tocsin.model.Limit;
 import io.tocsin.model.RecoveryLog;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 
 /** A change that the monitor of a cluster is to make. {@code by} is the name of a person. */
 public sealed interface Command {
@@ -231,6 +234,28 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * Reports a change of some nodes, such as a deploy; the result is {@code {cluster, alert_ids, unknown_nodes}}.
+     *
+     * @param message what was done, in a few words
+     * @param by who reports it; null if that is unknown
+     */
+    record ReportChange(String cluster, List<String> nodes, String message, String by) implements Command {
+        /** The most nodes of one report. */
+        @Limit("nodes of a reported change")
+        public static final int MOST_NODES = 2_000;
+
+        public ReportChange {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public JsonObject json() {
+            return encode(
+                    "change", "cluster", cluster, "nodes", new JsonArray(nodes), "message", message, "reported_by", by);
+        }
+    }
+
     /** What Tocsin itself tells a monitor. */
     sealed interface Report extends Command {}
 
@@ -347,6 +372,9 @@ public sealed interface Command {
         }
         if (this instanceof HandsOff || this instanceof HandsOffNode) {
             return Feature.HANDS_OFF;
+        }
+        if (this instanceof ReportChange) {
+            return Feature.REPORTED_CHANGES;
         }
         return this instanceof Forget ? Feature.FORGET : null;
     }

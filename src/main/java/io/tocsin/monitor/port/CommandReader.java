@@ -2,8 +2,10 @@ package io.tocsin.monitor.port;
 
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Text;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks and reads {@link Command#json}. A mistake is an {@link IllegalArgumentException} whose message is for the sender. */
@@ -50,6 +52,7 @@ public final class CommandReader {
                 body.getValue("node") == null
                         ? new Command.HandsOff(name("alert_id"), name("requested_by"), optional("reason"))
                         : new Command.HandsOffNode(cluster, name("node"), name("requested_by"), optional("reason"));
+            case "change" -> change();
             case "recovered" -> recovered(cluster);
             case "problem" -> {
                 require(
@@ -90,6 +93,23 @@ public final class CommandReader {
     private Command nextPerson(String to) {
         return new Command.NextPerson(
                 name("alert_id"), name("requested_by"), to, Boolean.TRUE.equals(body.getValue("unless_taken")));
+    }
+
+    private Command change() {
+        List<?> nodes = body.getValue("nodes") instanceof JsonArray all ? all.getList() : List.of();
+        require(
+                !nodes.isEmpty()
+                        && nodes.size() <= Command.ReportChange.MOST_NODES
+                        && nodes.stream()
+                                .allMatch(one ->
+                                        one instanceof String name && !name.isBlank() && name.length() <= MAX_NAME),
+                "nodes: expected 1 to " + Command.ReportChange.MOST_NODES + " names of 1 to " + MAX_NAME
+                        + " characters");
+        return new Command.ReportChange(
+                name("cluster"),
+                nodes.stream().map(one -> Text.clean((String) one)).toList(),
+                Text.clean(name("message")),
+                body.getValue("reported_by") == null ? null : Text.clean(name("reported_by")));
     }
 
     private Command recovered(String cluster) {

@@ -3,6 +3,7 @@ package io.tocsin.monitor.simulate;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Change;
 import io.tocsin.model.Life;
 import io.tocsin.model.SeenSource;
 import io.tocsin.store.ClusterSnapshot;
@@ -16,6 +17,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -31,6 +33,7 @@ public final class SimulatedStore {
     private final Map<String, SeenSource> sources = new TreeMap<>();
     private final Deque<Alert> resolved = new ArrayDeque<>();
     private List<ClusterSnapshot.Fired> firedBefore = List.of();
+    private List<Change> changesBefore = List.of();
     private Map<Integer, byte[]> state = Map.of();
     private long lifeFloor;
     private long epoch = 1;
@@ -53,6 +56,7 @@ public final class SimulatedStore {
         lives.putAll(from.lives());
         from.sources().forEach(source -> sources.put(source.name(), source));
         firedBefore = from.fired();
+        changesBefore = from.changes();
         lifeFloor = from.lifeFloor();
         epoch = from.epoch();
         state = from.state();
@@ -74,6 +78,9 @@ public final class SimulatedStore {
         transaction.gone().forEach(sources::remove);
         for (String node : transaction.forgotten()) {
             resolved.removeIf(alert -> node.equals(alert.node()));
+            changesBefore = changesBefore.stream()
+                    .filter(one -> !node.equals(one.node()))
+                    .toList();
             firedBefore =
                     firedBefore.stream().filter(one -> !node.equals(one.node())).toList();
         }
@@ -159,6 +166,9 @@ public final class SimulatedStore {
                 lifeFloor,
                 unreported.values().stream().sorted(Life.OLDEST_FIRST).toList(),
                 state,
-                List.copyOf(interrupted.values()));
+                List.copyOf(interrupted.values()),
+                Stream.concat(changesBefore.stream(), resolved.stream().map(Change::of))
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 }

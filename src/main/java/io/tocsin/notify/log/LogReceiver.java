@@ -11,6 +11,7 @@ import io.tocsin.notify.Receiver;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -136,7 +137,7 @@ final class LogReceiver implements Receiver {
             String text = switch (notification.change()) {
                 case ACKNOWLEDGED -> acknowledged(alert);
                 case RESOLVED -> resolved(alert);
-                case FIRED -> message(alert);
+                case FIRED -> message(alert) + changesBefore(notification);
                 case ESCALATED -> "escalated" + aside(notification) + ": " + message(alert);
                 default -> message(alert) + aside(notification);
             };
@@ -148,6 +149,12 @@ final class LogReceiver implements Receiver {
         private static String message(Alert alert) {
             String value = NotificationText.value(alert);
             return (value.isEmpty() ? alert.message() : alert.message() + " · " + value) + then(alert);
+        }
+
+        private static String changesBefore(Notification notification) {
+            return NotificationText.changesBefore(notification, ZoneOffset.UTC)
+                    .map(text -> " · before this: " + text)
+                    .orElse("");
         }
 
         private static String then(Alert alert) {

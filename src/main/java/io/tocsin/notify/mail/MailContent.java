@@ -60,7 +60,7 @@ record MailContent(String subject, String text, String html) {
         String title = digest.title(wording.zone());
         int all = digest.notifications().size();
         MailBody body = new MailBody(digest.notifications().get(0).alert()).title(title);
-        digest.countsBelowTitle().forEach(body::paragraph);
+        digest.belowTitle(wording.zone()).forEach(body::paragraph);
         to.answer(digest, Digest.NAMED).ifPresent(url -> body.links(Map.of(Digest.ACKNOWLEDGE, url)));
         digest.lines(wording.zone()).forEach(line -> {
             Notification one = line.notification();

@@ -1,6 +1,7 @@
 package io.tocsin.notify.pagerduty;
 
 import io.tocsin.model.Alert;
+import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.JobOutput;
 import io.tocsin.model.Notification;
 import io.tocsin.model.RuleRef;
@@ -134,6 +135,8 @@ final class PagerDutyEvent {
         if (!detail.isEmpty()) {
             details.put("detail", Text.clean(detail));
         }
+        NotificationText.changesBefore(notification, wording.zone())
+                .ifPresent(text -> details.put("before_this", text));
         if (symptom.value() != null) {
             details.put("value", plain(symptom.value()));
         }
@@ -156,6 +159,7 @@ final class PagerDutyEvent {
             rules.add(Text.clean(rule.place() + " " + rule.name()));
         }
         Map<String, Object> context = new LinkedHashMap<>(symptom.context());
+        context.remove(ChangesBefore.CONTEXT);
         JobOutput.of(alert).ifPresent(any -> context.remove(JobOutput.CONTEXT));
         List<String> output = wording.jobOutput(notification);
         if (!output.isEmpty()) {

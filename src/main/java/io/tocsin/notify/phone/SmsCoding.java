@@ -23,7 +23,8 @@ final class SmsCoding {
     /** These take two places. */
     private static final String EXTENSION = "^{}\\[~]|€";
 
-    private static final String CUT = "...";
+    /** Ends a text that was shortened. */
+    static final String CUT = "...";
 
     /** What is written for each of some characters. */
     private static final Map<String, String> REPLACED = Map.of(

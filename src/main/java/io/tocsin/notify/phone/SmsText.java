@@ -40,12 +40,16 @@ record SmsText(ZoneId zone, MessageLinks links, boolean takesReplies) {
         String title = one.change() == ChangeKind.RAISED || one.change() == ChangeKind.FELL
                 ? NotificationText.oneLine(one, zone)
                 : NotificationText.upperCase(alert.severity()) + " " + NotificationText.oneLine(one, zone);
-        return SmsCoding.fit(
-                SENDER
-                        + title
-                        + (consequences == 0 ? "" : ", the cause of " + Summary.alerts(consequences))
-                        + whyThisPerson(one),
-                ending("Reply ACK", links.answer(one)));
+        String text = SENDER
+                + title
+                + (consequences == 0 ? "" : ", the cause of " + Summary.alerts(consequences))
+                + whyThisPerson(one);
+        String ending = ending("Reply ACK", links.answer(one));
+        // the changes are left out if they would cut anything off
+        return NotificationText.changesBefore(one, zone)
+                .map(changes -> SmsCoding.fit(text + ". Before this: " + changes, ending))
+                .filter(longer -> !longer.endsWith(SmsCoding.CUT + ending) && longer.endsWith(ending))
+                .orElseGet(() -> SmsCoding.fit(text, ending));
     }
 
     /** A stand-in does not expect to be paged, so the reason is worth its characters. */

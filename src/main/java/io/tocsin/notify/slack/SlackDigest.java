@@ -30,7 +30,7 @@ final class SlackDigest {
     /** The message. */
     static JsonObject of(Digest digest, Wording wording) {
         List<String> named = named(digest, wording);
-        List<String> counts = digest.countsBelowTitle();
+        List<String> counts = belowTitle(digest, wording);
         JsonArray blocks = new JsonArray().add(SlackMessage.header(digest.title(wording.zone())));
         if (!counts.isEmpty()) {
             blocks.add(SlackMessage.section(SlackMessage.marked(String.join("\n", counts))));
@@ -55,6 +55,12 @@ final class SlackDigest {
         return message;
     }
 
+    private static List<String> belowTitle(Digest digest, Wording wording) {
+        return digest.belowTitle(wording.zone()).stream()
+                .map(line -> SlackText.escape(line, SlackMessage.LINE))
+                .toList();
+    }
+
     /** The line that a notification of Slack's app shows. */
     private static String summary(Digest digest, Wording wording) {
         String title = digest.title(wording.zone());
@@ -72,7 +78,9 @@ final class SlackDigest {
                 .map(line -> SlackText.escape(line.text(), SlackMessage.LINE))
                 .collect(Collectors.joining("\n"));
         return SlackMessage.plain(SlackText.escape(digest.title(wording.zone()), SlackMessage.LINE) + "\n"
-                + digest.countsBelowTitle().stream().map(count -> count + "\n").collect(Collectors.joining()) + named
+                + belowTitle(digest, wording).stream()
+                        .map(count -> count + "\n")
+                        .collect(Collectors.joining()) + named
                 + "\n"
                 + rest(all.size() - Math.min(NAMED_AS_TEXT, all.size()), "Tocsin's page"));
     }

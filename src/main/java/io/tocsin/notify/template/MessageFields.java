@@ -141,7 +141,7 @@ public final class MessageFields {
             int textBytes) {
         MessageFields fields = new MessageFields(links, constants, wording);
         List<Notification> all = digest.notifications();
-        Line counts = new Line(String.join("; ", digest.countsBelowTitle()), NOTE);
+        Line counts = new Line(String.join("; ", digest.belowTitle(wording.zone())), NOTE);
         List<Line> lines = new ArrayList<>(counts.text().isEmpty() ? List.of() : List.of(counts));
         int unnamed = all.size();
         // Discord counts the link as a part of the text

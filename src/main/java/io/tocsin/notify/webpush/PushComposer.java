@@ -151,7 +151,7 @@ final class PushComposer {
                 0,
                 othersOpen ? Show.QUIET : show,
                 Text.clean(NotificationText.symbol(all.get(0).alert()) + " " + digest.title(wording.zone())),
-                Stream.concat(digest.countsBelowTitle().stream(), lines)
+                Stream.concat(digest.belowTitle(wording.zone()).stream(), lines)
                         .map(Text::clean)
                         .collect(Collectors.joining("\n")),
                 answer.orElse(ALERT_LIST),

@@ -104,7 +104,7 @@ final class ShiftNoticeText {
         ProblemFolding folding =
                 new ProblemFolding(alerts.stream().map(AlertSummary::of).toList());
         return alerts.stream()
-                .filter(one -> folding.leader(one.id()).id().equals(one.id()))
+                .filter(one -> !one.change() && folding.leader(one.id()).id().equals(one.id()))
                 .sorted(Comparator.comparing((Alert one) -> one.suppression() != null)
                         .thenComparing(Alert::severity, Comparator.reverseOrder())
                         .thenComparing(Alert::state))

@@ -7,6 +7,14 @@
 export const SEVERITIES = ['critical', 'warning', 'info'];
 
 /**
+ * Whether an alert is a change, such as a reboot, and so no problem.
+ * @param {{severity: string, context?: ?{is_change?: boolean}}} alert
+ */
+export function isChange({ severity, context }) {
+  return severity === 'info' && context?.is_change === true;
+}
+
+/**
  * The fields that a search such as "node:n3" can name. Objects that are read with a name from the URL have no prototype, so
  * that a name such as "valueOf" finds nothing.
  */

@@ -4,7 +4,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { acknowledge, resolve } from '../alert/alert-actions.js';
-import { countAlerts, filterFromQuery, labelNames, SEVERITIES } from './alert-filter.js';
+import { countAlerts, filterFromQuery, isChange, labelNames, SEVERITIES } from './alert-filter.js';
 import { byLabelName } from '../alert/alert-labels.js';
 import { alertRow, foldText, headline, rowSize } from './alert-row.js';
 import { actOnSelection, bulkButtons, checkBox, clearSelection, hasSelection, selectionBar, toggle } from './alert-selection.js';
@@ -37,7 +37,7 @@ let summary = { version: -1 };
 
 function currentSummary() {
   if (summary.version !== live.version) {
-    const alerts = [...live.alerts.values()];
+    const alerts = [...live.alerts.values()].filter((alert) => !isChange(alert));
     const problems = foldProblems(alerts);
     const counts = countAlerts(problems.map(({ cause }) => cause));
     const labels = [...new Set(alerts.flatMap(labelNames))].sort(byLabelName);

@@ -3,7 +3,7 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { isUnhandled } from './alert-filter.js';
+import { isChange, isUnhandled } from './alert-filter.js';
 import { pluralize } from '../format.js';
 import { icon, iconLabel, toneClass } from '../icons.js';
 import { live } from '../live-state.js';
@@ -31,6 +31,7 @@ export function clusterCards() {
 function mutedClusters() {
   const muted = new Map();
   for (const alert of live.complete ? live.alerts.values() : []) {
+    if (isChange(alert)) continue;
     if (isUnhandled(alert)) muted.set(alert.cluster, alert.severity === 'critical' || muted.get(alert.cluster) === '' ? '' : 'minor');
     else if (alert.state !== 'pending' && !muted.has(alert.cluster)) muted.set(alert.cluster, 'handled');
   }

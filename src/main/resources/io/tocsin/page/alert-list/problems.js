@@ -2,7 +2,7 @@
  * Folds alerts into problems, and filters and groups those: pure functions. A problem is an alert with its consequences.
  * @module
  */
-import { alertMatcher, byUrgency, hasCause, isSilenced, labelValues, SEVERITIES } from './alert-filter.js';
+import { alertMatcher, byUrgency, hasCause, isChange, isSilenced, labelValues, SEVERITIES } from './alert-filter.js';
 
 /** The beginning of a grouping by a label: "label.team". */
 export const LABEL_GROUPING = 'label.';
@@ -41,12 +41,13 @@ function silencedLeaders(alerts) {
 
 /**
  * Puts consequences with their cause, also those of a consequence. One whose cause is pending or not among the alerts is a
- * problem of its own, as nothing else in the list would stand for it.
- * @param {object[]} alerts
+ * problem of its own, as nothing else in the list would stand for it. Changes are left out.
+ * @param {object[]} all
  * @param {?string} root the id of an alert that counts as a cause even if it is a consequence
  * @returns {{cause: object, consequences: object[]}[]} both in the order of urgency
  */
-export function foldProblems(alerts, root = null) {
+export function foldProblems(all, root = null) {
+  const alerts = all.filter((alert) => !isChange(alert) || alert.id === root);
   const causes = new Map(alerts.filter(({ state }) => state !== 'pending').map((alert) => [alert.id, alert]));
   const leaders = silencedLeaders(alerts);
   const causeOf = (alert) => alert.id !== root && (hasCause(alert) ? causes.get(alert.suppression.id) : leaders.get(alert));

@@ -6,7 +6,7 @@ import { html } from '../lib/lit-html.js';
 import { startedAt } from '../alert-list/alert-filter.js';
 import { chipsOf } from './alert-labels.js';
 import { headline } from './alert-text.js';
-import { changeWords } from './alert-timeline.js';
+import { changesBefore, changeWords } from './alert-timeline.js';
 import { formatDuration, inLocalTime } from '../format.js';
 import { requestRender } from '../render.js';
 import { showDialog } from '../ui.js';
@@ -47,6 +47,7 @@ export function timelineMarkdown(alert, { transitions, notifications }, { notes,
     ['Time zone', timeFormat.resolvedOptions().timeZone],
   ].filter(([, value]) => value);
   const events = [
+    ...changesBefore(alert).map(({ at, message }) => [at, `**Change**: ${line(message)}`]),
     ...transitions.map((change) => {
       const { title, who, details } = changeWords(change);
       return [change.at, `**${line(title)}**${line(who)}${details ? `: ${line(inLocalTime(details, Date.parse(change.at)))}` : ''}`];

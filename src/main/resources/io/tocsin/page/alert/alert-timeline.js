@@ -54,10 +54,26 @@ const DELIVERY_STATES = { sent: 'delivered', failed: 'failed', pending: 'pending
  * @param {{transitions: object[], notifications: object[]}} history
  */
 export function timeline(alert, { transitions, notifications }) {
-  return html`<ol class="timeline">${transitions.map((change, i) => {
+  return html`<ol class="timeline">${changesBefore(alert).map(changeOfNode)}${transitions.map((change, i) => {
     const sincePrevious = i ? Date.parse(change.at) - Date.parse(transitions[i - 1].at) : 0;
     return step(alert, change, sincePrevious, notifications.filter((each) => each.revision === change.revision));
   })}${nextStep(alert)}</ol>`;
+}
+
+/**
+ * What was done to the nodes of an alert before it fired, the oldest first. Another system can put anything into a context.
+ * @param {{context?: ?{changes_before?: any}}} alert
+ * @returns {{alert_id: string, at: string, message: string}[]}
+ */
+export function changesBefore({ context }) {
+  return Array.isArray(context?.changes_before)
+    ? context.changes_before.filter((each) => typeof each?.message === 'string' && !Number.isNaN(Date.parse(each.at))) : [];
+}
+
+function changeOfNode({ alert_id: id, at, message }) {
+  return html`<li class="step ${toneClass('info')}"><span class="step-icon">${icon('info')}</span>
+    <div class="step-head"><span><b>Change</b></span><time datetime=${at}>${formatTime(at, serverNow())}</time></div>
+    <p><a href=${linkTo('alert', id)}><bdi>${message}</bdi></a></p></li>`;
 }
 
 /** Who has acknowledged the alert, each receiver with what it was told first or why it was not, and who is next. */

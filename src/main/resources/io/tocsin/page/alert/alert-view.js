@@ -16,7 +16,7 @@ import { actionButtons, actionError, alertClasses, alertFlags, escalationText, h
 import { whatToDo } from './alert-runbook.js';
 import { limitsFor, matchingSeries, seriesAround, seriesOfWindow, windowsOf } from './alert-series.js';
 import { isExternal, sourceUrl } from './alert-text.js';
-import { isRecovery, timeline, whoKnows } from './alert-timeline.js';
+import { changesBefore, isRecovery, timeline, whoKnows } from './alert-timeline.js';
 import { seriesTitle } from '../nodes/cluster-charts.js';
 import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime } from '../format.js';
 import { iconLabel } from '../icons.js';
@@ -103,6 +103,8 @@ function header(alert) {
     ? `lasted ${duration(alert)}` : `${formatDuration(serverNow() - Date.parse(startedAt(alert)))} ago`})`)}
       ${alert.value === null || countsItsNodes(alert) ? nothing : property('Value', html`<b>${formatNumber(alert.value)}</b>${limitText(alert) ? ` (${limitText(alert)})` : ''}`)}
       ${alert.context?.changed_by_exception ? property('Exception', capitalize(String(alert.context.changed_by_exception))) : nothing}
+      ${changesBefore(alert).length ? property('Before this', changesBefore(alert).map(({ message, at }, i) => html`${
+    i ? ', ' : ''}<bdi>${message}</bdi> at ${formatTime(at, serverNow())}`)) : nothing}
       ${messageWhenFired(alert) ? property('When it fired', messageWhenFired(alert)) : nothing}
       ${status(alert)}
     </dl>

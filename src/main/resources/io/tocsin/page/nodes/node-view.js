@@ -1,8 +1,9 @@
 /**
- * One node: its state and labels, its alerts, charts and checks, and the buttons that silence or forget it.
+ * One node: its state and labels, its alerts, changes, charts and checks, and the buttons that silence or forget it.
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
+import { isChange } from '../alert-list/alert-filter.js';
 import { rowText } from '../alert/alert-text.js';
 import { canRespond, post } from '../api.js';
 import { checkTable, loadChecks } from './check-table.js';
@@ -22,6 +23,9 @@ import { userName } from '../user-name.js';
 
 const REFRESH_MS = 10_000;
 const SHOWN_ALERTS = 20;
+const SHOWN_CHANGES = 5;
+/** Past changes and past problems come in one response. */
+const LOADED_ALERTS = 100;
 
 /** Why the server has refused to forget a node: `{cluster, node, message}`. */
 let refusal = null;
@@ -47,6 +51,7 @@ export function view() {
       ${refusal?.cluster === cluster && refusal.node === name ? html`<p class="error" role="alert">${refusal.message}</p>` : nothing}
     </header>
     ${openAlerts(which)}
+    ${changes(which)}
     ${clusterCharts(cluster, name, undefined, ['resource_usage', 'throughput', 'latency'])}
     <section class="panel pad"><h2>Checks</h2>${notices}${checks.length ? checkTable(checks, false) : html`<p class="muted">Nothing checks this node.</p>`}</section>
     ${components(node?.components ?? [])}
@@ -69,16 +74,34 @@ function properties({ usage = {}, last_seen: lastSeen }) {
     ${property('Last heard', lastSeen ? `${formatDuration(serverNow() - Date.parse(lastSeen))} ago` : 'never')}</dl>`;
 }
 
-function openAlerts({ cluster, node }) {
-  const alerts = [...live.alerts.values()].filter((alert) => alert.cluster === cluster && alert.node === node && alert.state !== 'pending')
+function liveAlerts({ cluster, node }, all = live.alerts) {
+  return [...all.values()].filter((alert) => alert.cluster === cluster && alert.node === node && alert.fired_at);
+}
+
+function resolvedAlerts(which) {
+  return cachedGet(`/api/v1/alerts?${new URLSearchParams({ ...which, state: 'resolved', limit: LOADED_ALERTS })}`, REFRESH_MS);
+}
+
+/** The latest changes, whether their alerts are still open or not. */
+function changes(which) {
+  const all = [...resolvedAlerts(which).data?.alerts ?? [], ...liveAlerts(which, live.resolved), ...liveAlerts(which)];
+  const at = (alert) => alert.context.changed_at ?? alert.fired_at;
+  const latest = [...new Map(all.filter((alert) => isChange(alert) && alert.fired_at).map((alert) => [alert.id, alert])).values()]
+    .sort((a, b) => Date.parse(at(b)) - Date.parse(at(a))).slice(0, SHOWN_CHANGES);
+  const note = (alert) => `${formatTime(at(alert), serverNow())}${alert.context.reported_by ? `, by ${alert.context.reported_by}` : ''}`;
+  return latest.length ? html`<section class="panel pad"><h2>Latest changes</h2>${alertList(latest, note)}</section>` : nothing;
+}
+
+function openAlerts(which) {
+  const alerts = liveAlerts(which).filter((alert) => !isChange(alert))
     .sort((a, b) => !!a.suppression - !!b.suppression || (b.severity === 'critical') - (a.severity === 'critical'));
   const note = (alert) => `${alert.suppression ? suppressionFlag(alert) : alert.state}, since ${formatTime(alert.fired_at, serverNow())}`;
   return alerts.length ? html`<section class="panel pad"><h2>Open alerts</h2>${alertList(alerts, note)}</section>` : nothing;
 }
 
 function pastAlerts(which) {
-  const response = cachedGet(`/api/v1/alerts?${new URLSearchParams({ ...which, state: 'resolved', limit: SHOWN_ALERTS + 1 })}`, REFRESH_MS);
-  const alerts = response.data?.alerts.filter((alert) => alert.fired_at);
+  const response = resolvedAlerts(which);
+  const alerts = response.data?.alerts.filter((alert) => alert.fired_at && !isChange(alert));
   const note = ({ fired_at: from, resolved_at: to }) => `${formatTime(from, serverNow())}, for ${formatDuration(Date.parse(to) - Date.parse(from))}`;
   return html`<section class="panel pad"><h2>History</h2>
     ${alerts?.length ? alertList(alerts, note) : html`<p class="muted">${alerts ? 'This node has no past alerts.' : loadingText(response)}</p>`}</section>`;
@@ -86,7 +109,7 @@ function pastAlerts(which) {
 
 function alertList(alerts, note) {
   return html`<ul class="node-alerts">${alerts.slice(0, SHOWN_ALERTS).map((alert) => html`<li class=${alert.suppression || alert.state !== 'firing' ? 'handled' : ''}>
-    ${iconLabel(alert.severity)}<a href=${linkTo('alert', alert.id)}>${rowText(alert).text}</a><span class="small">${note(alert)}</span></li>`)}</ul>
+    ${isChange(alert) ? iconLabel('info', 'Change') : iconLabel(alert.severity)}<a href=${linkTo('alert', alert.id)}>${rowText(alert).text}</a><span class="small">${note(alert)}</span></li>`)}</ul>
     ${alerts.length > SHOWN_ALERTS ? html`<p class="small">Only the first ${SHOWN_ALERTS} are shown.</p>` : nothing}`;
 }
 
