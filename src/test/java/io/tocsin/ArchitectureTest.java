@@ -497,6 +497,7 @@ class ArchitectureTest {
                 Map.entry("Preset", "the keys of the file of a preset"),
                 Map.entry("RecordingHeader", row),
                 Map.entry("AuditLog$Entry", row),
+                Map.entry("AlertSummary", row),
                 Map.entry("ClusterSnapshot", "one component a table that a claim reads"),
                 Map.entry("Transaction", "one component a table that a step writes"),
                 Map.entry("History$Query", "the parameters of GET /api/v1/alerts"),
