@@ -102,7 +102,7 @@ public final class ChangesBefore {
 
     private static Change shared(List<Change> same, int nodes) {
         Change first = same.stream().min(OLDEST_FIRST).orElseThrow();
-        String where = same.size() == nodes ? "all " + nodes : same.size() + " of " + nodes;
+        String where = same.size() < nodes ? same.size() + " of " + nodes : nodes == 2 ? "both" : "all " + nodes;
         return new Change(
                 first.alertId(), first.alertType(), null, first.at(), first.message() + " on " + where + " servers");
     }

@@ -152,7 +152,7 @@ public record Digest(List<Notification> notifications, Instant at) {
         List<String> lines = new ArrayList<>(countsBelowTitle());
         List<Change> shared = ChangesBefore.select(ofNodes.values());
         if (!shared.isEmpty()) {
-            lines.add(Text.clean(TimeText.in(ChangesBefore.line(shared), zone, at)));
+            lines.add(Text.clean(Text.cut(TimeText.in(ChangesBefore.line(shared), zone, at), HEADLINE)));
         }
         return lines;
     }

@@ -299,7 +299,7 @@ public final class ReplayEngine implements AutoCloseable {
         }
         Command read = CommandReader.recorded(body);
         boolean done = monitor.execute(read, command.at()).reason() == null;
-        if (read.isFromUser()) {
+        if (read.isFromUser() && !(read instanceof Command.ReportChange)) {
             outcome.command(done);
         }
     }

@@ -11,6 +11,7 @@ import io.tocsin.cli.output.Json;
 import io.tocsin.cli.run.demo.DemoStory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -296,6 +297,18 @@ class ClientCommandsTest {
         assertThat(result.code()).isZero();
         assertThat(result.out()).contains("forgotten node web/3  1 alert resolved", "ab12cd34", "memory_usage");
         assertThat(api.requests).last().asString().contains("{\"forgotten_by\":\"bob\",\"reason\":\"replaced\"}");
+    }
+
+    @Test
+    void changeOfManyNodesIsSentInPartsAndWarnsOfUnknownOnes() {
+        api.answer("/api/v1/changes", 200, "{\"cluster\":\"default\",\"alert_ids\":[],\"unknown_nodes\":[\"s7\"]}");
+        List<String> words = new ArrayList<>(List.of("change", "-m", "deployed"));
+        IntStream.range(0, 1000).forEach(i -> words.add("s" + i));
+        Result result = cli.ask(api, words.toArray(String[]::new));
+        assertThat(result.code()).isZero();
+        assertThat(result.out()).contains("reported deployed", "nodes");
+        assertThat(result.err()).contains("cluster default has no readings of s7");
+        assertThat(api.requests).hasSize(5).last().asString().contains("\"s800\"", "\"s999\"");
     }
 
     @Test

@@ -309,7 +309,7 @@ class ChangesTest {
                 .toList();
 
         assertThat(new Digest(toSlack, at(60)).belowTitle(ZoneOffset.UTC))
-                .containsExactly("2 warnings fired", "Before this: deployed shop 1.4 on all 2 servers at 00:00 UTC");
+                .containsExactly("2 warnings fired", "Before this: deployed shop 1.4 on both servers at 00:00 UTC");
     }
 
     @Test

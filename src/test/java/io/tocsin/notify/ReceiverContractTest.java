@@ -40,7 +40,14 @@ class ReceiverContractTest {
     /** Makes a receiver for the address of its service. */
     private interface Kind extends BiFunction<String, ReceiverServices, Receiver> {}
 
+    /** With the example of the manual, which has a wording of its own. */
     static Stream<Kind> receivers() {
+        Kind example = (url, services) ->
+                new SmsReceiver(new SmsSettings("r", Secret.of(url), "+43123456", WordingSettings.BUILT_IN), services);
+        return Stream.concat(builtIn(), Stream.of(example));
+    }
+
+    static Stream<Kind> builtIn() {
         Secret key = Secret.of("SECRETMARK".repeat(3));
         return Stream.of(
                 kind(url -> new SlackSettings("r", Secret.of(url), null)),
@@ -57,9 +64,7 @@ class ReceiverContractTest {
                         null,
                         Map.of(),
                         null,
-                        WordingSettings.BUILT_IN)),
-                (url, services) -> new SmsReceiver(
-                        new SmsSettings("r", Secret.of(url), "+43123456", WordingSettings.BUILT_IN), services));
+                        WordingSettings.BUILT_IN)));
     }
 
     /** An address that is no secret. */
@@ -104,6 +109,16 @@ class ReceiverContractTest {
         assertThat(deliver(vertx, kind, service.url(), FencingCheck.ALWAYS)).isInstanceOf(DeliveryResult.Retry.class);
         assertThat(deliver(vertx, kind, service.url(), FencingCheck.ALWAYS)).isInstanceOf(DeliveryResult.Retry.class);
         assertThat(deliver(vertx, kind, service.url(), FencingCheck.ALWAYS)).isInstanceOf(DeliveryResult.GiveUp.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("builtIn")
+    void changeBeforeTheAlertIsNamed(Kind kind, Vertx vertx) {
+        Receiver receiver = kind.apply(
+                "http://127.0.0.1:1/", ReceiverServices.of(new Connector(vertx), () -> SampleNotifications.T0));
+
+        assertThat(receiver.preview(SampleNotifications.afterChange("n1", "deployed shop 1.4")))
+                .contains("deployed shop 1.4 at 13:27 UTC");
     }
 
     /** PagerDuty is asked for help, and not told what is over. */

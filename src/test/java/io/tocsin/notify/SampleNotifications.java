@@ -5,7 +5,9 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertBuilder;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Change;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.ChangesBefore;
 import io.tocsin.model.LimitType;
 import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
@@ -145,5 +147,12 @@ public final class SampleNotifications {
                 null,
                 at,
                 List.of());
+    }
+
+    /** The first notification of an alert that came three minutes after a change. */
+    public static Notification afterChange(String node, String message) {
+        Notification fired = notification("r", node, 1, ChangeKind.FIRED);
+        Change change = new Change("c-1", Change.REPORTED, node, T0.minusSeconds(180), message);
+        return fired.with(ChangesBefore.named(fired.alert(), List.of(change)));
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
  * @param side which side of the limit is bad; null if its finding does not show the limit itself
  * @param hold its hold; null if it computes that
  * @param keepsOpen whether it may keep an alert open within its limit
+ * @param change whether it marks its alert as a change
  */
 public record RaisedAlert(
         RuleRef rule,
@@ -29,7 +30,8 @@ public record RaisedAlert(
         LimitUnit unit,
         LimitType side,
         Duration hold,
-        boolean keepsOpen) {
+        boolean keepsOpen,
+        boolean change) {
 
     /** One for each finding of a rule whose type is written as text. */
     public static List<RaisedAlert> of(RuleOutline rule, LimitMarks marks) {
@@ -46,7 +48,8 @@ public record RaisedAlert(
                                 null,
                                 side(finding),
                                 hold(finding),
-                                ShownLimit.keepsAnAlertOpen(rule))))
+                                ShownLimit.keepsAnAlertOpen(rule),
+                                finding.first(".change") != null)))
                 .toList();
     }
 
@@ -62,7 +65,8 @@ public record RaisedAlert(
                         : row.unit(),
                 side,
                 row.hold(),
-                row.clear() != row.limit());
+                row.clear() != row.limit(),
+                row.change());
     }
 
     /** The type of the alert, such as {@code disk_full}. */

@@ -54,10 +54,16 @@ const DELIVERY_STATES = { sent: 'delivered', failed: 'failed', pending: 'pending
  * @param {{transitions: object[], notifications: object[]}} history
  */
 export function timeline(alert, { transitions, notifications }) {
-  return html`<ol class="timeline">${changesBefore(alert).map(changeOfNode)}${transitions.map((change, i) => {
+  const steps = transitions.map((change, i) => {
     const sincePrevious = i ? Date.parse(change.at) - Date.parse(transitions[i - 1].at) : 0;
     return step(alert, change, sincePrevious, notifications.filter((each) => each.revision === change.revision));
-  })}${nextStep(alert)}</ol>`;
+  });
+  // the latest first, so that the places of the earlier ones stay as they are
+  for (const change of changesBefore(alert).reverse()) {
+    const next = transitions.findIndex(({ at }) => Date.parse(at) >= Date.parse(change.at));
+    steps.splice(next < 0 ? transitions.length : next, 0, changeOfNode(change));
+  }
+  return html`<ol class="timeline">${steps}${nextStep(alert)}</ol>`;
 }
 
 /**

@@ -109,4 +109,14 @@ class SpokenAlertsTest {
                         alert("Oom", null, "pod=cart-7d9f8b6c5-bq7wk", "Out of memory")))
                 .isEqualTo("2 critical alerts. Critical: Out of memory: cart. And 1 more.");
     }
+
+    @Test
+    void smsNamesAChangeOnlyIfNothingIsCutOffForIt() {
+        SmsText sms = new SmsText(ZoneOffset.UTC, MessageLinks.of(null), true);
+
+        assertThat(sms.of(SampleNotifications.afterChange("n1", "rebooted")))
+                .endsWith("memory at 96 %. Before this: rebooted at 13:27 UTC\nReply ACK");
+        assertThat(sms.of(SampleNotifications.afterChange("n1", "я".repeat(200))))
+                .endsWith("memory at 96 %\nReply ACK");
+    }
 }

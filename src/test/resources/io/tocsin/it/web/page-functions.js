@@ -55,6 +55,8 @@ async (assets) => {
   const nested = (...all) => shown(problems.foldProblems(all));
   check('consequences are below their first cause', nested(alert('c', causedBy('b')), alert('x'), alert('a'), alert('b', causedBy('a'))), 'a(b c) x()');
   check('a consequence without its cause stands alone', nested(alert('c', causedBy('gone'))), 'c()');
+  check('a change is no problem, unless an exception has raised it',
+    nested(...['info', 'warning'].map((severity) => alert(severity, { severity, context: { is_change: true } }))), 'warning()');
   check('a circle of causes loses no alert', nested(alert('a', causedBy('b')), alert('b', causedBy('a')), alert('c', causedBy('a'))), 'a() b() c()');
   check('an alert that waits for a pending cause is a problem of its own',
     nested(alert('a', { state: 'pending' }), alert('b', { suppression: { kind: 'possible_consequence', id: 'a' } })), 'b() a()');
