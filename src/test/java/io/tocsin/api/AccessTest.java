@@ -57,7 +57,7 @@ class AccessTest {
             "POST /answer/{token}");
 
     private static final Set<String> INTAKE =
-            Set.of("/api/v1/telemetry", "/api/v1/write", "/v1/metrics", "/api/v1/otlp/v1/metrics");
+            Set.of("/api/v1/telemetry", "/api/v1/changes", "/api/v1/write", "/v1/metrics", "/api/v1/otlp/v1/metrics");
 
     @TempDir
     Path folder;
