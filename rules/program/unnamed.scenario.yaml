@@ -10,3 +10,8 @@ cases:
     expect:
       alerts: [{alert_type: program_without_node, node: localhost, state: firing, severity: info}]
       notifications: [{receiver: log}]
+- name: a check that somebody sends about localhost raises nothing
+  series:
+    health_check{node=localhost, check=http}: 1x3
+  timeline:
+  - {at: 3m, expect: {alerts: [], notifications: []}}

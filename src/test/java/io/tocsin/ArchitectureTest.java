@@ -492,6 +492,7 @@ class ArchitectureTest {
                 Map.entry("SlackSettings", released),
                 Map.entry("WebhookSettings", released),
                 Map.entry("ExporterSettings$Computed", released),
+                Map.entry("ExporterSettings", "the keys of a mapping"),
                 Map.entry("LimitRow", "the columns of a limit table"),
                 Map.entry("RuleOutline", "the parts of a rule in its file"),
                 Map.entry("Preset", "the keys of the file of a preset"),

@@ -60,9 +60,10 @@ final class DistributionReadings {
         this.name = rule.name();
         String unit =
                 MILLIS.keySet().stream().filter(name::endsWith).findFirst().orElse(null);
-        boolean latency = unit != null && name.length() > unit.length() && !rule.background();
+        boolean latency = unit != null && name.length() > unit.length() && rule.waiting() != MetricNames.Waiting.NOBODY;
         this.operation = latency ? name.substring(0, name.length() - unit.length()) : null;
-        this.ofStatistics = latency && !rule.foreground() ? origin.marked(Head.UNAWAITED) : origin;
+        this.ofStatistics =
+                rule.waiting() == MetricNames.Waiting.UNKNOWN && latency ? origin.marked(Head.UNAWAITED) : origin;
         this.toMillis = latency ? MILLIS.get(unit) : 1;
     }
 

@@ -19,15 +19,23 @@ final class MetricNames {
     /** Names remembered. Beyond it they are looked up anew, so that ever new names do not fill the heap. */
     private static final int MAX_NAMES = 100_000;
 
+    /** Who waits for the operations of a histogram or summary. */
+    enum Waiting {
+        /** It is listed as {@code background}, and gives no latency. */
+        NOBODY,
+        /** It is not listed, and its latency warns at most. */
+        UNKNOWN,
+        /** It is listed as {@code foreground}, and its latency may page. */
+        USERS
+    }
+
     /**
      * The rules for one name.
      *
      * @param counter whether it is a counter, as far as the name tells
      * @param dropped whether its samples become no readings of their own
      * @param onePerNode whether job and instance distinguish no series
-     * @param background whether no caller waits for its operations
-     * @param foreground whether users wait for them
-     * @param ownLabels those of {@code node} and {@code cluster} that are known to be its exporter's own
+     * @param waiting who waits for its operations
      * @param sign how it tells whether a scrape is healthy; null if it does not
      * @param buckets those that are kept if it is a histogram; null for none
      * @param uses the computed readings that it is part of
@@ -36,9 +44,7 @@ final class MetricNames {
             boolean counter,
             boolean dropped,
             boolean onePerNode,
-            boolean background,
-            boolean foreground,
-            List<String> ownLabels,
+            Waiting waiting,
             String name,
             ScrapeSign.Kind sign,
             KeptBuckets buckets,
@@ -100,9 +106,7 @@ final class MetricNames {
                     CounterRate.isCounter(name) || counters.test(name),
                     dropped.test(name),
                     onePerNode.test(name),
-                    background.test(name),
-                    foreground.test(name),
-                    ownLabels(name),
+                    background.test(name) ? Waiting.NOBODY : foreground.test(name) ? Waiting.USERS : Waiting.UNKNOWN,
                     name,
                     sign(name),
                     KeptBuckets.of(name, settings),
@@ -115,7 +119,8 @@ final class MetricNames {
         return known;
     }
 
-    private List<String> ownLabels(String name) {
+    /** Those of the labels {@code node} and {@code cluster} that the settings list as the exporter's own. */
+    List<String> ownLabels(String name) {
         if (ownNode.test(name)) {
             return ownCluster.test(name) ? List.of(OwnLabels.NODE, OwnLabels.CLUSTER) : List.of(OwnLabels.NODE);
         }

@@ -75,8 +75,7 @@ public final class MetricsMapper {
         this.places = places;
         this.registry = registry;
         this.exporters = with(exporters);
-        this.ownLabels =
-                new OwnLabels(mapping, name -> this.exporters.names().of(name).ownLabels());
+        this.ownLabels = new OwnLabels(mapping, name -> this.exporters.names().ownLabels(name));
     }
 
     private Exporters with(ExporterSettings settings) {
