@@ -2,14 +2,14 @@
 # docs/reference/mappings.md explains the keys.
 
 metric:
-  # A disk counts once, under its shortest mount point. Some systems make /boot and /usr writable only during an upgrade.
+  # A disk counts once, under its shortest mount point. Some systems make /boot, /usr or their image writable only during an upgrade.
   filesystem_read_only:
     labels: {mount: mountpoint}
     value: node_filesystem_readonly
     one_per: device
     except:
       - fstype!~"ext[234]|xfs|btrfs|f2fs|bcachefs|jfs|vfat|gfs2|ocfs2"
-      - mountpoint=~"/(boot|efi|usr)(/.*)?"
+      - mountpoint=~"/(boot|efi|usr|sysroot|nix/store|media/root-ro)(/.*)?"
 
   # Recent exporters put the error into a label, so a failure would otherwise begin a new series.
   filesystem_unreadable:
@@ -37,3 +37,30 @@ metric:
   file_descriptors_percent:
     used: node_filefd_allocated
     total: node_filefd_maximum
+
+  # Not only of node_exporter: most client libraries report the process that serves the page.
+  process_descriptors_percent:
+    used: process_open_fds
+    total: process_max_fds
+
+  # The time of a request, with its wait in the queue. Devices that are made of others would repeat the alert of their disk.
+  disk_request_seconds:
+    labels: {device: device}
+    value: node_disk_read_time_seconds_total + node_disk_write_time_seconds_total
+    per: node_disk_reads_completed_total + node_disk_writes_completed_total
+    except: ['device=~"(bcache|dm-|drbd|fd|loop|md|ram|sr|zd|zram)[0-9].*"']
+
+  btrfs_errors_per_second:
+    labels: {device: device}
+    value: node_btrfs_device_errors_total
+
+  # Only ports that are named like hardware, which leaves out those of containers, VLANs and radios.
+  link_errors_per_second:
+    labels: {device: device}
+    value: node_network_receive_errs_total + node_network_transmit_errs_total
+    except: ['device!~"(en[opsdxPX]|eth|em|ib[ops]?|p)[0-9a-f][^.]*"']
+
+  link_changes_per_second:
+    labels: {device: device}
+    value: node_network_carrier_changes_total
+    except: ['device!~"(en[opsdxPX]|eth|em|ib[ops]?|p)[0-9a-f][^.]*"']

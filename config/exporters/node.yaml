@@ -26,10 +26,12 @@ resource_usage:
     free: node_cpu_seconds_total{mode="idle"} + node_cpu_seconds_total{mode="iowait"}?
     total: node_cpu_seconds_total
 
-  # the cache of ZFS gives way like that of other file systems, though Linux counts it as used; not below its least size
+  # The cache of ZFS gives way down to its least size, though Linux counts it as used. Huge pages are set aside for the programs
+  # that ask for them. An LXC guest sees both figures of its host, so what its own programs hold counts as used in any case.
   memory:
     free: max(node_memory_MemAvailable_bytes, node_memory_MemAvailable_bytes + node_zfs_arc_size? - node_zfs_arc_c_min?)
-    total: node_memory_MemTotal_bytes
+    total: node_memory_MemTotal_bytes - node_memory_HugePages_Total? * node_memory_Hugepagesize_bytes?
+    used: node_memory_Active_anon_bytes? + node_memory_Inactive_anon_bytes?
 
   # what is free is what an ordinary user may still write
   disk:
@@ -38,13 +40,17 @@ resource_usage:
     free: node_filesystem_avail_bytes
     # Images are full by nature. On Linux other disks may be read-only just for the exporter, as in a container.
     read_only: >-
-      node_filesystem_readonly{device=~"/dev/(loop|sr)[0-9].*|/dev/mapper/(usr|vroot|.*verity.*)"}?
+      node_filesystem_readonly{device=~"/dev/(loop|sr)[0-9].*|/dev/mapper/(usr|vroot|.*verity.*)|composefs"}?
       + node_filesystem_readonly{fstype=~"apfs|hfs|ufs|ffs"}?
     one_per: device
     datasets: fstype="zfs"
     except:
-      # in memory, or full by nature
+      # in memory (see node-tmpfs.yaml), or full by nature
       - fstype=~"tmpfs|ramfs|devtmpfs|squashfs|iso9660|udf|cramfs|erofs|romfs|fuse[.](snapfuse|lxcfs|gvfsd-fuse|portal)"
+      - fstype=~"fuse[.](squashfuse.*|fuseiso|archivemount|.*AppImage)"
+      # the firmware of a QNAP NAS, and the images of Apple's simulators
+      - device="/dev/md13", mountpoint="/mnt/ext"
+      - mountpoint=~"/Library/Developer/CoreSimulator/.*"
       # of the kernel; an overlay is a disk as the root of a container only
       - fstype=~"autofs|binfmt_misc|bpf|cgroup2?|configfs|debugfs|devpts|efivarfs|fuse|fusectl|hugetlbfs|mqueue|nsfs", mountpoint!="/"
       - fstype=~"overlay|fuse[.]fuse-overlayfs|proc|pstore|rpc_pipefs|securityfs|selinuxfs|sysfs|tracefs", mountpoint!="/"
@@ -53,7 +59,9 @@ resource_usage:
       - fstype="nullfs", mountpoint!="/"
       - fstype="zfs", device=~".*@.*"
       # on other hosts
-      - fstype=~"afs|ceph|cifs|gfs2?|glusterfs|lustre|nfs4?|smb3|smbfs|fuse[.](glusterfs|s3fs|sshfs)"
+      - fstype=~"afs|ceph|cifs|gfs2?|glusterfs|lustre|nfs4?|smb3|smbfs|fuse[.](ceph.*|glusterfs|rclone|s3fs|sshfs)"
+      # folders that the host of a virtual machine shares with it
+      - fstype=~"9p|drvfs|prl_fs|vboxsf|virtiofs|fuse[.]vmhgfs-fuse", mountpoint!="/"
       # single files in a container
       - mountpoint=~"/etc/(hosts|hostname|resolv[.]conf)"
 

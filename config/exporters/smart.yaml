@@ -1,9 +1,23 @@
-# SMART: the script smartmon.sh, which writes a text file for node_exporter. smartctl_exporter needs no mapping.
+# SMART: smartctl_exporter, and the script smartmon.sh, which writes a text file for node_exporter.
 # docs/reference/mappings.md explains the keys.
 
+# replaced by the reading of the same name below
+drop: [smartctl_device_smart_status]
+
 metric:
+  # Before version 0.14, the exporter reports 0 for a device without SMART, such as the volume of a RAID controller. That has
+  # no temperature, and its exit status is below 8, with which smartctl says "disk failing". It counts as healthy.
+  smartctl_device_smart_status:
+    labels: {device: device}
+    value: >-
+      max(smartctl_device_smart_status,
+      8 * count(smartctl_device_smartctl_exit_status)? - smartctl_device_smartctl_exit_status?
+      - 8 * smartctl_device_temperature{temperature_type="current"}?)
+
   # The script also reports a disk without SMART, such as a virtual one, as not healthy.
   smart_healthy:
     labels: {device: disk, type: type}
     value: smartmon_device_smart_healthy
     active: smartmon_device_smart_enabled? + smartmon_device_info{type="nvme"}?
+    # smartmon.py has the same names, but calls the disk "device"
+    except: [device!=""]

@@ -33,6 +33,17 @@ metric:
     used: windows_memory_committed_bytes
     total: windows_memory_commit_limit
 
+  # 0 if the page has no figure of memory, as with the default collectors of Grafana Alloy
+  windows_memory_known_bytes:
+    value: max(windows_memory_physical_total_bytes?, windows_os_visible_memory_bytes?)
+    active: windows_os_info
+
+  # the time of a request, with its wait in the queue
+  windows_disk_request_seconds:
+    labels: {mount: volume}
+    value: windows_logical_disk_read_seconds_total + windows_logical_disk_write_seconds_total
+    per: windows_logical_disk_reads_total + windows_logical_disk_writes_total
+
   # the exporter has had three names for it, and some versions have two of them
   windows_boot_time_seconds:
     value: max(windows_system_boot_time_timestamp?, windows_system_boot_time_timestamp_seconds?, windows_system_system_up_time?)
@@ -45,6 +56,7 @@ metric:
     except:
       # these stop by themselves when their work is done
       - name=~"(?i)bits|cdpsvc|dosvc|gpsvc|mapsbroker|remoteregistry|shellhwdetection|sppsvc|trustedinstaller|usosvc|wbiosrvc|wuauserv"
-      - name=~"(?i)(edgeupdate|gupdate|googleupdater|clr_optimization).*"
+      - name=~"(?i)appxsvc|camsvc|inventorysvc|msiserver|scardsvr|stisvc|tiledatamodelsvc|waasmedicsvc|wlidsvc|wmiapsrv"
+      - name=~"(?i)(edgeupdate|gupdate|googleupdater|dbupdate|clr_optimization).*"
       # these belong to the session of a user
       - name=~"(?i).*(svc|service)_[0-9a-f]{5,}"

@@ -87,6 +87,7 @@ shared:
     restrict: {list: or_one, example: "mon-fri 09:00-17:00", otherwise: always, about: "hours in which it applies, or a list"}
   reading:
     value: {about: the value itself}
+    per: {about: what the value of a metric is divided by}
     used: {about: what is in use}
     free: {about: what is left}
     total: {about: what there is}

@@ -15,6 +15,7 @@ import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceType;
 import io.tocsin.model.ResourceUsage;
 import io.tocsin.model.ThroughputMetric;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -290,12 +291,25 @@ final class ComputedGroup extends SeriesGroup {
         /** NaN without terms. */
         double take(List<Term> some) {
             double sum = some.isEmpty() ? Double.NaN : 0;
+            double product = 0;
             for (Term term : some) {
                 double value = term.figure() == Term.Figure.NUMBER ? Double.parseDouble(term.metric()) : sums[next];
-                sum += term.subtracted() ? -value : value;
+                sum += term.factor() ? 0 : product;
+                product = term.factor() ? product * value : term.subtracted() ? -value : value;
                 next++;
             }
-            return sum;
+            return sum + product;
+        }
+
+        /** Whether none of the terms that are taken next is larger than a whole. */
+        boolean fit(List<Term> some, double whole) {
+            return Arrays.stream(sums, next, next + some.size()).allMatch(part -> part <= whole);
+        }
+
+        Sums from(int term) {
+            Sums rest = new Sums(sums);
+            rest.next = term;
+            return rest;
         }
 
         double largest(List<List<Term>> several) {
@@ -311,11 +325,13 @@ final class ComputedGroup extends SeriesGroup {
     /** Null if there is none, as a counter has no rate yet, the source is inactive, or a value is not a number. */
     private Reading reading(Sums sums, SampleBatch batch, long at) {
         double used = sums.largest(formula.used());
+        int firstOfFree = sums.next;
         double free = sums.largest(formula.free());
         double total = sums.take(formula.total());
         boolean madeUp = sums.take(formula.totalIf()) <= 0;
         boolean inactive = sums.take(formula.active()) == 0;
         double readOnly = sums.take(formula.readOnly());
+        double per = sums.take(formula.per());
         hadRoom |= free > 0;
         if (inactive || readOnly > 0 && free <= 0 && !hadRoom) {
             return null;
@@ -324,7 +340,14 @@ final class ComputedGroup extends SeriesGroup {
         boolean share =
                 !formula.free().isEmpty() || !formula.total().isEmpty() || formula.type() == Type.RESOURCE_USAGE;
         if (!share) {
-            return Double.isFinite(used) ? value(head, used) : null;
+            double value = formula.per().isEmpty() ? used : per == 0 ? 0 : used / per;
+            return Double.isFinite(value) ? value(head, value) : null;
+        }
+        if (formula.type() == Type.RESOURCE_USAGE
+                && formula.name().equals(ResourceType.MEMORY.wire())
+                && !formula.free().isEmpty()
+                && !formula.total().isEmpty()) {
+            return memory(head, used, sums.from(firstOfFree), total);
         }
         if (formula.type() == Type.RESOURCE_USAGE && formula.name().equals(ResourceType.NETWORK.wire())) {
             highest = used > highest ? used : highest;
@@ -333,6 +356,26 @@ final class ComputedGroup extends SeriesGroup {
         total = formula.total().isEmpty() && !formula.free().isEmpty() ? used + free : total;
         used = formula.used().isEmpty() ? total - free : used;
         return total > 0 && Double.isFinite(used) && Double.isFinite(total) ? share(head, used, total) : null;
+    }
+
+    /**
+     * Memory from what is free and a total. A container's page mixes its own figures with those of its host: an LXC guest of 2 GB
+     * shows the host's ZFS cache of 6 GB, and its huge pages. So a further sum of what is free counts only if each of its parts fits
+     * into the total, and the total is at least what is surely in use plus the first of these sums.
+     *
+     * @param least what is surely in use; NaN if the mapping does not say
+     */
+    private Reading memory(Head head, double least, Sums ofFree, double stated) {
+        double free = ofFree.take(formula.free().get(0));
+        boolean bounded = !formula.used().isEmpty();
+        double total = bounded ? Math.max(stated, least + free) : stated;
+        for (List<Term> further : formula.free().subList(1, formula.free().size())) {
+            boolean fits = ofFree.fit(further, total);
+            double sum = ofFree.take(further);
+            free = fits ? Math.max(free, sum) : free;
+        }
+        double used = bounded ? Math.max(least, total - free) : total - free;
+        return total > 0 && Double.isFinite(used) ? share(head, used, total) : null;
     }
 
     private Reading value(Head head, double value) {

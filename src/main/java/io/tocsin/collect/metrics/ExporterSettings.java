@@ -151,7 +151,8 @@ public record ExporterSettings(
      * @param name the resource, the metric, the operation or the check
      * @param labels the labels of the reading, each with the label of the series that it is taken from. Series that differ in
      *     another label are added
-     * @param used what is in use; the largest of several sums counts. The value itself if neither free nor total is given
+     * @param used what is in use; the largest of several sums counts. The value itself if neither free nor total is given,
+     *     and the least that is in use if both are
      * @param free what is left; the largest of several sums counts. Empty if unknown
      * @param total what there is; empty if it is the sum of used and free
      * @param totalIf the total is believed only while this sum is above 0; may be empty
@@ -161,6 +162,7 @@ public record ExporterSettings(
      *     null
      * @param datasets series that match all of these are of datasets of ZFS, which {@code onePer} names; empty for none
      * @param except series are left out if they match all matchers of a list
+     * @param per what the value is divided by, such as a number of requests; the reading is 0 while this sum is 0. May be empty
      */
     public record Computed(
             Type type,
@@ -174,7 +176,8 @@ public record ExporterSettings(
             List<Term> readOnly,
             String onePer,
             List<LabelMatcher> datasets,
-            List<List<LabelMatcher>> except) {
+            List<List<LabelMatcher>> except,
+            List<Term> per) {
         /** The most terms of one reading. */
         public static final int MAX_TERMS = 31;
 
@@ -185,6 +188,23 @@ public record ExporterSettings(
         private static final List<Term> HOST = OF_HOST.stream()
                 .map(metric -> new Term(metric, List.of(), false, true))
                 .toList();
+
+        /** With a value that is not divided. */
+        public Computed(
+                Type type,
+                String name,
+                Map<String, String> labels,
+                List<List<Term>> used,
+                List<List<Term>> free,
+                List<Term> total,
+                List<Term> totalIf,
+                List<Term> active,
+                List<Term> readOnly,
+                String onePer,
+                List<LabelMatcher> datasets,
+                List<List<LabelMatcher>> except) {
+            this(type, name, labels, used, free, total, totalIf, active, readOnly, onePer, datasets, except, List.of());
+        }
 
         /** With one sum for what is free, a total that is always believed, and no datasets. */
         public Computed(
@@ -228,6 +248,7 @@ public record ExporterSettings(
                             totalIf.stream(),
                             active.stream(),
                             readOnly.stream(),
+                            per.stream(),
                             ofTargets() ? HOST.stream() : Stream.<Term>empty())
                     .flatMap(terms -> terms)
                     .toList();
@@ -242,9 +263,15 @@ public record ExporterSettings(
      * @param subtracted whether the sum is subtracted
      * @param optional whether there may be no such series; the sum is 0 then
      * @param figure what is taken of the series, if it is not their sum
+     * @param factor whether it multiplies the term before it, and is not added
      */
     public record Term(
-            String metric, List<LabelMatcher> matchers, boolean subtracted, boolean optional, Figure figure) {
+            String metric,
+            List<LabelMatcher> matchers,
+            boolean subtracted,
+            boolean optional,
+            Figure figure,
+            boolean factor) {
         /** What a term takes of its series. */
         public enum Figure {
             /** The sum of their values. */
@@ -259,7 +286,7 @@ public record ExporterSettings(
 
         /** A sum. */
         public Term(String metric, List<LabelMatcher> matchers, boolean subtracted, boolean optional) {
-            this(metric, matchers, subtracted, optional, Figure.SUM);
+            this(metric, matchers, subtracted, optional, Figure.SUM, false);
         }
 
         /** Its figure with one more series, given that of the others, which is 0 if this is the first. */

@@ -48,16 +48,18 @@ public final class ExportersReader {
             "node",
             "node-bsd",
             "node-macos",
+            "node-tmpfs",
             "opentelemetry",
             "postgresql",
             "rabbitmq",
             "redis",
             "smart",
+            "smart-py",
             "windows",
             "windows-old");
 
     private static final Pattern TERM = Pattern.compile(
-            "\\G\\s*+(?<sign>[+-]?)\\s*+(?:(?<number>\\d{1,18}+(?:\\.\\d{1,18}+)?+)|(?:(?<figure>count|highest)\\()?+"
+            "\\G\\s*+(?<sign>[*+-]?)\\s*+(?:(?<number>\\d{1,18}+(?:\\.\\d{1,18}+)?+)|(?:(?<figure>count|highest)\\()?+"
                     + "(?<metric>[a-zA-Z_:][\\w:.]*+)(?:\\{(?<matchers>(?:[^\"{}]|\"(?:[^\"\\\\]|\\\\.)*+\")*+)})?"
                     + "(?<closed>\\)?)(?<optional>\\??))\\s*");
     private static final Pattern MATCHER = Pattern.compile("[^\",]*+(?:\"(?:[^\"\\\\]|\\\\.)*+\")?[^\",]*+");
@@ -65,7 +67,7 @@ public final class ExportersReader {
     private static final Pattern BUCKET = Pattern.compile(
             "([a-zA-Z_:][\\w:.]*)_bucket\\{\\s*le\\s*=\\s*(\"?)(-?\\d{1,30}(?:\\.\\d+)?(?:[eE][+-]?\\d\\d?)?)\\2\\s*}");
     private static final String ALLOWED =
-            "allowed: names of metrics, numbers, count(a) and highest(a), joined by + and -, such as a_bytes{kind=\"x\"} + b_bytes?, or max(a_bytes, b_bytes)";
+            "allowed: names of metrics, numbers, count(a) and highest(a), joined by +, - and *, such as a_bytes{kind=\"x\"} + b_bytes?, or max(a_bytes, b_bytes)";
 
     private ExportersReader() {}
 
@@ -194,7 +196,8 @@ public final class ExportersReader {
                 disk ? matchers(entry, "datasets", Objects.toString(entry.text("datasets"), "")) : List.of(),
                 entry.list("except").stream()
                         .map(text -> matchers(entry, "except", text))
-                        .toList());
+                        .toList(),
+                type == Type.METRIC ? sum(entry, "per") : List.of());
         String problem = problem(type, name, entry, read.terms());
         if (problem != null) {
             entry.problem(problem);
@@ -219,7 +222,13 @@ public final class ExportersReader {
         if (entry.has("datasets") && !(entry.has("one_per") && entry.has("labels"))) {
             return "has datasets and needs labels and one_per, the label with the name of a dataset";
         }
+        if (type == Type.METRIC && entry.has("per") && !entry.has("value")) {
+            return "has per and needs value, which is divided by it";
+        }
         long parts = Stream.of("used", "free", "total").filter(entry::has).count();
+        if (resource && name.equals(ResourceType.MEMORY.wire()) && parts == 3) {
+            return null;
+        }
         // its total may be assumed
         boolean network = resource && name.equals(ResourceType.NETWORK.wire()) && entry.has("used");
         if (!resource && entry.has("value") ? parts == 0 : parts == 2 && (resource || type == Type.METRIC) || network) {
@@ -274,8 +283,9 @@ public final class ExportersReader {
 
     private static Term term(ConfigSection entry, String key, Matcher term) {
         boolean subtracted = term.group("sign").equals("-");
+        boolean factor = term.group("sign").equals("*");
         if (term.group("number") != null) {
-            return new Term(term.group("number"), List.of(), subtracted, true, Term.Figure.NUMBER);
+            return new Term(term.group("number"), List.of(), subtracted, true, Term.Figure.NUMBER, factor);
         }
         return new Term(
                 term.group("metric"),
@@ -283,7 +293,8 @@ public final class ExportersReader {
                 subtracted,
                 !term.group("optional").isEmpty(),
                 Term.Figure.valueOf(
-                        Objects.toString(term.group("figure"), "sum").toUpperCase(Locale.ROOT)));
+                        Objects.toString(term.group("figure"), "sum").toUpperCase(Locale.ROOT)),
+                factor);
     }
 
     /** Matchers as in PromQL, separated by commas. */

@@ -74,6 +74,23 @@ class ContainerLimitsTest {
     }
 
     @Test
+    void cacheOfAnotherMachineIsNotFree() throws Exception {
+        write("proc/spl/kstat/zfs/arcstats", "size 4 20000000000");
+        assertThat(memory(2 * GB).usagePercent())
+                .as("it is larger than the memory")
+                .isEqualTo(87.5);
+        write("proc/spl/kstat/zfs/arcstats", "size 4 9000000000");
+        write("proc/meminfo", "Active(anon): 11718750 kB");
+        assertThat(memory(2 * GB).usagePercent()).as("programs hold its place").isEqualTo(75);
+    }
+
+    @Test
+    void hugePagesAreNoPartOfTheMemory() throws Exception {
+        write("proc/meminfo", "HugePages_Total: 3", "Hugepagesize: 3906250 kB");
+        assertThat(memory(2 * GB).usagePercent()).isEqualTo(50);
+    }
+
+    @Test
     void memoryLimitOfAContainerCountsWithoutCaches() throws Exception {
         write("proc/self/cgroup", "0::/");
         write("sys/fs/cgroup/memory.max", "2000000000");

@@ -113,6 +113,8 @@ class ExportersConfigTest {
             metric: {a: {value: 'b c'}}               | found "c"; allowed: names of metrics
             metric: {a: {value: 'b{c}'}}              | found "c"; allowed: name=value
             resource_usage: {disk: {used: a, free: b, datasets: c=d}} | has datasets and needs labels and one_per
+            metric: {a: {value: '* b'}}               | found "* b"; allowed: names of metrics
+            metric: {a: {used: a, total: b, per: c}}  | has per and needs value
             metric: {a: {value: 'max()'}}             | found ""; allowed: names of metrics
             metric: {a: {value: 'count(b'}}           | found "count(b"; allowed: names of metrics
             metric: {a: {value: 'b) + 1'}}            | found "b) + 1"; allowed: names of metrics

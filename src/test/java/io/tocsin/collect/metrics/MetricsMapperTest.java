@@ -458,7 +458,7 @@ class MetricsMapperTest {
         disk(text, "/dev/sdb1", "xfs", "/data", 50, 50, 0);
         disk(text, "/dev/sr0", "ext4", "/image", 0, 0, 1);
         disk(text, "none", "overlay", "/var/lib/docker/1", 60, 30, 0);
-        disk(text, "tmpfs", "tmpfs", "/run", 1, 1, 0);
+        disk(text, "tmpfs", "tmpfs", "/run/user/1000", 1, 1, 0);
         for (int i = 0; i < 2; i++) {
             SampleBatch batch = known.batch(START.plusSeconds(i * 15), TTL);
             source.add(text.toString(), batch);
@@ -848,7 +848,7 @@ class MetricsMapperTest {
         }
     }
 
-    private static MetricsMapper withShippedExporters() throws Exception {
+    static MetricsMapper withShippedExporters() throws Exception {
         Settings settings = ConfigLoader.load(
                         Path.of("config/tocsin.yaml"), Map.of(), Map.of(), new Overrides(null, null))
                 .settings();
