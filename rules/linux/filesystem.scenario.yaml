@@ -26,3 +26,8 @@ cases:
     filesystem_unreadable{node=n1, mount=/data}: 1x10
   timeline:
   - {at: 10m, expect: {alerts: []}}
+- name: a share that is mounted twice in one place counts as 2
+  series:
+    filesystem_unreadable{node=n1, mount=/srv}: 0x2 2x3
+  timeline:
+  - {at: 6m, expect: {alerts: [{alert_type: linux_filesystem_unreadable, state: firing, severity: critical}]}}

@@ -28,3 +28,28 @@ cases:
   - {at: 16m, expect: {alerts: []}}
   - {at: 33m, expect: {alerts: [{alert_type: smart_bad_sectors, state: firing, severity: warning}]}}
   - {at: 36m, expect: {alerts: [{alert_type: smart_bad_sectors, state: resolved}]}}
+- name: smartmon.py has its own name for pending sectors
+  series:
+    smartmon_attr_raw_value{node=n1, device=/dev/sda, disk=0, name=current_pending_sector}: 0x16 8x16 0x2
+  timeline:
+  - {at: 16m, expect: {alerts: []}}
+  - {at: 33m, expect: {alerts: [{alert_type: smart_bad_sectors, state: firing, severity: warning}]}}
+  - {at: 36m, expect: {alerts: [{alert_type: smart_bad_sectors, state: resolved}]}}
+- name: an old count of replaced sectors is harmless until it grows, in smartctl_device_attribute
+  series:
+    smartctl_device_attribute{node=n1, device=sda, attribute_name=Reallocated_Sector_Ct, attribute_value_type=raw}: 200x2 248x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: smart_decaying, state: firing, severity: warning, value: 48}]}}
+- name: an old count of replaced sectors is harmless until it grows, in smartmon_reallocated_sector_ct_raw_value
+  series:
+    smartmon_reallocated_sector_ct_raw_value{node=n1, disk=/dev/sda}: 200x2 248x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: smart_decaying, state: firing, severity: warning, value: 48}]}}
+- name: an old count of replaced sectors is harmless until it grows, in smartmon_attr_raw_value
+  series:
+    smartmon_attr_raw_value{node=n1, device=/dev/sda, name=reallocated_sector_ct}: 200x2 248x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: smart_decaying, state: firing, severity: warning, value: 48}]}}

@@ -8,3 +8,15 @@ cases:
   - {at: 4m, expect: {alerts: []}}
   - {at: 6m, expect: {alerts: [{alert_type: unit_failed, state: firing, severity: warning, message: shop.service has failed}]}}
   - {at: 10m, expect: {alerts: [{alert_type: unit_failed, state: resolved}]}}
+- name: the chores of a distribution are information, and a job of the site is not
+  series:
+    node_systemd_unit_state{node=n1, name=certbot.service, state=failed}: 1x3
+    node_systemd_unit_state{node=n1, name=fwupd-refresh.service, state=failed}: 1x3
+    node_systemd_unit_state{node=n1, name=systemd-networkd-wait-online.service, state=failed}: 1x3
+  timeline:
+  - at: 3m
+    expect:
+      alerts:
+      - {message: certbot.service has failed, severity: warning}
+      - {message: fwupd-refresh.service has failed, severity: info}
+      - {message: systemd-networkd-wait-online.service has failed, severity: info}

@@ -98,3 +98,19 @@ cases:
       alerts:
       - {alert_type: disk_full, node: n1, subject: n1/data, state: firing, severity: critical}
       - {alert_type: disk_usage, node: n1, subject: n1/data, state: firing}
+- name: a write of two minutes that has ended does not page
+  timeline:
+  - {at: 16m, every: {from: 0s, to: 16m, step: 15s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 78, labels: {mount: data}}}}
+  - {at: 16m30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 79.5, labels: {mount: data}}}
+  - {at: 17m, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 81, labels: {mount: data}}}
+  - {at: 17m30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 82.5, labels: {mount: data}}}
+  - at: 30m
+    every: {from: 18m, to: 30m, step: 15s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, labels: {mount: data}}}
+    expect: {notifications: []}
+- name: a write of one minute does not warn
+  timeline:
+  - {at: 16m, every: {from: 0s, to: 16m, step: 15s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 70, labels: {mount: data}}}}
+  - {at: 16m30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 71.5, labels: {mount: data}}}
+  - at: 30m
+    every: {from: 17m, to: 30m, step: 15s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 73, labels: {mount: data}}}
+    expect: {notifications: []}

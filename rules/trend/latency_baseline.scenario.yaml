@@ -55,3 +55,12 @@ cases:
       step: 10s
       send: {type: latency, node: n1, operation: write, latency_ms: 300, percentile: p95, sample_count: 2, info_labels: [__unawaited__]}
     expect: {alerts: []}
+- name: one slow minute does not fire
+  timeline:
+  - at: 20m
+    every: {from: 0s, to: 20m, step: 10s, send: {type: latency, node: n1, operation: write, latency_ms: 100, percentile: p95}}
+  - at: 21m
+    every: {from: 20m10s, to: 21m, step: 10s, send: {type: latency, node: n1, operation: write, latency_ms: 450, percentile: p95}}
+  - at: 32m
+    every: {from: 21m10s, to: 32m, step: 10s, send: {type: latency, node: n1, operation: write, latency_ms: 100, percentile: p95}}
+    expect: {notifications: []}

@@ -75,3 +75,12 @@ cases:
   - at: 24h
     every: {from: 22h1m, to: 24h, step: 1m, send: {type: throughput, node: n1, operation: write, rate_per_sec: 100, ttl: 3m}}
     expect: {alerts: [], notifications: []}
+- name: a dip of three minutes that is over does not fire
+  timeline:
+  - at: 20m
+    every: {from: 0s, to: 20m, step: 10s, send: {type: throughput, node: n1, operation: write, rate_per_sec: 100}}
+  - at: 23m
+    every: {from: 20m10s, to: 23m, step: 10s, send: {type: throughput, node: n1, operation: write, rate_per_sec: 1}}
+  - at: 32m
+    every: {from: 23m10s, to: 32m, step: 10s, send: {type: throughput, node: n1, operation: write, rate_per_sec: 100}}
+    expect: {notifications: []}

@@ -30,6 +30,32 @@ cases:
   - {at: 31m, expect: {alerts: []}}
   - {at: 33m, expect: {alerts: [{alert_type: windows_clock, state: firing, severity: warning}]}}
   - {at: 37m, expect: {alerts: [{alert_type: windows_clock, state: resolved}]}}
+- name: a disk that takes seconds is a warning
+  series:
+    windows_disk_request_seconds{node=n1, mount=D}: 0.3x2 3x6 0.3x2
+  timeline:
+  - {at: 7m, expect: {alerts: []}}
+  - {at: 9m, expect: {alerts: [{alert_type: windows_disk_slow, state: firing, severity: warning, message: "the disk D takes 3 seconds for each request"}]}}
+  - {at: 12m, expect: {alerts: [{alert_type: windows_disk_slow, state: resolved}]}}
+- name: a service that comes and goes is a warning
+  series:
+    windows_automatic_service_running{node=n1, name=Shop}: 1x2 0 1 0 1 0 1 0 1 0 1 0 1x9
+  timeline:
+  - {at: 11m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: windows_service_restarting, state: firing, severity: warning}]}}
+  - {at: 23m, expect: {alerts: [{alert_type: windows_service_restarting, state: resolved}]}}
+- name: an update restarts a service
+  series:
+    windows_automatic_service_running{node=n1, name=Shop}: 1x2 0 1 0 1x14
+  timeline:
+  - {at: 20m, expect: {notifications: []}}
+- name: a page without memory is information
+  series:
+    windows_memory_known_bytes{node=n1}: 0x16 16e9x2
+  timeline:
+  - {at: 14m, expect: {alerts: []}}
+  - {at: 16m, expect: {alerts: [{alert_type: windows_memory_unknown, state: firing, severity: info}]}}
+  - {at: 19m, expect: {alerts: [{alert_type: windows_memory_unknown, state: resolved}]}}
 - name: the machine has rebooted
   begins: 2026-01-01T00:00:00Z
   series:

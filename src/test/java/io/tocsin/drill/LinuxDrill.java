@@ -59,6 +59,105 @@ class LinuxDrill extends Drill {
                         + "\nmd127 : inactive sdd[0](S)\n      5201 blocks super external:imsm\n\nunused devices: <none>\n");
     }
 
+    /** QNAP's system mirrors have 32 slots, and Synology's have one for each bay. */
+    @Test
+    void nas() throws IOException {
+        nas("[4/4] [UUUU]");
+        Recorder pages = exporter("mdadm")
+                .step("the system mirrors have empty slots", "node_md_disks_required.*md9.* 32")
+                .header("for", "5m");
+        nas("[4/3] [UUU_]");
+        pages.step("the array with the data lacks a disk")
+                .header("for", "5m")
+                .raises("linux_raid_degraded critical", "md2 has 3 of 4 disks");
+        nas("[4/4] [UUUU]");
+        pages.step("it is rebuilt").header("for", "5m").save("linux/nas");
+    }
+
+    private void nas(String disksOfTheData) throws IOException {
+        lab.write("proc/mdstat", """
+                Personalities : [raid1] [raid6] [raid5] [raid4]
+                md2 : active raid5 sdd3[3] sdc3[2] sdb3[1] sda3[0]
+                      11691190848 blocks super 1.0 level 5, 512k chunk, algorithm 2 %s
+
+                md9 : active raid1 sdd1[3] sdc1[2] sdb1[1] sda1[0]
+                      530048 blocks super 1.0 [32/4] [UUUU____________________________]
+
+                md0 : active raid1 sdd2[3] sdc2[2] sdb2[1] sda2[0]
+                      2490176 blocks [5/4] [UUUU_]
+
+                unused devices: <none>
+                """.formatted(disksOfTheData));
+    }
+
+    @Test
+    void slowDisk() throws IOException {
+        lab.write("sys/block/sda/size", "1000\n");
+        requests(1000, 10, 0);
+        Recorder pages = exporter("diskstats", "stat")
+                .step("the disk is idle", "node_disk_io_now.*sda.* 0")
+                .header("for", "2m");
+        requests(7000, 1810, 60);
+        pages.step("a backup keeps it busy").header("for", "8m").header("growing", "node_disk.*_total.*");
+        requests(7300, 2710, 30);
+        pages.step("each request takes seconds")
+                .header("for", "10m")
+                .header("growing", "node_disk.*_total.*")
+                .raises("linux_disk_slow warning", "sda takes 3 seconds");
+        requests(7300, 2710, 0);
+        pages.step("it is idle again").header("for", "4m");
+        requests(7300, 2710, 30);
+        pages.step("it completes nothing").header("for", "10m").raises("linux_disk_stuck critical", "sda hangs");
+        requests(7330, 2711, 0);
+        pages.step("it answers").header("for", "5m").save("linux/slow-disk");
+    }
+
+    /** The volume on the disk has the same figures. */
+    private void requests(int completed, int seconds, int waiting) throws IOException {
+        String figures = "%d 0 0 %d 0 0 0 0 %d 0 0\n".formatted(completed, seconds * 1000, waiting);
+        lab.write("proc/diskstats", "8 0 sda " + figures + "253 0 dm-0 " + figures);
+        lab.write("proc/stat", "btime 1700000000\nprocs_blocked " + waiting + "\n");
+    }
+
+    @Test
+    void guestOfAZfsHost() throws IOException {
+        lab.write(
+                "proc/spl/kstat/zfs/arcstats",
+                "13 1 0x01 147 39984 8205 118\nname type data\nc_min 4 500000000\nsize 4 6300000000\n");
+        guest(1_500_000);
+        stalled(0);
+        Recorder pages = exporter("meminfo", "zfs", "pressure")
+                .step("the guest sees the cache and the huge pages of its host", "node_zfs_arc_size 6.*")
+                .header("for", "3m");
+        guest(10_000);
+        pages.step("its memory is exhausted").header("for", "4m").raises("memory_usage critical", "memory at 99");
+        guest(1_500_000);
+        pages.step("it is freed").header("for", "3m");
+        stalled(24);
+        pages.step("programs wait for swap")
+                .header("for", "10m")
+                .header("growing", "node_pressure.*")
+                .raises("linux_memory_pressure warning", "wait for memory");
+        pages.step("that is over").header("for", "3m").save("linux/guest");
+    }
+
+    private void guest(int availableKilobytes) throws IOException {
+        lab.write("proc/meminfo", """
+                MemTotal: 2000000 kB
+                MemAvailable: %d kB
+                Active(anon): %d kB
+                HugePages_Total: 4096
+                Hugepagesize: 2048 kB
+                """.formatted(availableKilobytes, 1_950_000 - availableKilobytes));
+    }
+
+    private void stalled(int seconds) throws IOException {
+        String line = " avg10=0.00 avg60=0.00 avg300=0.00 total=" + seconds * 1_000_000 + "\n";
+        for (String resource : List.of("cpu", "io", "memory")) {
+            lab.write("proc/pressure/" + resource, "some" + line + "full" + line);
+        }
+    }
+
     /** The mounts are links to {@code /dev}, so that their sizes do not depend on how full this machine is. */
     @Test
     void fileSystems() throws IOException {

@@ -123,7 +123,7 @@ class OneDiskTest extends TeamsFixture {
         fill(20, 42, 42, 10);
         fill(3, 42, 86, 10);
         fill(5, 86, 99, 10);
-        fill(1, 84, 84, 10);
+        fill(1, 82, 84, 10);
         assertThat(fixture.alert("disk_full").suppression().awaitsReading()).isTrue();
         fixture.restart(second);
         fill(30, 84, 84, 10);
