@@ -26,6 +26,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.notify.LogCapture;
+import io.tocsin.notify.NamedAlerts;
 import io.tocsin.notify.SampleNotifications;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.TestPorts;
@@ -36,6 +37,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.nio.file.Path;
@@ -103,6 +105,26 @@ class AnswerRoutesTest {
         assertThat(response.statusCode()).as(response.bodyAsString()).isEqualTo(status);
         assertThat(response.getHeader("content-type")).isEqualTo("text/html; charset=utf-8");
         assertThat(response.bodyAsString()).contains(texts);
+    }
+
+    @Test
+    void pressForSeveralAlertsThatFindsNoOwnerOfTheirGroupsSaysSoAndCanBeRepeated() throws Exception {
+        api.start();
+        api.answerQueries(new JsonArray());
+        carryOut(alert());
+        api.history.lives.put(ID, alert().life());
+        String link = api.links
+                .path(new NamedAlerts("mail", api.now, Map.of(ID, Severity.CRITICAL)))
+                .orElseThrow();
+
+        assertPage(api.get(link), 200, "cannot reach all alerts", "Acknowledge all");
+        assertThat(api.commands).isEmpty();
+        assertPage(answer(link, "ack"), 503, "mail has acknowledged 1 alert.", "Try again", "Acknowledge all");
+        assertThat(answer(link, "ack", "Accept", "application/json")
+                        .bodyAsJsonObject()
+                        .getString("notice"))
+                .endsWith("Try again; repeating is safe.");
+        assertThat(api.commands).hasSize(2);
     }
 
     @Test

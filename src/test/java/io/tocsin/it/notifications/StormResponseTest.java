@@ -223,6 +223,21 @@ class StormResponseTest {
     }
 
     @Test
+    void personWhomTheStormEscalatesToStopsAllItsEscalations() throws Exception {
+        start("alertname=~.+,pagerduty,,30s,ann after 5m; slack after 10m");
+        restart(Map.of("oncall.people.ann.receivers", "phone"));
+        disks("s", STORM, "unhealthy", "prod");
+        clock.advance(Duration.ofMinutes(5));
+
+        assertThat(http.post(actionOfPhone(), FORM, "answer=ack").body()).contains("ann has acknowledged 300 alerts.");
+        assertThat(http.alerts("&alert_type=disk"))
+                .hasSize(STORM)
+                .allSatisfy(alert -> assertThat(alert.getMap())
+                        .containsEntry("acknowledged_by", "ann")
+                        .containsEntry("next_escalation_at", null));
+    }
+
+    @Test
     void pressLeavesOtherGroupsAndTheAlertsOfOtherReceivers() throws Exception {
         start("env=shop,slack,,30s,never\nenv!=shop,phone,env,30s,never");
         disks("prod", 1, "unhealthy", "prod");
