@@ -453,6 +453,16 @@ public final class RuleSession implements AutoCloseable {
         return nodes.isEmpty() ? facts.sources().silentNodes().nodesOf(alert) : nodes;
     }
 
+    /** The ids of the open alerts about a node; the set changes with them. */
+    public Set<String> alertsAbout(String node) {
+        return alerts.about(node);
+    }
+
+    /** The outages that the rules see. */
+    public OutageFacts outages() {
+        return facts.outages();
+    }
+
     /**
      * Sets which nodes do not count as silent together with others.
      *

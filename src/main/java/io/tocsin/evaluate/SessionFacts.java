@@ -37,6 +37,7 @@ final class SessionFacts {
     private final SeriesMap series = new SeriesMap();
     private final ExpiryWheel expiries = new ExpiryWheel();
     private final SourceTable sources;
+    private final OutageFacts outages = new OutageFacts();
     private final SessionExceptions exceptions;
     private final VaryingLabels varyingLabels = new VaryingLabels(expiries);
 
@@ -97,6 +98,7 @@ final class SessionFacts {
         trends.attach(session);
         windows.attach(session);
         recurrences.attach(session);
+        outages.attach(session);
         timeOfDay.attach(session);
     }
 
@@ -120,6 +122,7 @@ final class SessionFacts {
         windows.use(rules, series);
         timeOfDay.use(rules, now.toEpochMilli());
         recurrences.use(rules);
+        outages.use(rules);
         sources.silentNodes().use(rules);
     }
 
@@ -147,6 +150,7 @@ final class SessionFacts {
         timeOfDay.refill();
         windows.refill();
         recurrences.refill();
+        outages.refill();
         sources.refill();
         for (Series one : series.all()) {
             readings.insert(one);
@@ -162,6 +166,7 @@ final class SessionFacts {
         timeOfDay.copyInto(other);
         windows.copyInto(other);
         recurrences.copyInto(other);
+        outages.copyInto(other);
         sources.copyInto(other);
         for (Series one : series.all()) {
             if (!one.unread) {
@@ -636,6 +641,10 @@ final class SessionFacts {
 
     WindowFacts windows() {
         return windows;
+    }
+
+    OutageFacts outages() {
+        return outages;
     }
 
     RecurrenceFacts recurrences() {

@@ -244,9 +244,7 @@ final class SilentNodeFacts {
             checkSilences(Instant.ofEpochMilli(now));
         }
         if (wanted && allNodes.isOutdated() && (!changed.isEmpty() || now - countedAt >= RECOUNT_MS)) {
-            allNodes.update();
-            countedAt = now;
-            changed.addAll(facts.keySet());
+            counts();
         }
         if (changed.isEmpty()) {
             return;
@@ -256,6 +254,16 @@ final class SilentNodeFacts {
         }
         isCounted = true;
         changed.clear();
+    }
+
+    /** All nodes by their labels, as they are now. */
+    NodeCounts counts() {
+        if (allNodes.isOutdated()) {
+            allNodes.update();
+            countedAt = session.getSessionClock().getCurrentTime();
+            changed.addAll(facts.keySet());
+        }
+        return allNodes;
     }
 
     /** The nodes with a label, and those that may have any label, except where these could end an alert. */

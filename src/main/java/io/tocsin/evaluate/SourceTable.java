@@ -52,6 +52,7 @@ public final class SourceTable {
     private boolean similarChanged;
     private final NodeNames names = new NodeNames();
     private final NodeLabelTable labels;
+    private final BehindLabels behind = new BehindLabels(node -> get(node, null) != null);
     private KieSession session;
 
     /** The instant at which a silent node counts as gone. */
@@ -80,6 +81,33 @@ public final class SourceTable {
 
     SourceState get(String node, String check) {
         return sources.get(Source.name(node, check));
+    }
+
+    /** A node as it stands now, with the exact time at which it was last heard; null if it is unknown. */
+    public Source node(String name) {
+        SourceState node = get(name, null);
+        return node == null ? null : node.fact();
+    }
+
+    /** Whether {@code telemetry.transient_nodes} lists a node. */
+    public boolean isTransient(String name) {
+        SourceState node = get(name, null);
+        return node != null && node.goneAfter >= 0;
+    }
+
+    /** How many nodes there are. */
+    public int nodeCount() {
+        return silentNodes.counts().all();
+    }
+
+    /** How many nodes have a label. */
+    public int nodesWith(String label, String value) {
+        return silentNodes.counts().with(label, value);
+    }
+
+    /** What checks the labels {@code behind} of the nodes. */
+    public BehindLabels behind() {
+        return behind;
     }
 
     /** Adds a node that the configuration lists, before it has reported. */
@@ -397,6 +425,7 @@ public final class SourceTable {
 
     private void takeLabels(SourceState node) {
         Map<String, String> agreed = agreedLabels(node);
+        behind.put(node.node, agreed);
         if (node.silent) {
             silentNodes.labelsChanged(node);
         }
@@ -639,6 +668,7 @@ public final class SourceTable {
                 silentNodes.forget(source);
                 names.remove(source.node);
                 labels.remove(source.node);
+                behind.put(source.node, Map.of());
                 forgetCase(source.node);
             }
             countObservers(source.node, -source.representedObservers());

@@ -22,6 +22,7 @@ public final class UnknownImpact {
     public static boolean of(Alert alert) {
         Map<String, Object> context = alert.symptom().context();
         return alert.alertType().equals(NODES_SILENT)
+                || alert.alertType().equals(Outage.ALERT_TYPE)
                 || Boolean.TRUE.equals(context.get(MONITORING_SYSTEM))
                 || Boolean.TRUE.equals(context.get(SEVERITY_ASSUMED));
     }

@@ -7,7 +7,7 @@
  * <ul>
  *   <li>A fact is the class that a rule names, such as {@link Metric}, {@link HealthCheck}, {@link Trend},
  *       {@link Window}, {@link Total}, {@link TimeOfDay}, {@link Recurrence}, {@link Source}, {@link SilentNodes},
- *       {@link Topology} or {@link Alert}.
+ *       {@link Outage}, {@link Topology} or {@link Alert}.
  *   <li>The conclusions with their options are {@link Finding}, {@link Escalation}, {@link Route}, {@link Recovery},
  *       {@link Consequence}, {@link FlapDetection} and {@link ClusterHealth}.
  *   <li>{@link Rules} has the helpers that rules call. Its {@code label} has the built-in labels that silences and

@@ -20,6 +20,7 @@ import io.tocsin.model.Transition;
 import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Lifecycle;
 import io.tocsin.monitor.alert.Signal;
+import io.tocsin.monitor.outage.Outages;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import io.tocsin.store.ClusterSnapshot;
@@ -76,6 +77,7 @@ public final class AlertRegistry {
     private final EscalationPlanner escalations;
     private final RowDelays delays;
     private final AffectedTeams affected;
+    private final Outages outages;
     private Lifecycle lifecycle;
 
     private StepBuilder step = new StepBuilder();
@@ -100,6 +102,12 @@ public final class AlertRegistry {
         this.affected = new AffectedTeams(this, session, escalations, delays, recipients);
         this.notifications = new AlertNotifications(this, session, delays, affected, settings, recipients, restored);
         this.suppressor = new AlertSuppressor(this, session, notifications, wait, evidence, settings, restored);
+        this.outages = new Outages(
+                settings.cluster(),
+                session,
+                open,
+                this::life,
+                (node, at) -> suppressor.nodeSilencedUntil(node, at) != null);
         this.formerSubjects = new FormerSubjects(this, session, evidence, restored);
         this.labels = new AlertLabels(session, settings.session().topology());
         this.session = session;
@@ -169,6 +177,11 @@ public final class AlertRegistry {
     /** The teams that causes affect. */
     AffectedTeams affected() {
         return affected;
+    }
+
+    /** The servers that were lost together. */
+    Outages outages() {
+        return outages;
     }
 
     /** Stores the teams of a cause. What they are told is noted in the step, so its own route hears nothing of it. */
@@ -380,7 +393,7 @@ public final class AlertRegistry {
         return Deadlines.earliest(
                 Deadlines.earliest(
                         Deadlines.earliest(deadlines.next(), affected.nextDeadline()), suppressor.nextDeadline()),
-                notifications.nextDeadline());
+                Deadlines.earliest(notifications.nextDeadline(), outages.nextDeadline()));
     }
 
     /** Handles every alert whose deadline has passed: silence, acknowledgement, hold, quiet time, escalation or reminder. */
@@ -485,7 +498,7 @@ public final class AlertRegistry {
             muted.remove(former);
             muted.put(key, renamed);
         } else {
-            open.remove(former);
+            outages.changed(open.remove(former).alert(), false);
             unstoredFigures.remove(former);
             deadlines.remove(former);
             session.awaited().stop(former);
@@ -702,6 +715,7 @@ public final class AlertRegistry {
                 session.countFiring(key, alert.node(), transition.at());
             }
         }
+        outages.changed(alert, changed.transitions().stream().anyMatch(one -> one.kind() == ChangeKind.FIRED));
         suppressor.changed(changed, cause, now);
     }
 
@@ -733,6 +747,7 @@ public final class AlertRegistry {
         Life life = followRows(life(alertId), now);
         notifications.review(life);
         if (life != null) {
+            outages.changed(life.alert(), false);
             int level = escalations.levelForRules(escalations.of(life));
             Integer shown = level == life.alert().level() ? null : level;
             Integer before = shown == null ? levelsForRules.remove(alertId) : levelsForRules.put(alertId, shown);

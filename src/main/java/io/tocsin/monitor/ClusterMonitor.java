@@ -346,6 +346,14 @@ public final class ClusterMonitor implements AutoCloseable {
                             .map(one -> InternalFindings.windowLimit(one.getKey(), one.getValue()))
                             .toList());
         }
+        Map<String, String> behind = session.sources().behind().drainMistakes(now);
+        if (behind != null) {
+            evidence.replace(
+                    Set.of(InternalFindings.BEHIND_LABEL),
+                    behind.entrySet().stream()
+                            .map(InternalFindings::behindLabel)
+                            .toList());
+        }
         List<Standing> doubts = nodeResolver.drainDoubts();
         if (doubts != null) {
             evidence.replace(Set.of(InternalFindings.DOUBTFUL_NODE), doubts);

@@ -38,6 +38,9 @@ final class InternalFindings {
     /** Alerts of other systems name a machine in a way that leads to no node for certain. The subject is that name. */
     static final String DOUBTFUL_NODE = "doubtful_node";
 
+    /** Labels {@code behind} name no node, or lead in a circle. The subject is that name, or a node of the circle. */
+    static final String BEHIND_LABEL = "behind_label";
+
     /** A member keeps running with a problem of its own, such as an account file with mistakes. */
     static final String MEMBER_PROBLEM = "member_problem";
 
@@ -51,6 +54,7 @@ final class InternalFindings {
             WINDOW_LIMIT,
             SIMILAR_NODES,
             DOUBTFUL_NODE,
+            BEHIND_LABEL,
             MEMBER_PROBLEM,
             RECOVERY_OFF);
     static final RuleRef TELEMETRY = new RuleRef("Tocsin checks telemetry", "(built in)", 0);
@@ -133,6 +137,13 @@ final class InternalFindings {
                         + nodes.iterator().next() + "}")
                 .context("nodes", List.copyOf(nodes))
                 .runbook("docs/runbooks/built-in/doubtful_node.md");
+        return new Standing(finding, TELEMETRY, List.of(), 0);
+    }
+
+    static Standing behindLabel(Map.Entry<String, String> mistake) {
+        Finding finding = Finding.ofCluster(BEHIND_LABEL, mistake.getKey())
+                .info(Text.clean(Text.cut(mistake.getValue(), 600)))
+                .runbook("docs/runbooks/behind.md");
         return new Standing(finding, TELEMETRY, List.of(), 0);
     }
 

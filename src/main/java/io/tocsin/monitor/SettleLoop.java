@@ -30,7 +30,7 @@ final class SettleLoop {
     /** Levels that one alert may climb at once when its escalations are overdue; further ones count from now on. */
     private static final int MAX_OVERDUE_LEVELS = 200;
 
-    /** Far more than the affected teams need to settle; what is left then is handled by the next run. */
+    /** Far more than outages and affected teams need to settle; what is left then is handled by the next run. */
     private static final int MAX_TEAM_ROUNDS = 200;
 
     private static final int MAX_UNEXPLAINED_FAULTS = 3;
@@ -77,6 +77,7 @@ final class SettleLoop {
         Set<AlertKey> changedKeys = new LinkedHashSet<>();
         Set<String> changedAlerts = new LinkedHashSet<>();
         int teamRounds = 0;
+        alerts.outages().followRules(now);
         while (true) {
             try {
                 session.fire();
@@ -92,7 +93,8 @@ final class SettleLoop {
             changedKeys.addAll(evidence.drainChangedKeys());
             changedAlerts.addAll(session.conclusions().drainAlerts());
             if (changedKeys.isEmpty() && changedAlerts.isEmpty()) {
-                if (++teamRounds <= MAX_TEAM_ROUNDS && alerts.affected().update(cause, now)) {
+                if (++teamRounds <= MAX_TEAM_ROUNDS
+                        && (alerts.outages().update(now) || alerts.affected().update(cause, now))) {
                     continue;
                 }
                 if (alerts.notifications().standIn(trigger, now)) {
@@ -108,7 +110,7 @@ final class SettleLoop {
                 continue;
             }
             alerts.formerSubjects().continueFormer(changedKeys);
-            if (nodeFailures.handOver(changedKeys, now)) {
+            if (nodeFailures.handOver(changedKeys, now) || alerts.outages().anticipate(changedKeys, now)) {
                 continue;
             }
             for (AlertKey key : changedKeys) {

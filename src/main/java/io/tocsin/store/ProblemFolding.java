@@ -23,7 +23,8 @@ import java.util.Set;
  */
 public final class ProblemFolding {
     private static final List<String> NODE_OUTAGES = List.of("node_silent", "node_failure");
-    private static final List<String> WIDE_OUTAGES = List.of("nodes_silent", "nodes_unreachable", "quorum_lost");
+    private static final List<String> WIDE_OUTAGES =
+            List.of("nodes_silent", "nodes_unreachable", "nodes_down", "quorum_lost");
 
     /** The most severe alert leads. Among equals it is the outage that stands latest in its list, and then the earliest alert. */
     private static final Comparator<AlertSummary> LEADER_FIRST = Comparator.comparing(AlertSummary::severity)

@@ -15,6 +15,7 @@ interface Invariant {
             new ReturningProblemsEscalate(),
             new ReturnsWakeNobodyElse(),
             new FlappingCausesHideNothing(),
+            new OutagesAreOneProblem(),
             new AlertsFollowTheirFaults());
 
     /** Those of a night in which contact methods wait and fail. The others take each name for one receiver that works. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What docs/alerts.md and the pages behind it say about the alerts of a night: their labels, routes, silences and possible causes, and
@@ -23,6 +24,11 @@ import java.util.TreeSet;
 final class Manual {
     /** The person after the one on call. */
     static final String NEXT = "oncall/next";
+
+    /** The alert about servers that die together, and how many it takes. */
+    static final String OUTAGE = "nodes_down";
+
+    static final int FEWEST_OF_AN_OUTAGE = 5;
 
     private static final List<Row.Step> CRITICAL_STEPS = List.of(
             new Row.Step(List.of("oncall"), 5 * MINUTE, 0),
@@ -49,6 +55,7 @@ final class Manual {
     private final TreeSet<Integer> changes = new TreeSet<>();
 
     private final Map<History, Set<History>> consequences = new HashMap<>();
+    private final Map<History, List<String>> outageScopes = new HashMap<>();
     private final Map<History, Map<Integer, Standing>> standings = new HashMap<>();
 
     /**
@@ -161,14 +168,71 @@ final class Manual {
             sets.add(gone);
             if (alert.type().equals("nodes_silent")) {
                 sets.add(gone.stream().filter(node -> !isSilenced(node, moment)).toList());
+            } else if (alert.type().equals(OUTAGE)) {
+                addPartsOfOutage(gone, moment, sets);
             }
         }
         sets.remove(List.of());
         return sets;
     }
 
+    /** An outage leaves out the servers that do not count, so any that have the same labels may be all that it has. */
+    private void addPartsOfOutage(List<String> gone, int at, Set<List<String>> sets) {
+        for (String label : List.of("team", "env", "switch")) {
+            for (String node : gone) {
+                for (Map<String, String> labels : labelsOf(node, at)) {
+                    List<String> alike = gone.stream()
+                            .filter(other -> labelsOf(other, at).stream()
+                                    .anyMatch(set -> set.get(label).equals(labels.get(label))))
+                            .toList();
+                    sets.add(alike.size() > 2 ? alike : List.of());
+                }
+            }
+        }
+        sets.add(gone.stream().filter(node -> lossMayNotify(node, at)).toList());
+    }
+
+    /** Whether the failure or the silence of a node would not be silenced, and has a route with a name. */
+    boolean lossMayNotify(String node, int at) {
+        return Stream.of(
+                        named("node_failure", node, "critical", labelsOf(node, at)),
+                        named("node_silent", node, "warning", labelsOf(node, at)))
+                .filter(sets -> !areSilenced(sets, at))
+                .flatMap(List::stream)
+                .map(labels -> rows(labels, at))
+                .anyMatch(rows -> rows.stream().allMatch(row -> row.steps() == null)
+                        || rows.stream()
+                                .anyMatch(row -> !row.receivers().isEmpty()
+                                        || row.steps() != null && !row.steps().isEmpty()));
+    }
+
+    /** The nodes that are lost while an outage is open, each within two minutes of four others. */
+    private List<String> findOutageScope(History alert) {
+        Map<Span, List<String>> losses = new HashMap<>();
+        for (Event event : night.events()) {
+            List<String> lost = event instanceof Event.Outage outage
+                    ? outage.nodes()
+                    : event instanceof Event.LostExporter one ? List.of(one.node()) : List.of();
+            if (event.span().from() < alert.endedAt && event.span().until() >= alert.firedAt) {
+                losses.computeIfAbsent(event.span(), any -> new ArrayList<>()).addAll(lost);
+            }
+        }
+        Set<String> nodes = new TreeSet<>();
+        losses.forEach((span, lost) -> {
+            long near = losses.keySet().stream()
+                    .filter(other -> Math.abs(other.from() - span.from()) <= LAG)
+                    .mapToLong(other -> losses.get(other).size())
+                    .sum();
+            nodes.addAll(near >= FEWEST_OF_AN_OUTAGE ? lost : List.of());
+        });
+        return List.copyOf(nodes);
+    }
+
     /** The nodes that an alert about several of them can be about. */
     List<String> scope(History alert) {
+        if (alert.type().equals(OUTAGE)) {
+            return outageScopes.computeIfAbsent(alert, this::findOutageScope);
+        }
         String subject = alert.first.subject();
         return alert.type().equals("quorum_lost")
                 ? night.installation().quorum()

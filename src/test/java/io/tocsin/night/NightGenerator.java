@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** Makes the night of a seed. Installations are small and events close together, so that features meet often. */
 final class NightGenerator {
@@ -35,9 +36,21 @@ final class NightGenerator {
     }
 
     static Night night(long seed) {
+        return night(seed, false);
+    }
+
+    /** A night of more servers, of which five or more die together. */
+    static Night nightWithOutage(long seed) {
+        return night(seed, true);
+    }
+
+    private static Night night(long seed, boolean withOutage) {
         NightGenerator generator = new NightGenerator(seed);
-        generator.addNodes();
+        generator.addNodes(withOutage ? 3 : 1);
         List<Row> rows = generator.table();
+        if (withOutage) {
+            generator.addLargeOutage();
+        }
         generator.addTroubles();
         generator.addPeople(rows);
         generator.events.replaceAll(generator::inASecondOfItsOwn);
@@ -64,9 +77,9 @@ final class NightGenerator {
                         && (other.span().from() == second || other.span().until() == second));
     }
 
-    private void addNodes() {
-        int switches = between(2, 3);
-        for (int i = 1, count = between(4, 7); i <= count; i++) {
+    private void addNodes(int scale) {
+        int switches = scale * between(2, 3);
+        for (int i = 1, count = scale * between(4, 7); i <= count; i++) {
             String team = any(teams);
             String env = chance(15) ? "test" : "prod";
             nodes.add(new Node("n" + i, team, env, "sw" + between(1, switches), chance(12) ? any(teams) : null));
@@ -166,6 +179,48 @@ final class NightGenerator {
                 default -> addFiring(span, node);
             }
         }
+    }
+
+    /** Some of its servers may die a little later or stay down longer. It may come back several times, or be followed by a second wave. */
+    private void addLargeOutage() {
+        List<Node> lost = some(between(5, 7));
+        Span span = span();
+        switch (between(0, 5)) {
+            case 0 -> addOutage(span, lost);
+            case 1 -> {
+                addOutage(span, lost.subList(0, 2));
+                addOutage(new Span(span.from() + between(5, 60), span.until()), lost.subList(2, lost.size()));
+            }
+            case 2 -> {
+                addOutage(new Span(span.from(), span.until() + between(20, 900)), lost.subList(0, between(1, 2)));
+                addOutage(span, lost.subList(2, lost.size()));
+            }
+            case 3 -> {
+                int at = span.from();
+                for (int left = between(2, 6); left > 0; left--) {
+                    Span down = new Span(at, at + (left == 1 && chance(50) ? span.length() : between(60, 120)));
+                    events.add(
+                            new Event.Outage(down, lost.stream().map(Node::name).toList(), false));
+                    at = down.until() + between(45, 120);
+                }
+            }
+            default -> {
+                addOutage(span, lost);
+                int later = span.from() + between(3, 15) * MINUTE;
+                List<Node> others = some(nodes.size()).stream()
+                        .filter(node -> !lost.contains(node))
+                        .limit(chance(50) ? 1 : 5)
+                        .toList();
+                addOutage(new Span(later, later + between(2, 20) * MINUTE), others);
+            }
+        }
+    }
+
+    private List<Node> some(int count) {
+        List<Node> left = new ArrayList<>(nodes);
+        return Stream.generate(() -> left.remove(random.nextInt(left.size())))
+                .limit(count)
+                .toList();
     }
 
     private List<Node> behindSwitchOf(Node node) {

@@ -157,6 +157,7 @@ class NightsTest {
             case 0 -> AllSettings.night(seed);
             case 1, 2 -> HandBacks.night(seed);
             case 3, 7 -> Rhythms.night(seed);
+            case 4 -> NightGenerator.nightWithOutage(seed);
             case 8 -> PhoneTroubles.night(seed);
             case 9 -> SlowReceivers.night(seed);
             default -> Preferences.night(seed);
@@ -167,6 +168,12 @@ class NightsTest {
     @Slow
     void faultsThatComeAndGoReachAPerson() throws Exception {
         simulateRhythms(seeds(ASKED == null ? 150 : ASKED));
+    }
+
+    @Test
+    @Slow
+    void outagesAreOneProblem() throws Exception {
+        simulate(SHIPPED, NightGenerator::nightWithOutage, ASKED == null ? 100 : ASKED);
     }
 
     @Test

@@ -18,6 +18,7 @@ record Simulation(RuleSet rules, boolean nextPerson) {
     List<Violation> violations(Night night) {
         Transcript transcript = NightRun.play(night, rules);
         transcript.escalatesToNextPerson = nextPerson;
+        transcript.findsOutages = rules.texts().containsKey("quorum/nodes_down.drl");
         return Invariant.violations(night, transcript);
     }
 

@@ -35,6 +35,9 @@ final class Transcript {
     /** Whether the shipped escalation names the next person of the rota, which that of earlier releases does not. */
     boolean escalatesToNextPerson = true;
 
+    /** Whether the rules make one alert of servers that die together, which those of earlier releases do not. */
+    boolean findsOutages;
+
     final List<Acknowledgement> acknowledgements = new ArrayList<>();
     final List<PassedOn> passedOn = new ArrayList<>();
     final List<PassedOn> refusedPasses = new ArrayList<>();

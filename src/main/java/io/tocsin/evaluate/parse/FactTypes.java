@@ -6,9 +6,11 @@ import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.ExternalAlert;
 import io.tocsin.model.HealthCheck;
 import io.tocsin.model.LatencyMetric;
+import io.tocsin.model.LostNode;
 import io.tocsin.model.Metric;
 import io.tocsin.model.MetricAlert;
 import io.tocsin.model.NamedMetrics;
+import io.tocsin.model.Outage;
 import io.tocsin.model.PerformanceAnalysis;
 import io.tocsin.model.Recurrence;
 import io.tocsin.model.ResourceUsage;
@@ -56,6 +58,8 @@ public final class FactTypes {
                 ClusterHealth.class,
                 Source.class,
                 SilentNodes.class,
+                Outage.class,
+                LostNode.class,
                 Topology.class,
                 Trend.class,
                 Window.class,

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 final class ExceptionCheck {
     /** The types of the alerts that Tocsin raises without a rule. */
     private static final Set<String> BUILT_IN = Set.of(
+            "behind_label",
             "clocks_differ",
             "doubtful_node",
             "label_varies",

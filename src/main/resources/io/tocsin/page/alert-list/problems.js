@@ -9,7 +9,7 @@ export const LABEL_GROUPING = 'label.';
 
 const GROUPINGS = { __proto__: null, cluster: 'cluster', node: 'node', type: 'alert_type' };
 const NODE_OUTAGES = ['node_silent', 'node_failure'];
-const WIDE_OUTAGES = ['nodes_silent', 'nodes_unreachable', 'quorum_lost'];
+const WIDE_OUTAGES = ['nodes_silent', 'nodes_unreachable', 'nodes_down', 'quorum_lost'];
 const ONE_OUTAGE_MS = 300_000;
 
 /**

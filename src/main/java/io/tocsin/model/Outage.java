@@ -1,0 +1,51 @@
+package io.tocsin.model;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Servers of one cluster that were lost together. It is a fact while it is ongoing or its alert is open, if some rule asks for it.
+ *
+ * @param name the subject of its alert, such as {@code db-1 and others}; the same when most of its servers are lost again soon
+ * @param servers all that it has hit, sorted
+ * @param down those that are not back yet, sorted
+ * @param clusterSize how many nodes the cluster has
+ * @param began when the first of them was last heard
+ * @param severity the highest that the loss of one of them has
+ * @param sharedLabels up to three labels that all of its servers have and no other node that is up, such as {@code hypervisor=h3}
+ * @param answering whether all of them have gone on accepting or refusing connections, so that only their data is missing
+ * @param ongoing whether five of them are down, or more than half
+ * @param certain false while an outage that flaps may be returning, but fewer than five of its servers are lost so far
+ * @param parts the ids of the alerts about racks, switches and the like that it includes
+ * @param cause the id of an alert that has turned out to explain it; null if there is none
+ */
+public record Outage(
+        String name,
+        List<String> servers,
+        List<String> down,
+        int clusterSize,
+        Instant began,
+        Severity severity,
+        List<String> sharedLabels,
+        boolean answering,
+        boolean ongoing,
+        boolean certain,
+        List<String> parts,
+        String cause) {
+    /** The type of its alert. */
+    public static final String ALERT_TYPE = "nodes_down";
+
+    public Outage {
+        servers = List.copyOf(servers);
+        down = List.copyOf(down);
+        sharedLabels = List.copyOf(sharedLabels);
+        parts = List.copyOf(parts);
+    }
+
+    /** Those of its servers that are back, sorted. */
+    public List<String> returned() {
+        Set<String> stillDown = Set.copyOf(down);
+        return servers.stream().filter(node -> !stillDown.contains(node)).toList();
+    }
+}

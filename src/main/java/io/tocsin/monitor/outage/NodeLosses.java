@@ -1,0 +1,256 @@
+package io.tocsin.monitor.outage;
+
+import io.tocsin.evaluate.AlertConclusions;
+import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowTarget;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.Connection;
+import io.tocsin.model.FailedNode;
+import io.tocsin.model.Finding;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.Life;
+import io.tocsin.model.Outage;
+import io.tocsin.model.Rules;
+import io.tocsin.model.Severity;
+import io.tocsin.model.Source;
+import io.tocsin.model.Standing;
+import io.tocsin.model.Suppression;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reads from the alerts about a node whether it is lost, whether that counts towards an outage, and what explains it already.
+ *
+ * <p>Servers that die in one instant get their alerts over a whole scrape interval. When the first one fires, the others have already
+ * missed two scrapes. They are <i>suspected</i> and count too, so that the very first message is about all of them.
+ */
+final class NodeLosses {
+    private static final String FAILURE = "node_failure";
+    private static final Set<String> LOSSES = Set.of(FAILURE, "node_silent");
+    private static final Set<String> CHECKS = Set.of("health_check_failed", "health_check_timeout");
+    private static final Set<String> PLACES = Set.of("nodes_silent", "nodes_unreachable");
+
+    private final RuleSession session;
+    private final Function<String, Life> open;
+    private final BiPredicate<String, Instant> isSilenced;
+
+    NodeLosses(RuleSession session, Function<String, Life> open, BiPredicate<String, Instant> isSilenced) {
+        this.session = session;
+        this.open = open;
+        this.isSilenced = isSilenced;
+    }
+
+    /** Whether the alerts of a type say that their node is lost. */
+    static boolean isLoss(String alertType) {
+        return LOSSES.contains(alertType);
+    }
+
+    /** Whether an alert may say that its node is lost or suspected. */
+    static boolean matters(Alert alert) {
+        return alert.node() != null && (isLoss(alert.alertType()) || CHECKS.contains(alert.alertType()));
+    }
+
+    /** Whether an alert is about the nodes of one rack, switch or proxy. An outage may include several of these. */
+    static boolean isAboutAPlace(Alert alert) {
+        return PLACES.contains(alert.alertType()) && !alert.labels().containsKey("observer");
+    }
+
+    /** The open alerts about a node that {@link #matters matter}. */
+    Stream<Life> alertsOf(String node) {
+        return session.alertsAbout(node).stream()
+                .map(open)
+                .filter(life -> life != null && matters(life.alert()))
+                .filter(life -> life.tracking().clearSince() == null);
+    }
+
+    /** Null if the node is neither lost nor suspected. */
+    Loss of(String node, Instant now) {
+        Life fired = alertsOf(node)
+                .filter(life -> isLoss(life.alert().alertType()) && isPresent(life))
+                .min(Comparator.comparing(
+                                (Life life) -> !life.alert().alertType().equals(FAILURE))
+                        .thenComparing(Life.OLDEST_FIRST))
+                .orElse(null);
+        Source source = session.sources().node(node);
+        if (fired != null) {
+            return new Loss(node, lastHeard(source, fired.alert().since()), fired, false);
+        }
+        if (source == null || source.lastSeen() == null) {
+            return null;
+        }
+        return alertsOf(node)
+                .filter(life -> failedChecks(life).anyMatch(check -> hasMissedTwoRounds(source, check, now)))
+                .min(Life.OLDEST_FIRST)
+                .map(life -> new Loss(node, source.lastSeen(), life, true))
+                .orElse(null);
+    }
+
+    /** A node that others call failed may still be heard, and one of the configuration may never have reported. */
+    static Instant lastHeard(Source source, Instant otherwise) {
+        return source == null || source.heard() || source.lastSeen() == null ? otherwise : source.lastSeen();
+    }
+
+    static boolean isPresent(Life life) {
+        return life.alert().state() != AlertState.PENDING
+                && !life.tracking().isNormal()
+                && !FailedNode.hasReportedAgain(life.alert());
+    }
+
+    /** Whether a check finds no connection to a node, so that time alone can make it a suspect. */
+    boolean isUnreachable(String node) {
+        return alertsOf(node).flatMap(NodeLosses::failedChecks).findAny().isPresent();
+    }
+
+    private static Stream<HealthCheck> failedChecks(Life life) {
+        return life.because().stream()
+                .flatMap(because -> because.facts().stream())
+                .filter(HealthCheck.class::isInstance)
+                .map(HealthCheck.class::cast)
+                .filter(check -> check.connection() == Connection.NONE
+                        && CHECKS.contains(life.alert().alertType()));
+    }
+
+    /** A result lives for three rounds. In a large fleet, a few servers have always missed a single one. */
+    private static boolean hasMissedTwoRounds(Source source, HealthCheck check, Instant now) {
+        return !source.lastSeen()
+                .plus(Rules.patience(check).multipliedBy(2).dividedBy(3))
+                .isAfter(now);
+    }
+
+    /** Whether a loss would notify somebody if there were no outage, by its own message or by that of a place or a router. */
+    boolean counts(Loss loss, Instant now) {
+        Source source = session.sources().node(loss.node());
+        if (source != null && source.monitoringSystem() || session.sources().isTransient(loss.node())) {
+            return false;
+        }
+        boolean notifies = loss.suspected()
+                ? !isSilenced.test(loss.node(), now) && wouldNotify(loss, now)
+                : !isSilenced(loss.life().alert()) && notifies(loss.life().alert());
+        return notifies && causesOf(loss).stream().allMatch(cause -> mayBeIncluded(cause, loss, now));
+    }
+
+    private static boolean isSilenced(Alert alert) {
+        Suppression suppression = alert.suppression();
+        return suppression != null && !suppression.isByAlert() && suppression.kind() != Suppression.Kind.FLAPPING;
+    }
+
+    /** Any other cause keeps its nodes, such as a lost quorum, an inhibition, or a router whose reboot was announced. */
+    private boolean mayBeIncluded(Alert cause, Loss loss, Instant now) {
+        boolean isRouter = isLoss(cause.alertType()) && !loss.node().equals(cause.node());
+        return !isSilenced(cause) && (isAboutAPlace(cause) || isRouter && !isSilenced.test(cause.node(), now));
+    }
+
+    private boolean notifies(Alert alert) {
+        AlertConclusions concluded = session.concluded();
+        return namesSomebody(concluded.routes(alert.id()))
+                || !concluded.escalations(alert.id()).isEmpty()
+                || concluded.targets(alert.id()).stream().anyMatch(row -> namesSomebody(row.names()));
+    }
+
+    private static boolean namesSomebody(Collection<String> names) {
+        return names.stream().anyMatch(name -> !name.equals(RowRouting.LOG));
+    }
+
+    /** Asks the tables about the {@code node_failure} that a suspected node is about to get. */
+    private boolean wouldNotify(Loss loss, Instant now) {
+        Severity severity = expectedSeverity(loss);
+        if (severity == null) {
+            return false;
+        }
+        List<Map<String, String>> sets = session.sources().labels().of(loss.node());
+        for (Map<String, String> set : sets == null || sets.isEmpty() ? List.of(Map.<String, String>of()) : sets) {
+            Map<String, String> labels = new HashMap<>(set);
+            labels.put("alertname", FAILURE);
+            labels.put("cluster", loss.life().alert().cluster());
+            labels.put("node", loss.node());
+            labels.put("subject", Source.name(loss.node(), null));
+            List<RowTarget> rows = session.rules().routes().applyingTo(labels, severity, now, session.zone()).stream()
+                    .map(row -> row.target())
+                    .toList();
+            boolean byDefault = severity != Severity.INFO && !RowRouting.escalate(rows);
+            if (byDefault || rows.stream().anyMatch(row -> namesSomebody(row.names()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The severity that the failure of a suspected node will have; null if an exception switches it off or holds it back. */
+    Severity expectedSeverity(Loss loss) {
+        Standing expected = new Standing(
+                Finding.of(FAILURE, loss.node()).critical(FAILURE),
+                loss.life().because().get(0).rule(),
+                List.of(),
+                0);
+        return session.exceptions().apply(List.of(expected), false, null).stream()
+                .map(Standing::finding)
+                .filter(finding -> finding.holdFor().isZero())
+                .map(Finding::severity)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The alerts that hold a loss back, directly or through others, or that will do so if it is only suspected. */
+    List<Alert> causesOf(Loss loss) {
+        Suppression suppression = loss.life().alert().suppression();
+        return loss.suspected() || suppression != null && suppression.isByAlert() ? linkedCausesOf(loss) : List.of();
+    }
+
+    /** The alerts that rules name as its causes, directly or through others, and that are severe enough. Outages are left out. */
+    List<Alert> linkedCausesOf(Loss loss) {
+        Alert own = loss.life().alert();
+        Severity least = loss.suspected() ? Severity.CRITICAL : own.severity();
+        Set<String> seen = new HashSet<>(Set.of(own.id()));
+        Deque<Alert> causes = new ArrayDeque<>();
+        Deque<String> next = new ArrayDeque<>(seen);
+        while (!next.isEmpty()) {
+            String id = next.poll();
+            session.concluded().causes(id).stream()
+                    .filter(seen::add)
+                    .map(open)
+                    .filter(Objects::nonNull)
+                    .map(Life::alert)
+                    .filter(cause -> cause.severity().compareTo(least) >= 0
+                            || session.concluded().inhibits(cause.id(), id))
+                    .filter(cause -> !cause.alertType().equals(Outage.ALERT_TYPE))
+                    // the coming node_failure will stand above all alerts about its node
+                    .filter(cause -> !loss.suspected() || !loss.node().equals(cause.node()))
+                    .forEach(cause -> {
+                        causes.add(cause);
+                        next.add(cause.id());
+                    });
+        }
+        return List.copyOf(causes);
+    }
+
+    /**
+     * The nodes that each alert explains, by its id. The loss of a router also explains the router itself.
+     *
+     * @param causes gives the causes of a loss
+     */
+    static Map<String, Set<String>> explained(Collection<Loss> losses, Function<Loss, List<Alert>> causes) {
+        Map<String, Set<String>> nodes = new HashMap<>();
+        for (Loss loss : losses) {
+            for (Alert cause : causes.apply(loss)) {
+                Set<String> ofCause = nodes.computeIfAbsent(cause.id(), any -> new HashSet<>());
+                ofCause.add(loss.node());
+                Stream.ofNullable(cause.node()).forEach(ofCause::add);
+            }
+        }
+        return nodes;
+    }
+}

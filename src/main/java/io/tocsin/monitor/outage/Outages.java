@@ -1,0 +1,502 @@
+package io.tocsin.monitor.outage;
+
+import static io.tocsin.monitor.outage.TrackedOutage.FEWEST;
+import static io.tocsin.monitor.outage.TrackedOutage.TOGETHER;
+
+import io.tocsin.evaluate.OutageFacts;
+import io.tocsin.evaluate.RuleSession;
+import io.tocsin.evaluate.exceptions.AppliedExceptions;
+import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertKey;
+import io.tocsin.model.Life;
+import io.tocsin.model.Outage;
+import io.tocsin.model.Rules;
+import io.tocsin.model.Standing;
+import io.tocsin.model.Suppression;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Begins an outage when a loss is about to be notified and four more were lost with it, unless one cause explains them. Further servers
+ * join it if they were lost at the same time, and leave it when they are back. Only nodes with an alert are ever looked at.
+ */
+public final class Outages {
+    /** An outage of more servers follows them with a delay, because each review looks at all of them. */
+    private static final int REVIEWED_AT_ONCE = 50;
+
+    private static final Duration REVIEW_DELAY = Duration.ofSeconds(2);
+
+    /** No alert says that a suspected server is heard again, if its check goes on failing. */
+    private static final Duration SUSPECTS_REVIEWED_EVERY = Duration.ofSeconds(10);
+
+    /** For so long, the first servers of a flapping outage wait for the others. */
+    private static final Duration RETURN_WITHIN = Duration.ofSeconds(30);
+
+    /** For so long after its end, an outage of the same servers gets the same name, and so counts as a return. */
+    private static final Duration REMEMBERED = Duration.ofHours(1);
+
+    private final String cluster;
+    private final RuleSession session;
+    private final OutageFacts facts;
+    private final Map<AlertKey, Life> alerts;
+    private final Function<String, Life> open;
+    private final NodeLosses losses;
+    private final OutageReview review;
+
+    /** By name, those that are ongoing or have an open alert, and those that are only remembered. */
+    private final Map<String, TrackedOutage> current = new TreeMap<>();
+
+    private final Map<String, TrackedOutage> ended = new HashMap<>();
+
+    /** The latest outage of each node, whether the node is still down or not. */
+    private final Map<String, TrackedOutage> latest = new HashMap<>();
+
+    /** The lost nodes that belong to no outage. */
+    private final Map<String, Loss> single = new HashMap<>();
+
+    private final NavigableSet<Loss> singleByTime = new TreeSet<>(Loss.EARLIEST_FIRST);
+
+    /** The other nodes outside the outages to which a check finds no connection. */
+    private final Set<String> unreachable = new HashSet<>();
+
+    /** The ids of the causes that were found to explain all losses near theirs, so that their further nodes need no search. */
+    private final Set<String> explaining = new HashSet<>();
+
+    private Set<String> changedNodes = new TreeSet<>();
+    private final Set<String> firedAlerts = new HashSet<>();
+    private boolean wanted;
+    private Instant nextDeadline;
+
+    /**
+     * For one cluster.
+     *
+     * @param alerts the open alerts; it is not copied
+     * @param open an open alert by its id; null if there is none
+     * @param isSilenced whether a silence covers the failure of a node at an instant
+     */
+    public Outages(
+            String cluster,
+            RuleSession session,
+            Map<AlertKey, Life> alerts,
+            Function<String, Life> open,
+            BiPredicate<String, Instant> isSilenced) {
+        this.cluster = cluster;
+        this.session = session;
+        this.facts = session.outages();
+        this.alerts = alerts;
+        this.open = open;
+        this.losses = new NodeLosses(session, open, isSilenced);
+        this.review = new OutageReview(
+                session, losses, open, () -> Stream.concat(single.keySet().stream(), unreachable.stream()));
+    }
+
+    /** Continues the outages of the open alerts, if the rules have begun to ask for them. Call it before the rules fire. */
+    public void followRules(Instant now) {
+        if (wanted == facts.isWanted()) {
+            return;
+        }
+        wanted = facts.isWanted();
+        current.values().forEach(outage -> {
+            facts.putOutage(outage.name, null);
+            outage.down.forEach(node -> facts.putNode(node, null));
+        });
+        Stream.of(current, ended, latest, single).forEach(Map::clear);
+        Stream.of(singleByTime, unreachable, changedNodes).forEach(Set::clear);
+        nextDeadline = null;
+        for (Life life : wanted ? alerts.values() : List.<Life>of()) {
+            changed(life.alert(), false);
+            if (life.alert().alertType().equals(Outage.ALERT_TYPE)) {
+                restore(life.alert(), now);
+            }
+        }
+    }
+
+    private void restore(Alert alert, Instant now) {
+        TrackedOutage outage = new TrackedOutage(alert.subject());
+        current.put(outage.name, outage);
+        outage.began = began(alert);
+        outage.severity = AppliedExceptions.ruleSeverity(alert);
+        outage.cause = causeOf(alert);
+        outage.servers.addAll(alert.namedNodes());
+        if (alert.symptom().context().get("returned") instanceof List<?> returned) {
+            returned.forEach(node -> outage.servers.add(String.valueOf(node)));
+        }
+        Set<String> down = new TreeSet<>(alert.namedNodes());
+        for (Life life : alerts.values()) {
+            Alert other = life.alert();
+            if (alert.id().equals(causeOf(other)) && NodeLosses.isAboutAPlace(other)) {
+                outage.parts.add(other.id());
+            } else if (alert.id().equals(causeOf(other)) && NodeLosses.isLoss(other.alertType())) {
+                // it may have joined since the list was stored
+                down.add(other.node());
+            }
+        }
+        outage.servers.forEach(node -> latest.putIfAbsent(node, outage));
+        down.stream()
+                .map(node -> losses.of(node, now))
+                .filter(Objects::nonNull)
+                .forEach(loss -> add(outage, loss.node(), loss.lastHeard()));
+        outage.hasGrown = false;
+        review(outage, now);
+        outage.reviewBy(now);
+    }
+
+    /** The context lacks it if somebody has edited the rule. */
+    private static Instant began(Alert alert) {
+        try {
+            return Instant.parse(Rules.text(alert.symptom().context(), "began"));
+        } catch (DateTimeParseException missing) {
+            return alert.since();
+        }
+    }
+
+    private static String causeOf(Alert alert) {
+        Suppression suppression = alert.suppression();
+        return suppression != null && suppression.isByAlert() ? suppression.id() : null;
+    }
+
+    /**
+     * Notes that an alert, or what the rules say of it, may have changed.
+     *
+     * @param fired whether it has just fired
+     */
+    public void changed(Alert alert, boolean fired) {
+        if (!wanted) {
+            return;
+        }
+        if (NodeLosses.matters(alert)) {
+            changedNodes.add(alert.node());
+        } else if (!alert.open()
+                && alert.alertType().equals(Outage.ALERT_TYPE)
+                && current.containsKey(alert.subject())) {
+            current.get(alert.subject()).reviewBy(session.now());
+        }
+        if (fired && !current.isEmpty()) {
+            firedAlerts.add(alert.id());
+        }
+    }
+
+    /** When {@link #update} has to be called next; null if only changes call for that. */
+    public Instant nextDeadline() {
+        return nextDeadline;
+    }
+
+    /**
+     * Takes the servers of a flapping outage back before their alerts follow their findings. Otherwise the first four would be notified
+     * at each return. Returns whether the rules have to fire first.
+     *
+     * @param keys those whose findings have changed
+     */
+    public boolean anticipate(Collection<AlertKey> keys, Instant now) {
+        if (current.isEmpty()) {
+            return false;
+        }
+        long before = facts.changes();
+        for (AlertKey key : keys) {
+            for (Standing one : NodeLosses.isLoss(key.alertType()) ? session.findings(key) : List.<Standing>of()) {
+                String node = one.finding().node();
+                TrackedOutage outage = latest.get(node);
+                if (outage != null && !outage.down.contains(node) && !single.containsKey(node) && flaps(outage)) {
+                    takeBack(outage, node, now);
+                }
+            }
+        }
+        return facts.changes() != before;
+    }
+
+    private boolean flaps(TrackedOutage outage) {
+        Life life = alertOf(outage);
+        return life != null && life.tracking().history().flaps();
+    }
+
+    private void takeBack(TrackedOutage outage, String node, Instant now) {
+        Instant lastHeard = NodeLosses.lastHeard(session.sources().node(node), now);
+        boolean isFirst = !outage.isOngoing();
+        if (isFirst) {
+            outage.expectReturn(now.plus(RETURN_WITHIN));
+        }
+        if (isFirst || outage.admits(lastHeard)) {
+            add(outage, node, lastHeard);
+            changedNodes.add(node);
+        }
+        if (isFirst) {
+            outage.reviewBy(now);
+            facts.putOutage(outage.name, review.run(outage, List.of(), now));
+        }
+    }
+
+    /** Handles what has changed or is due; returns whether the rules have to fire again. Call it when they have settled. */
+    public boolean update(Instant now) {
+        if (changedNodes.isEmpty() && current.isEmpty()) {
+            return false;
+        }
+        long before = facts.changes();
+        Set<String> nodes = changedNodes;
+        changedNodes = new TreeSet<>();
+        List<Loss> outside = nodes.stream()
+                .map(node -> follow(node, now))
+                .filter(Objects::nonNull)
+                .toList();
+        outside.forEach(loss -> place(loss, now));
+        if (firedAlerts.stream().anyMatch(this::explainsOtherNodes)) {
+            // it can reuse the message of an outage only in the step in which it fires
+            current.values().forEach(outage -> outage.reviewBy(now));
+        }
+        firedAlerts.clear();
+        nextDeadline = null;
+        for (TrackedOutage outage : List.copyOf(current.values())) {
+            if (outage.due != null && !outage.due.isAfter(now)) {
+                review(outage, now);
+            }
+            if (outage.due != null && (nextDeadline == null || outage.due.isBefore(nextDeadline))) {
+                nextDeadline = outage.due;
+            }
+        }
+        return facts.changes() != before || !changedNodes.isEmpty();
+    }
+
+    private boolean explainsOtherNodes(String alertId) {
+        Life cause = open.apply(alertId);
+        return cause != null
+                && !cause.alert().alertType().equals(Outage.ALERT_TYPE)
+                && session.concluded().consequences(alertId).stream()
+                        .map(open)
+                        .anyMatch(life -> life != null
+                                && !Objects.equals(
+                                        life.alert().node(), cause.alert().node()));
+    }
+
+    /** Notes how a node stands; returns its loss if that has an alert and belongs to no outage, and otherwise null. */
+    private Loss follow(String node, Instant now) {
+        Loss loss = losses.of(node, now);
+        TrackedOutage outage = latest.get(node);
+        if (outage != null && outage.down.contains(node)) {
+            if (loss == null) {
+                remove(outage, node);
+            }
+            reviewSoon(outage, loss, now);
+            if (loss != null) {
+                return null;
+            }
+        }
+        forget(node);
+        if (loss == null || loss.suspected()) {
+            if (losses.isUnreachable(node)) {
+                unreachable.add(node);
+            }
+            return null;
+        }
+        single.put(node, loss);
+        singleByTime.add(loss);
+        return loss;
+    }
+
+    private void forget(String node) {
+        unreachable.remove(node);
+        Stream.ofNullable(single.remove(node)).forEach(singleByTime::remove);
+    }
+
+    /** Has a loss join an outage or begin one, if it can. */
+    private void place(Loss loss, Instant now) {
+        if (!single.containsKey(loss.node())) {
+            return;
+        }
+        TrackedOutage outage = current.values().stream()
+                .filter(one -> one.admits(loss.lastHeard()))
+                .findFirst()
+                .orElse(null);
+        if (outage != null) {
+            // also a server that does not count may be the last one with a label
+            outage.sharedLabels = null;
+            if (losses.counts(loss, now)) {
+                add(outage, loss.node(), loss.lastHeard());
+            }
+            reviewSoon(outage, loss, now);
+        } else if (isNews(loss) && losses.counts(loss, now)) {
+            List<Loss> together = lostWith(loss, now);
+            if (!together.isEmpty() && !hasOneCause(together)) {
+                begin(together, now);
+            }
+        }
+    }
+
+    /** Losses that people know already begin no outage, for example after the rules were updated. */
+    private boolean isNews(Loss loss) {
+        return loss.isConfirmed()
+                && loss.life().tracking().heard().stream().allMatch(RowRouting.LOG::equals)
+                && losses.causesOf(loss).stream().noneMatch(cause -> explaining.contains(cause.id()));
+    }
+
+    /** The losses that count and lie closest to one, the earliest first; empty unless five lie close enough. */
+    private List<Loss> lostWith(Loss loss, Instant now) {
+        List<Loss> near = near(loss.lastHeard(), now);
+        List<Loss> most = List.of();
+        int end = 0;
+        for (int first = 0; first < near.size() && !near.get(first).lastHeard().isAfter(loss.lastHeard()); first++) {
+            Instant last = near.get(first).lastHeard().plus(TOGETHER);
+            while (end < near.size() && !near.get(end).lastHeard().isAfter(last)) {
+                end++;
+            }
+            most = end - first > most.size() ? near.subList(first, end) : most;
+        }
+        return most.size() >= FEWEST ? most : List.of();
+    }
+
+    /** The losses outside the outages that count and were last heard around an instant, the earliest first. */
+    private List<Loss> near(Instant lastHeard, Instant now) {
+        Loss from = new Loss("", lastHeard.minus(TOGETHER), null, false);
+        Loss until = new Loss("", lastHeard.plus(TOGETHER).plusMillis(1), null, false);
+        return Stream.concat(singleByTime.subSet(from, until).stream().map(Loss::node), unreachable.stream())
+                .map(node -> losses.of(node, now))
+                .filter(loss -> loss != null
+                        && !loss.lastHeard().isBefore(from.lastHeard())
+                        && loss.lastHeard().isBefore(until.lastHeard())
+                        && losses.counts(loss, now))
+                .sorted(Loss.EARLIEST_FIRST)
+                .toList();
+    }
+
+    /** Whether one cause explains the losses as a whole, or at least all that are confirmed so far. */
+    private boolean hasOneCause(List<Loss> together) {
+        List<String> confirmed =
+                together.stream().filter(Loss::isConfirmed).map(Loss::node).toList();
+        explaining.removeIf(id -> open.apply(id) == null);
+        Map<String, Set<String>> explained = NodeLosses.explained(together, losses::causesOf);
+        explained
+                .values()
+                .removeIf(nodes ->
+                        !TrackedOutage.isExplained(nodes.size(), together.size()) && !nodes.containsAll(confirmed));
+        explaining.addAll(explained.keySet());
+        return !explained.isEmpty();
+    }
+
+    private void begin(List<Loss> together, Instant now) {
+        ended.values().removeIf(old -> old.reviewedAt.plus(REMEMBERED).isBefore(now));
+        latest.values().removeIf(old -> current.get(old.name) != old && ended.get(old.name) != old);
+        TrackedOutage outage = returning(together);
+        ended.remove(outage.name);
+        current.put(outage.name, outage);
+        outage.expectReturn(now);
+        together.forEach(loss -> add(outage, loss.node(), loss.lastHeard()));
+        addAdmitted(outage, together.get(0).lastHeard(), now);
+        addAdmitted(outage, together.get(together.size() - 1).lastHeard(), now);
+        outage.reviewBy(now);
+    }
+
+    private void addAdmitted(TrackedOutage outage, Instant around, Instant now) {
+        for (Loss loss : near(around, now)) {
+            if (outage.admits(loss.lastHeard())) {
+                add(outage, loss.node(), loss.lastHeard());
+            }
+        }
+    }
+
+    /** The outage to which most of some servers belonged the last time, if that is over; otherwise a new one. */
+    private TrackedOutage returning(List<Loss> together) {
+        Map<TrackedOutage, Integer> counts = new HashMap<>();
+        together.stream()
+                .map(loss -> latest.get(loss.node()))
+                .filter(old -> old != null && !old.isOngoing())
+                .forEach(old -> counts.merge(old, 1, Integer::sum));
+        return counts.keySet().stream()
+                .filter(old -> counts.get(old) * 2 > together.size())
+                .findAny()
+                .orElseGet(() -> new TrackedOutage(freeName(together)));
+    }
+
+    private String freeName(List<Loss> together) {
+        String first =
+                together.stream().map(Loss::node).min(Comparator.naturalOrder()).orElseThrow();
+        String name = key(first + " and others").subject();
+        for (int number = 2; current.containsKey(name) || ended.containsKey(name); number++) {
+            name = key(first + " and others (" + number + ")").subject();
+        }
+        return name;
+    }
+
+    private void add(TrackedOutage outage, String node, Instant lastHeard) {
+        forget(node);
+        latest.put(node, outage);
+        outage.add(node, lastHeard);
+        facts.putNode(node, outage.name);
+    }
+
+    private void remove(TrackedOutage outage, String node) {
+        outage.down.remove(node);
+        facts.putNode(node, null);
+    }
+
+    /** @param loss the one that has changed; null if its server is back */
+    private void reviewSoon(TrackedOutage outage, Loss loss, Instant now) {
+        boolean atOnce = outage.down.size() <= REVIEWED_AT_ONCE
+                || outage.isOngoing() != outage.wasOngoing
+                || outage.severity == null
+                || loss != null && loss.life().alert().severity().compareTo(outage.severity) > 0;
+        outage.reviewBy(atOnce ? now : outage.reviewedAt.plus(REVIEW_DELAY));
+    }
+
+    private void review(TrackedOutage outage, Instant now) {
+        outage.due = null;
+        outage.reviewedAt = now;
+        if (outage.returnExpectedUntil != null && !outage.returnExpectedUntil.isAfter(now)) {
+            outage.returnExpectedUntil = null;
+            release(outage, outage.down);
+        }
+        List<Loss> down = new ArrayList<>();
+        for (String node : List.copyOf(outage.down)) {
+            Loss loss = losses.of(node, now);
+            if (loss == null) {
+                release(outage, List.of(node));
+            } else {
+                down.add(loss);
+            }
+        }
+        outage.wasOngoing = outage.isOngoing();
+        if (!outage.wasOngoing && alertOf(outage) == null) {
+            release(outage, outage.down);
+            facts.putOutage(outage.name, null);
+            ended.put(outage.name, current.remove(outage.name));
+            return;
+        }
+        facts.putOutage(outage.name, review.run(outage, down, now));
+        Life cause = open.apply(outage.cause);
+        String router = cause == null ? null : cause.alert().node();
+        // a router that explains the outage is one of its servers, but not its consequence
+        outage.down.forEach(node -> facts.putNode(node, node.equals(router) ? null : outage.name));
+        outage.reviewBy(outage.returnExpectedUntil);
+        outage.reviewBy(down.stream().anyMatch(Loss::suspected) ? now.plus(SUSPECTS_REVIEWED_EVERY) : null);
+    }
+
+    /** Has some servers of an outage looked at as if it did not exist. */
+    private void release(TrackedOutage outage, Collection<String> nodes) {
+        for (String node : List.copyOf(nodes)) {
+            remove(outage, node);
+            changedNodes.add(node);
+        }
+    }
+
+    private Life alertOf(TrackedOutage outage) {
+        return alerts.get(key(outage.name));
+    }
+
+    private AlertKey key(String name) {
+        return new AlertKey(cluster, Outage.ALERT_TYPE, name);
+    }
+}

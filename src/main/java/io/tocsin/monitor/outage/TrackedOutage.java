@@ -1,0 +1,127 @@
+package io.tocsin.monitor.outage;
+
+import io.tocsin.model.Incident;
+import io.tocsin.model.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** The servers of one outage, and what is known about it between two {@linkplain OutageReview reviews}. */
+final class TrackedOutage {
+    /** So many servers make an outage. */
+    static final int FEWEST = 5;
+
+    /** They are lost within a minute, and each may have been last heard up to half a minute before it died. */
+    static final Duration TOGETHER = Duration.ofSeconds(90);
+
+    final String name;
+    final SortedSet<String> servers = new TreeSet<>();
+    final SortedSet<String> down = new TreeSet<>();
+
+    /** When each server was last heard, also those that are back. */
+    private final NavigableSet<Map.Entry<Instant, String>> times =
+            new TreeSet<>(Map.Entry.<Instant, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
+
+    Instant began;
+
+    /** Until when a return of a flapping outage may take to reach five servers; null unless one is awaited. */
+    Instant returnExpectedUntil;
+
+    /** Null before the first review. */
+    Severity severity;
+
+    /** Since when no server has been as severe as {@link #severity}; null while one is. */
+    Instant milderSince;
+
+    /** Null if they have to be worked out again. */
+    List<String> sharedLabels;
+
+    int clusterSize;
+    boolean answering = true;
+    final Set<String> parts = new HashSet<>();
+    String cause;
+
+    /** Whether it has got servers since the last review, which its {@link #cause} may not explain. */
+    boolean hasGrown;
+
+    /** Whether the last review found it ongoing. */
+    boolean wasOngoing;
+
+    Instant reviewedAt = Instant.MIN;
+
+    /** When it is reviewed next; null if only a change of its servers or its alert calls for that. */
+    Instant due;
+
+    TrackedOutage(String name) {
+        this.name = name;
+    }
+
+    /** Whether a cause that explains some of the servers that were lost together explains them as a whole. */
+    static boolean isExplained(int explained, int all) {
+        return explained * 2 > all && all - explained < FEWEST;
+    }
+
+    /** An outage of five does not end with the first server that is back, as the other four would then be four messages. */
+    boolean isOngoing() {
+        return returnExpectedUntil != null || down.size() >= FEWEST || down.size() * 2 > servers.size();
+    }
+
+    /**
+     * Whether a node that was last heard at an instant belongs to it. That needs four of its servers nearby, so an outage grows while
+     * servers keep dying at that pace, but a rolling reboot does not prolong it.
+     */
+    boolean admits(Instant lastHeard) {
+        return isOngoing()
+                && !times.isEmpty()
+                && !lastHeard.isBefore(fourth(times.iterator()).minus(TOGETHER))
+                && !lastHeard.isAfter(fourth(times.descendingIterator()).plus(TOGETHER))
+                && !lastHeard.isAfter(times.first().getKey().plus(Incident.ONE_OUTAGE));
+    }
+
+    private static Instant fourth(Iterator<Map.Entry<Instant, String>> entries) {
+        Instant time = null;
+        for (int i = 1; i < FEWEST && entries.hasNext(); i++) {
+            time = entries.next().getKey();
+        }
+        return time;
+    }
+
+    void add(String node, Instant lastHeard) {
+        servers.add(node);
+        down.add(node);
+        times.add(Map.entry(lastHeard, node));
+        hasGrown = true;
+        sharedLabels = null;
+        if (returnExpectedUntil != null && times.size() >= FEWEST) {
+            confirm();
+        }
+    }
+
+    /** Forgets when its servers were lost the last time, as they are being lost again. */
+    void expectReturn(Instant until) {
+        times.clear();
+        milderSince = null;
+        returnExpectedUntil = until;
+    }
+
+    /** Makes it the outage of the servers that are down now. Until then, it says what it said the last time. */
+    private void confirm() {
+        returnExpectedUntil = null;
+        servers.retainAll(down);
+        began = times.first().getKey();
+        severity = null;
+        answering = true;
+    }
+
+    /** Has it reviewed by an instant at the latest; null changes nothing. */
+    void reviewBy(Instant at) {
+        due = due == null || at != null && at.isBefore(due) ? at : due;
+    }
+}

@@ -1,0 +1,275 @@
+package io.tocsin.monitor.outage;
+
+import static io.tocsin.monitor.MonitorFixture.at;
+
+import io.tocsin.evaluate.RuleSet;
+import io.tocsin.evaluate.SeriesLimit;
+import io.tocsin.evaluate.SessionSettings;
+import io.tocsin.evaluate.TransientNodeSettings;
+import io.tocsin.evaluate.tables.RouteFiles;
+import io.tocsin.model.Alert;
+import io.tocsin.model.AlertState;
+import io.tocsin.model.ChangeKind;
+import io.tocsin.model.CheckResult;
+import io.tocsin.model.ComponentHealth;
+import io.tocsin.model.Head;
+import io.tocsin.model.HealthCheck;
+import io.tocsin.model.HealthStatus;
+import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.Metric;
+import io.tocsin.model.Notification;
+import io.tocsin.model.Reason;
+import io.tocsin.model.Silence;
+import io.tocsin.model.Telemetry;
+import io.tocsin.model.Topology;
+import io.tocsin.monitor.MonitorSettings;
+import io.tocsin.monitor.TelemetrySettings;
+import io.tocsin.monitor.port.Command;
+import io.tocsin.monitor.simulate.ClusterSimulator;
+import io.tocsin.monitor.simulate.Delivery;
+import io.tocsin.monitor.simulate.SimulatedOutbox;
+import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.SilenceIndex;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Servers that each report at their own second, a monitor, and what its receivers get. The teams db and web have rows. */
+final class Site implements AutoCloseable {
+    private static final String TABLE = """
+            labels,receivers,escalate
+            env=test,nobody,never
+            team=db,db-chat db-pager,never
+            team=web,web-chat,never
+            """;
+
+    private static final Set<String> PAGERS = Set.of("pagerduty", "db-pager");
+
+    /** How a server is watched, with the seconds between two readings and their time to live. */
+    enum Watched {
+        SCRAPED(15, 55),
+        PROBED(10, 35),
+        REPORTING(20, 60);
+
+        final int every;
+        final Duration ttl;
+
+        Watched(int every, int ttl) {
+            this.every = every;
+            this.ttl = Duration.ofSeconds(ttl);
+        }
+    }
+
+    private static final class Server {
+        Watched watched;
+        Map<String, String> labels;
+        int phase;
+        int failures;
+
+        /** How far connections get; null while it is up. */
+        String connection;
+    }
+
+    private final Map<String, Server> servers = new LinkedHashMap<>();
+    private final List<Delivery> delivered = new ArrayList<>();
+    private final SimulatedOutbox outbox = new SimulatedOutbox(delivered::addAll);
+    private final List<Silence> silences = new ArrayList<>();
+    private final ClusterSimulator simulator;
+    Topology topology;
+    List<TransientNodeSettings> transientNodes = List.of();
+    int second;
+
+    Site(RuleSet rules) {
+        simulator = new ClusterSimulator(withTable(rules));
+    }
+
+    private static RuleSet withTable(RuleSet rules) {
+        return rules.withRouteTables(new RouteFiles(Map.of("routing/teams.csv", TABLE)));
+    }
+
+    /** The names from {@code s001} on, both ends included. */
+    static List<String> servers(int first, int last) {
+        return IntStream.rangeClosed(first, last).mapToObj("s%03d"::formatted).toList();
+    }
+
+    /** Adds servers, each with the labels of its number, such as {@code team=db env=prod}. */
+    void add(int first, int last, Watched watched, IntFunction<String> labels) {
+        IntStream.rangeClosed(first, last)
+                .forEach(number -> add(servers(number, number).get(0), watched, number * 7, labels.apply(number)));
+    }
+
+    void add(String name, Watched watched, int phase, String labels) {
+        Server server = new Server();
+        server.watched = watched;
+        server.phase = phase % watched.every;
+        server.labels = new HashMap<>(watched == Watched.SCRAPED ? Map.of("job", "node") : Map.of());
+        Stream.of(labels.split(" "))
+                .filter(one -> !one.isEmpty())
+                .forEach(one -> server.labels.put(one.split("=")[0], one.split("=")[1]));
+        servers.put(name, server);
+    }
+
+    void kill(List<String> names) {
+        names.forEach(name -> servers.get(name).connection = "none");
+    }
+
+    void stopExporters(List<String> names) {
+        names.forEach(name -> servers.get(name).connection = "refused");
+    }
+
+    void revive(List<String> names) {
+        names.forEach(name -> servers.get(name).connection = null);
+    }
+
+    /** Starts Tocsin, or kills it and starts it again. */
+    void restart() {
+        SessionSettings session = new SessionSettings(
+                "default",
+                topology,
+                Duration.ofSeconds(60),
+                Duration.ofHours(24),
+                new SeriesLimit(1_000_000),
+                ZoneOffset.UTC,
+                transientNodes);
+        Recipients recipients = new Recipients(Set.of("log", "slack", "pagerduty", "db-chat", "db-pager", "web-chat"));
+        simulator.open(
+                new MonitorSettings(
+                        session,
+                        recipients,
+                        TelemetrySettings.TIMING_WINDOW,
+                        Map.of(),
+                        SilenceIndex.of(silences),
+                        Map.of(),
+                        PAGERS,
+                        PAGERS),
+                at(second));
+        commit();
+    }
+
+    void reload(RuleSet rules) {
+        simulator.reload(withTable(rules), at(second));
+        commit();
+    }
+
+    void run(int seconds) {
+        if (simulator.monitor() == null) {
+            restart();
+        }
+        for (int end = second + seconds; second < end; ) {
+            List<Telemetry> batch = new ArrayList<>();
+            servers.forEach((name, server) -> {
+                if (second % server.watched.every == server.phase) {
+                    report(name, server, batch);
+                }
+            });
+            simulator.monitor().put(batch, at(second));
+            commit();
+            second++;
+        }
+        outbox.advance(at(second - 1));
+        if (!simulator.faults().isEmpty()) {
+            throw new AssertionError(simulator.faults());
+        }
+    }
+
+    private void report(String name, Server server, List<Telemetry> batch) {
+        Head head = Head.of("default", name, at(second), server.watched.ttl).describedBy(server.labels);
+        boolean up = server.connection == null;
+        server.failures = up ? 0 : server.failures + 1;
+        if (server.watched == Watched.REPORTING) {
+            batch.addAll(up ? List.of(new Metric(head, "threads", 1)) : List.of());
+            return;
+        }
+        Map<String, Object> details = new HashMap<>(Map.of("observer", "tocsin", "url", "http://" + name + ":9100"));
+        details.putAll(up ? Map.of("answered_by_node", true) : Map.of("node_connection", server.connection));
+        batch.add(new HealthCheck(
+                head, "node", up ? CheckResult.PASS : CheckResult.FAIL, 0.0, details, up ? null : "no answer"));
+        if (server.watched == Watched.PROBED) {
+            HealthStatus bad = server.failures < 4 ? HealthStatus.DEGRADED : HealthStatus.UNHEALTHY;
+            Map<String, Object> found =
+                    up ? Map.of("check", "node") : Map.of("check", "node", "node_connection", server.connection);
+            batch.add(new ComponentHealth(head, "web", up ? HealthStatus.HEALTHY : bad, found, at(second)));
+        }
+    }
+
+    private void commit() {
+        outbox.commit(simulator.commit(), simulator.monitor().outputs(), at(second));
+    }
+
+    void silence(int seconds, String matcher) {
+        Instant now = at(second);
+        silences.add(new Silence(
+                "silence-" + silences.size(),
+                List.of(LabelMatcher.parse(matcher)),
+                now,
+                now.plusSeconds(seconds),
+                "ann",
+                "",
+                now));
+        simulator.monitor().silence(SilenceIndex.of(silences), now);
+        commit();
+    }
+
+    void acknowledge(Alert alert) {
+        simulator.monitor().execute(new Command.Acknowledge(alert.id(), "ann", null, null, null), at(second));
+        commit();
+    }
+
+    /** The rows of the web UI: the alerts that have fired and are no consequence. */
+    List<Alert> problems() {
+        return simulator.monitor().openAlerts().stream()
+                .filter(alert -> alert.state() != AlertState.PENDING)
+                .filter(alert ->
+                        alert.suppression() == null || !alert.suppression().isByAlert())
+                .toList();
+    }
+
+    /** The messages that a receiver has got, without escalations and without those that change an earlier message. */
+    List<Delivery> deliveries(String receiver) {
+        return delivered.stream()
+                .filter(one -> one.notification().receiver().equals(receiver) && !one.continues())
+                .filter(one -> one.notification().change() != ChangeKind.ESCALATED)
+                .filter(one -> one.notification().reason() != Reason.CONSEQUENCES)
+                .toList();
+    }
+
+    /** The same as text, such as {@code fired node_failure s001} or {@code resolved nodes_down}. */
+    List<String> messages(String receiver) {
+        return deliveries(receiver).stream()
+                .map(Delivery::notification)
+                .map(Site::text)
+                .toList();
+    }
+
+    private static String text(Notification one) {
+        String node = one.alert().node();
+        return one.change().wire() + " " + one.alert().alertType() + (node == null ? "" : " " + node);
+    }
+
+    /** The keys of the incidents that a pager has got. */
+    List<String> incidents(String pager) {
+        return deliveries(pager).stream()
+                .map(one -> one.notification().alert().incidentId())
+                .distinct()
+                .toList();
+    }
+
+    /** Forgets what was delivered so far. */
+    void clearMessages() {
+        delivered.clear();
+    }
+
+    @Override
+    public void close() {
+        simulator.close();
+    }
+}
