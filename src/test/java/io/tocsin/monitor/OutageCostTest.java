@@ -3,6 +3,7 @@ package io.tocsin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.CheckResult;
 import io.tocsin.model.Connection;
@@ -48,6 +49,18 @@ class OutageCostTest {
 
         // the checks of the fleet are collected anew when another server is the first dead one by name, which is rare
         assertThat(large).isLessThan(small * 3);
+    }
+
+    @Test
+    @Slow
+    void aDeathIsNoDearerInALargerOutage() throws Exception {
+        RuleSet rules = SharedRulesFixture.shipped();
+        long quiet = work(rules, 450, 1);
+
+        long small = (work(rules, 450, 55) - quiet) / 55;
+        long large = (work(rules, 450, 220) - quiet) / 220;
+
+        assertThat(large).isLessThan(small * 2);
     }
 
     /** The bytes allocated while some servers are dead for a minute and a half, and then return. */

@@ -71,7 +71,7 @@ public final class IncidentTable {
             return;
         }
         // the first message of a cause that fires now names the consequence already
-        if (!cause.tracking().heard().isEmpty() || cause.alert().firedAt().isBefore(now)) {
+        if (!isNew(cause, now)) {
             growing.putIfAbsent(causeId, now.plus(GROWTH_DELAY));
         } else {
             fired.put(consequence.alert().id(), causeId);
@@ -86,12 +86,16 @@ public final class IncidentTable {
      * @param incidentReceivers the names of these receivers
      */
     public void passOn(Function<Alert, Set<String>> notified, Set<String> incidentReceivers, Instant now) {
-        fired.forEach((consequenceId, causeId) -> {
+        fired.forEach((consequenceId, directCauseId) -> {
             Life consequence = open.apply(consequenceId);
-            Life cause = open.apply(causeId);
-            if (consequence == null || cause == null || !mayTakeOver(cause.alert(), consequence)) {
+            Life cause = topOfChain(open.apply(directCauseId), now);
+            if (consequence == null
+                    || cause == null
+                    || !isConsequence(consequence.alert(), directCauseId)
+                    || !mayTakeOver(cause.alert(), consequence)) {
                 return;
             }
+            String causeId = cause.alert().id();
             Alert alert = consequence.alert();
             Incident ofCause = Incident.of(cause.alert());
             Incident own = Incident.of(alert);
@@ -118,6 +122,25 @@ public final class IncidentTable {
         fired.values().removeIf(causeId -> !waits(open.apply(causeId)));
     }
 
+    /**
+     * The cause that is notified in place of one, which may be null. For example, a server was notified, and now its switch and the router
+     * in front of that fire together.
+     */
+    private Life topOfChain(Life cause, Instant now) {
+        Set<String> seen = new HashSet<>();
+        Life top = cause;
+        while (top != null && seen.add(top.alert().id())) {
+            Suppression by = top.alert().suppression();
+            Life above = by != null && by.kind() == Suppression.Kind.CONSEQUENCE ? open.apply(by.id()) : null;
+            top = above != null && isNew(above, now) ? above : top;
+        }
+        return top;
+    }
+
+    private static boolean isNew(Life cause, Instant now) {
+        return cause.tracking().heard().isEmpty() && !cause.alert().firedAt().isBefore(now);
+    }
+
     private static boolean waits(Life cause) {
         Suppression suppression = cause == null ? null : cause.alert().suppression();
         return suppression != null && suppression.kind() == Suppression.Kind.POSSIBLE_CONSEQUENCE;
@@ -127,7 +150,6 @@ public final class IncidentTable {
         return AlertPhase.of(cause).mayNotifyChanges()
                 // receivers are not notified of a cause that was acknowledged while it waited
                 && cause.state() == AlertState.FIRING
-                && isConsequence(consequence.alert(), cause.id())
                 && !consequence.tracking().heard().isEmpty()
                 && consequence.alert().state() == AlertState.FIRING
                 && consequence.alert().severity() == cause.severity();
