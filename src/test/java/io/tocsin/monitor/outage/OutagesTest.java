@@ -15,6 +15,7 @@ import io.tocsin.model.Topology;
 import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.SharedRulesFixture;
 import io.tocsin.monitor.outage.Site.Watched;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -183,6 +184,37 @@ class OutagesTest {
         site.silence(600, "node=~s00.");
         die(servers(1, 9), 500);
         assertThat(site.messages("pagerduty")).containsExactly(FIRED);
+    }
+
+    @Test
+    void exceptionBringsBackAPageForEachServer() throws Exception {
+        site.add(1, 40, SCRAPED, any -> "");
+        site.restart();
+        String table = "alert,becomes\nnodes_down,off\n";
+        try (RuleSet rules = SharedRulesFixture.shipped().withExceptions(Map.of("site/exceptions.csv", table))) {
+            site.reload(rules);
+            die(servers(1, 9), 120);
+        }
+        assertThat(site.messages("slack")).hasSize(9).allMatch(one -> one.startsWith("fired node_failure"));
+    }
+
+    @Slow
+    @Test
+    void updateOfTheRulesPagesNobodyAgainAndAReloadContinuesAnOutage() throws Exception {
+        site.add(1, 40, SCRAPED, any -> "");
+        site.restart();
+        try (RuleSet released = RuleSet.load(Path.of("src/test/resources/upgrade/bcbc7798/rules"))) {
+            site.reload(released);
+            die(servers(1, 6), 200);
+            assertThat(site.messages("slack")).hasSize(6);
+            site.clearMessages();
+            site.reload(SharedRulesFixture.shipped());
+        }
+        die(servers(20, 28), 90);
+        site.reload(SharedRulesFixture.shipped());
+        site.run(60);
+        assertThat(site.messages("slack")).containsExactly(FIRED);
+        assertThat(site.problems()).hasSize(7);
     }
 
     @Test
