@@ -50,6 +50,10 @@ metric:
     per: node_disk_reads_completed_total + node_disk_writes_completed_total
     except: ['device=~"(bcache|dm-|drbd|fd|loop|md|ram|sr|zd|zram)[0-9].*"']
 
+  # Jobs of the type oneshot are "activating" for as long as they work, and a console that is missing restarts for ever.
+  systemd_services_starting:
+    value: node_systemd_unit_state{state="activating", type=~"simple|exec|forking|notify.*|dbus", name!~".*getty.*"}
+
   btrfs_errors_per_second:
     labels: {device: device}
     value: node_btrfs_device_errors_total

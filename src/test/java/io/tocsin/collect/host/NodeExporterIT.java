@@ -95,6 +95,8 @@ class NodeExporterIT {
     private static void assertAgree(List<Telemetry> sampled, List<Telemetry> scraped) {
         Map<String, ResourceUsage> ours = usages(sampled);
         Map<String, ResourceUsage> theirs = usages(scraped);
+        // only node_exporter reports a tmpfs, such as /tmp on some systems
+        theirs.values().removeIf(usage -> "tmpfs".equals(usage.labels().get("fstype")));
         assertThat(theirs).containsOnlyKeys(ours.keySet());
         ours.forEach((key, usage) -> {
             ResourceUsage other = theirs.get(key);
