@@ -561,6 +561,7 @@ configuration:
       throughput: {entry: requests, include: [reading], about: rates}
       health_check: {entry: up, include: [reading], about: checks}
       counters: {list: true, about: counters whose names do not end with _total}
+      gauges: {list: true, about: "gauges whose names end with _count, _sum or _total"}
       drop: {list: true, about: metrics that become no readings of their own}
       one_per_node: {list: true, about: metrics of an exporter that runs once on a node}
       buckets: {list: true, about: buckets of histograms that are kept as counters}

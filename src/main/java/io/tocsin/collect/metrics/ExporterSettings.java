@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param foreground histograms and summaries of operations that users wait for, so that their latency may page; {@code background} wins
  * @param ownNode metrics whose label {@code node} is the exporter's own, and names no node of Tocsin
  * @param ownCluster the same for the label {@code cluster}
+ * @param gauges metrics that are gauges although their names end with {@code _count} or the like; for sources that do not declare types
  */
 public record ExporterSettings(
         List<String> counters,
@@ -35,7 +36,8 @@ public record ExporterSettings(
         List<Bucket> buckets,
         List<String> foreground,
         List<String> ownNode,
-        List<String> ownCluster) {
+        List<String> ownCluster,
+        List<String> gauges) {
     /**
      * The metrics in which node_exporter and windows_exporter describe the host that they run on. A target that has one proves
      * by its answer that its node is up; other exporters, such as mysqld_exporter, may run on another host.
@@ -64,6 +66,7 @@ public record ExporterSettings(
         foreground = List.copyOf(foreground);
         ownNode = List.copyOf(ownNode);
         ownCluster = List.copyOf(ownCluster);
+        gauges = List.copyOf(gauges);
     }
 
     /** With no histogram that users wait for, and no labels that are known to be an exporter's own. */
@@ -85,6 +88,7 @@ public record ExporterSettings(
                 successSigns,
                 errorSigns,
                 buckets,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of());
@@ -113,7 +117,8 @@ public record ExporterSettings(
                 joined(buckets, more.buckets),
                 joined(foreground, more.foreground),
                 joined(ownNode, more.ownNode),
-                joined(ownCluster, more.ownCluster));
+                joined(ownCluster, more.ownCluster),
+                joined(gauges, more.gauges));
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {

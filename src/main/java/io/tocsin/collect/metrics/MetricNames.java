@@ -76,6 +76,7 @@ final class MetricNames {
 
     private final ExporterSettings settings;
     private final Predicate<String> counters;
+    private final Predicate<String> gauges;
     private final Predicate<String> dropped;
     private final Predicate<String> onePerNode;
     private final Predicate<String> background;
@@ -89,6 +90,7 @@ final class MetricNames {
     MetricNames(ExporterSettings settings) {
         this.settings = settings;
         this.counters = anyOf(settings.counters());
+        this.gauges = anyOf(settings.gauges());
         this.dropped = anyOf(settings.drop());
         this.onePerNode = anyOf(settings.onePerNode());
         this.background = anyOf(settings.background());
@@ -117,6 +119,11 @@ final class MetricNames {
             rules.put(name, known);
         }
         return known;
+    }
+
+    /** The type to go by. Without a declared one, {@code pg_locks_count} would be taken for the count of a summary. */
+    MetricType typeOf(String name, MetricType declared) {
+        return declared == MetricType.UNKNOWN && gauges.test(name) ? MetricType.GAUGE : declared;
     }
 
     /** Those of the labels {@code node} and {@code cluster} that the settings list as the exporter's own. */

@@ -160,8 +160,9 @@ public final class MetricsMapper {
                 registry.counter("tocsin_collect_dropped_total", "source", "metrics", "reason", "ended_series"));
     }
 
-    private MetricSeries mapped(String name, MetricType type, Map<String, String> labels) {
+    private MetricSeries mapped(String name, MetricType declared, Map<String, String> labels) {
         Exporters known = exporters;
+        MetricType type = known.names().typeOf(name, declared);
         Map<String, String> clean = clean(labels);
         MetricNames.Rule rule = known.names().of(name);
         int part = part(name, type, clean);
