@@ -5,3 +5,15 @@ metric:
   etcd_quota_percent:
     used: etcd_mvcc_db_total_size_in_bytes
     total: etcd_server_quota_backend_bytes
+
+  # A program that only links etcd's packages, as Cortex does, reports a version and no leader. It has no database.
+  etcd_member_has_leader:
+    value: >-
+      max(etcd_server_has_leader,
+      etcd_server_version? - etcd_mvcc_db_total_size_in_bytes? - etcd_debugging_mvcc_db_total_size_in_bytes?)
+
+  # Streams are left out, as each watch that a client ends counts as Unavailable. Failures without a leader have their own alert.
+  etcd_failed_requests_per_second:
+    value: >-
+      etcd_server_has_leader * grpc_server_handled_total{grpc_service=~"etcdserverpb.(KV|Lease)", grpc_type="unary",
+      grpc_code=~"ResourceExhausted|Unavailable|DeadlineExceeded|DataLoss"}

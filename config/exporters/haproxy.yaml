@@ -5,3 +5,37 @@ metric:
   haproxy_connections_percent:
     used: haproxy_process_current_connections
     total: haproxy_process_max_connections
+
+  haproxy_frontend_connections_percent:
+    labels: {proxy: proxy}
+    used: haproxy_frontend_current_sessions
+    total: haproxy_frontend_limit_sessions
+
+  # The share of responses with a status 5xx. At least 0.5 requests a second are assumed, so that one failure at night is not 100 %.
+  # The weight leaves out a backend without a server. That is either down, or sends 503 by design, as one for a maintenance page
+  # does. The separate haproxy_exporter has the label backend in place of proxy.
+  haproxy_backend_errors_percent:
+    labels: {proxy: proxy, backend: backend}
+    used: haproxy_backend_weight * haproxy_backend_http_responses_total{code="5xx"}
+    free: >-
+      max(haproxy_backend_weight * haproxy_backend_http_responses_total{code!="5xx"},
+      0.5 * haproxy_backend_weight - haproxy_backend_weight * haproxy_backend_http_responses_total{code="5xx"})
+
+  # 1 for a backend in HTTP mode. One in TCP mode has no such reading.
+  haproxy_backend_http:
+    labels: {proxy: proxy}
+    value: count(haproxy_backend_http_responses_total{code="5xx", proxy=~".+"})
+
+  # 0 if the server is DOWN. Before HAProxy 2.4, the status has no label state, and is a code in which 0 means that.
+  haproxy_server_not_down:
+    labels: {proxy: proxy, server: server}
+    value: haproxy_server_status{state!="DOWN"}
+
+  # 1 if the server accepts the connection of its check, but does not give the expected response. Before 2.4, that is 12, 13 or 17.
+  # Multiplying and dividing by the distance from 500 makes it 0 for that status, which tells of an error and not of a role.
+  haproxy_server_declines:
+    labels: {proxy: proxy, server: server}
+    value: 500 * haproxy_server_check_status - haproxy_server_check_code? * haproxy_server_check_status
+    per: 500 - haproxy_server_check_code?
+    except:
+      - state!~"L7STS|L7RSP|L7TOUT|"

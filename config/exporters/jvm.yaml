@@ -2,10 +2,17 @@
 # docs/prometheus.md#map-another-exporter explains the keys.
 
 metric:
-  # the names since version 1 of the Prometheus client, before it, and of OpenTelemetry
+  # the names since version 1 of the Prometheus client, before it, and of OpenTelemetry. Under generational ZGC and Shenandoah,
+  # both generations report the whole heap as their maximum.
   jvm_heap_percent:
     used: jvm_memory_used_bytes{area="heap"}? + jvm_memory_bytes_used{area="heap"}? + jvm_memory_used_bytes{jvm_memory_type="heap"}?
-    total: jvm_memory_max_bytes{area="heap"}? + jvm_memory_bytes_max{area="heap"}? + jvm_memory_limit_bytes{jvm_memory_type="heap"}?
+    total: >-
+      jvm_memory_max_bytes{area="heap", id!~"(ZGC|Shenandoah) Young Gen.*"}? + jvm_memory_bytes_max{area="heap"}?
+      + jvm_memory_limit_bytes{jvm_memory_type="heap", jvm_memory_pool_name!~"(ZGC|Shenandoah) Young Gen.*"}?
+
+  # The share of its time for which collections stop the application. Cycles run beside it.
+  jvm_gc_pause_ratio:
+    value: max(jvm_gc_pause_seconds_sum?, jvm_gc_collection_seconds_sum{gc!~".*(Cycles|Concurrent).*|ZGC"}?)
 
   jvm_descriptors_percent:
     used: process_files_open_files

@@ -13,11 +13,44 @@ metric:
       mysql_slave_status_slave_io_running? + mysql_slave_status_slave_sql_running?
       + mysql_slave_status_replica_io_running? + mysql_slave_status_replica_sql_running?
 
+  # The same, but 2 while the applying thread was stopped without an error and changes still arrive, as during a backup.
+  mysql_replica_sound_threads:
+    labels: {master_host: master_host, channel: channel_name, connection: connection_name}
+    value: >-
+      max(mysql_slave_status_slave_io_running? + mysql_slave_status_slave_sql_running?
+      + mysql_slave_status_replica_io_running? + mysql_slave_status_replica_sql_running?,
+      mysql_slave_status_slave_io_running? + mysql_slave_status_replica_io_running?
+      + count(mysql_slave_status_last_sql_errno)? - mysql_slave_status_last_sql_errno?)
+
+  # 1 during such a pause
+  mysql_replica_paused:
+    labels: {master_host: master_host, channel: channel_name, connection: connection_name}
+    value: >-
+      max(0, mysql_slave_status_slave_io_running? + mysql_slave_status_replica_io_running?
+      - mysql_slave_status_slave_sql_running? - mysql_slave_status_replica_sql_running? - mysql_slave_status_last_sql_errno)
+
   # beyond the delay that the replica is meant to have
   mysql_replica_lag_seconds:
     labels: {master_host: master_host, channel: channel_name, connection: connection_name}
     value: mysql_slave_status_seconds_behind_master? + mysql_slave_status_seconds_behind_source? - mysql_slave_status_sql_delay?
 
-  # A MariaDB without Galera is never "ready" either.
+  # A MariaDB without Galera is never "ready" either. Percona XtraDB Cluster has no global wsrep_on, so the second sum is for
+  # a server that has neither that variable nor MariaDB's engine Aria.
   mysql_galera_not_ready:
-    value: mysql_global_variables_wsrep_on - mysql_global_status_wsrep_ready
+    value: >-
+      max(mysql_global_variables_wsrep_on? - mysql_global_status_wsrep_ready,
+      1 - mysql_global_status_wsrep_ready
+      - count(mysql_global_variables_wsrep_on)? - count(mysql_global_status_aria_pagecache_blocks_unused)?)
+
+  # Running threads that neither replication nor the present load explains, if a query takes 50 ms: 200 queries a second explain 10.
+  # With --collect.info_schema.processlist, those that wait for a lock count however busy the server is.
+  mysql_stalled_queries:
+    value: >-
+      max(mysql_info_schema_processlist_threads{state=~"waiting_for_.*(lock|flush)"}?,
+      mysql_global_status_threads_running - 0.05 * mysql_global_status_commands_total{command=~"select|insert|update|delete|replace"}?
+      - mysql_global_status_slaves_connected? - mysql_global_variables_slave_parallel_threads?)
+
+  # Each scrape runs SHOW STATUS, so a page that is only repeated does not look like a server that has just started again.
+  mysql_uptime_seconds:
+    value: mysql_global_status_uptime
+    active: mysql_global_status_commands_total{command="show_status"}

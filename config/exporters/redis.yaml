@@ -2,6 +2,31 @@
 # docs/reference/mappings.md explains the keys.
 
 metric:
+  # The second name needs no right to run CONFIG, which hosted servers do not give.
   redis_connections_percent:
     used: redis_connected_clients
-    total: redis_config_maxclients
+    free: max(redis_config_maxclients? - redis_connected_clients, redis_max_clients? - redis_connected_clients)
+
+  # At maxclients, Redis sends an error and closes the connection. The exporter mostly notices only the latter. With redis_up, this is 0
+  # as soon as the error has gone.
+  redis_closes_connections:
+    value: >-
+      max(0 * redis_up,
+      redis_exporter_last_scrape_error{err=~".*(max number of clients|broken pipe|reset by peer|closed network connection).*"}?)
+
+  # The share of maxmemory, for a primary that evicts nothing. It is 0 for a cache, which is full by design, for a replica, which
+  # ignores the limit, and without a limit. Redis does not count its buffers for replicas and the append-only file.
+  redis_unevictable_percent:
+    value: >-
+      100 * redis_instance_info{maxmemory_policy="noeviction", role!="slave"}? * redis_memory_used_bytes
+      - 100 * redis_instance_info{maxmemory_policy="noeviction", role!="slave"}? * redis_mem_not_counted_for_eviction_bytes?
+    per: redis_memory_max_bytes
+
+  # The link counts as down while a replica copies all data from its primary.
+  redis_primary_contact:
+    labels: {master_host: master_host, master_port: master_port}
+    value: redis_master_link_up + redis_master_sync_in_progress?
+
+  # Redis runs one command at a time, so at 1 it does nothing else. The wait of a command such as BLPOP does not count.
+  redis_busy_ratio:
+    value: redis_commands_duration_seconds_total

@@ -28,8 +28,8 @@ cases:
 - name: it hides the replica that has lost it, but no other
   series:
     redis_up{node=n1}: 0x5
-    redis_master_link_up{node=n2, master_host=n1}: 0x5
-    redis_master_link_up{node=n3, master_host=n4}: 0x5
+    redis_primary_contact{node=n2, master_host=n1}: 0x5
+    redis_primary_contact{node=n3, master_host=n4}: 0x5
   timeline:
   - at: 4m
     expect:
@@ -40,7 +40,7 @@ cases:
 - name: it does not hide the replica of another program
   series:
     mysql_up{node=n1}: 0x5
-    redis_master_link_up{node=n2, master_host=n1}: 0x5
+    redis_primary_contact{node=n2, master_host=n1}: 0x5
   timeline:
   - {at: 4m, expect: {alerts: [{alert_type: mysql_down}, {alert_type: redis_replica_broken, not_told: null}]}}
 - name: it hides the silence of a node that has no other target

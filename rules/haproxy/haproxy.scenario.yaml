@@ -1,19 +1,5 @@
 description: each row is quiet while its value is good, fires after its hold, and resolves with the repair
 cases:
-- name: haproxy_backend_down is critical while haproxy_backend_status is 1
-  series:
-    haproxy_backend_status{node=n1, proxy=shop, state=DOWN}: 0x2 1x2 0x2
-  timeline:
-  - {at: 2m, expect: {alerts: []}}
-  - {at: 5m, expect: {alerts: [{alert_type: haproxy_backend_down, state: firing, severity: critical}]}}
-  - {at: 8m, expect: {alerts: [{alert_type: haproxy_backend_down, state: resolved}]}}
-- name: haproxy_server_down is a warning while haproxy_server_status is 1
-  series:
-    haproxy_server_status{node=n1, proxy=shop, server=web-1, state=DOWN}: 0x4 1x4 0x2
-  timeline:
-  - {at: 4m, expect: {alerts: []}}
-  - {at: 9m, expect: {alerts: [{alert_type: haproxy_server_down, state: firing, severity: warning}]}}
-  - {at: 12m, expect: {alerts: [{alert_type: haproxy_server_down, state: resolved}]}}
 - name: haproxy_connections is a warning while haproxy_connections_percent is 90
   series:
     haproxy_connections_percent{node=n1}: 60x6 90x6 60x2
@@ -21,13 +7,38 @@ cases:
   - {at: 6m, expect: {alerts: []}}
   - {at: 13m, expect: {alerts: [{alert_type: haproxy_connections, state: firing, severity: warning}]}}
   - {at: 16m, expect: {alerts: [{alert_type: haproxy_connections, state: resolved}]}}
-- name: the separate exporter reports a backend without servers, and then a dead HAProxy
+- name: a tenth of errors warns, and a half pages
   series:
-    haproxy_backend_up{node=n1, backend=shop}: 1x2 0x2 1x8
-    haproxy_up{node=n1}: 1x8 0x2 1x2
+    haproxy_backend_errors_percent{node=n1, proxy=shop}: 10x12 50x7 0x9
   timeline:
-  - {at: 2m, expect: {alerts: []}}
-  - {at: 5m, expect: {alerts: [{alert_type: haproxy_backend_down, severity: critical, message: the backend shop has no server left}]}}
-  - {at: 8m, expect: {alerts: [{alert_type: haproxy_backend_down, state: resolved}]}}
-  - {at: 11m, expect: {alerts: [{alert_type: haproxy_down, state: firing, severity: critical}]}}
-  - {at: 14m, expect: {alerts: [{alert_type: haproxy_down, state: resolved}]}}
+  - {at: 7m, expect: {alerts: []}}
+  - {at: 12m, expect: {alerts: [{alert_type: haproxy_http_errors, state: firing, severity: warning}]}}
+  - {at: 20m, expect: {alerts: [{alert_type: haproxy_http_errors, state: firing, severity: critical}]}}
+  - {at: 30m, expect: {alerts: [{alert_type: haproxy_http_errors, state: resolved}]}}
+- name: a deployment in which all requests fail for a minute and a half raises nothing
+  interval: 15s
+  series:
+    haproxy_backend_errors_percent{node=n1, proxy=shop}: 0x24 100x5 0x40
+  timeline:
+  - {at: 17m, expect: {alerts: []}}
+- name: a frontend at its own maxconn warns
+  series:
+    haproxy_frontend_connections_percent{node=n1, proxy=web}: 90x4 100x4 60x2
+  timeline:
+  - {at: 7m, expect: {alerts: []}}
+  - {at: 9m, expect: {alerts: [{alert_type: haproxy_connections, state: firing, severity: warning}]}}
+  - {at: 12m, expect: {alerts: [{alert_type: haproxy_connections, state: resolved}]}}
+- name: a long queue warns
+  series:
+    haproxy_backend_current_queue{node=n1, proxy=shop}: 3x6 40x6 0x2
+  timeline:
+  - {at: 11m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: haproxy_queue, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: haproxy_queue, state: resolved}]}}
+- name: a server that goes down for the fifth time warns
+  series:
+    haproxy_server_check_up_down_total{node=n1, proxy=shop, server=a}: 0+1x5 5x22
+  timeline:
+  - {at: 4m, expect: {alerts: []}}
+  - {at: 6m, expect: {alerts: [{alert_type: haproxy_server_flapping, state: firing, severity: warning}]}}
+  - {at: 28m, expect: {alerts: [{alert_type: haproxy_server_flapping, state: resolved}]}}

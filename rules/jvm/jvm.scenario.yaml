@@ -28,3 +28,24 @@ cases:
   - {at: 6m, expect: {alerts: []}}
   - {at: 13m, expect: {alerts: [{alert_type: jvm_descriptors, state: firing, severity: warning}]}}
   - {at: 16m, expect: {alerts: [{alert_type: jvm_descriptors, state: resolved}]}}
+- name: pauses that go on warn, and one long collection does not
+  series:
+    jvm_gc_pause_ratio{node=n1}: 0.02x2 0.9 0.02x3 0.7x8 0.02x4
+  timeline:
+  - {at: 11m, expect: {alerts: []}}
+  - {at: 16m, expect: {alerts: [{alert_type: jvm_gc_pauses, state: firing, severity: warning}]}}
+  - {at: 21m, expect: {alerts: [{alert_type: jvm_gc_pauses, state: resolved}]}}
+- name: timeouts of a pool warn if they go on, as Micrometer counts them
+  series:
+    hikaricp_connections_timeout_total{node=n1, pool=shop}: 0 30x4 32+2x6 44x4
+  timeline:
+  - {at: 9m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: jvm_pool_exhausted, state: firing, severity: warning}]}}
+  - {at: 18m, expect: {alerts: [{alert_type: jvm_pool_exhausted, state: resolved}]}}
+- name: timeouts of a pool warn if they go on, as HikariCP counts them
+  series:
+    hikaricp_connection_timeout_total{node=n1, pool=shop}: 0 30x4 32+2x6 44x4
+  timeline:
+  - {at: 9m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: jvm_pool_exhausted, state: firing, severity: warning}]}}
+  - {at: 18m, expect: {alerts: [{alert_type: jvm_pool_exhausted, state: resolved}]}}

@@ -26,3 +26,15 @@ cases:
     http_server_requests_seconds_count{node=n1, uri=/pay, status=500}: 0x6 15x13
   timeline:
   - {at: 20m, expect: {alerts: []}}
+- name: an outage of two minutes raises nothing once it is over
+  series:
+    http_server_requests_seconds_count{node=n1, uri=/pay, status=200}: 0+100x6 600x1 700+100x9
+    http_server_requests_seconds_count{node=n1, uri=/pay, status=500}: 0x6 100 200x10
+  timeline:
+  - {at: 12m, expect: {alerts: []}}
+- name: a health check that fails is no request of a user
+  series:
+    http_server_requests_seconds_count{node=n1, uri=/q/health/ready, status=503}: 0+12x15
+    http_server_requests_seconds_count{node=n1, uri=/pay, status=200}: 0+1x15
+  timeline:
+  - {at: 15m, expect: {alerts: []}}

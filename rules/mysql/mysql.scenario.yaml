@@ -21,9 +21,9 @@ cases:
   - {at: 2m, expect: {alerts: []}}
   - {at: 5m, expect: {alerts: [{alert_type: mysql_connections, state: firing, severity: critical}]}}
   - {at: 8m, expect: {alerts: [{alert_type: mysql_connections, state: resolved}]}}
-- name: mysql_replica_stopped is a warning while mysql_replica_threads is 1
+- name: mysql_replica_stopped is a warning while mysql_replica_sound_threads is 1
   series:
-    mysql_replica_threads{node=n1, master_host=db0}: 2x3 1x3 2x2
+    mysql_replica_sound_threads{node=n1, master_host=db0}: 2x3 1x3 2x2
   timeline:
   - {at: 3m, expect: {alerts: []}}
   - {at: 7m, expect: {alerts: [{alert_type: mysql_replica_stopped, state: firing, severity: warning}]}}
@@ -42,3 +42,29 @@ cases:
   - {at: 3m, expect: {alerts: []}}
   - {at: 7m, expect: {alerts: [{alert_type: mysql_galera_not_ready, state: firing, severity: critical}]}}
   - {at: 10m, expect: {alerts: [{alert_type: mysql_galera_not_ready, state: resolved}]}}
+- name: a backup may pause a replica for an hour
+  series:
+    mysql_replica_paused{node=n1, master_host=db0}: 1x62 0x2
+  timeline:
+  - {at: 59m, expect: {alerts: []}}
+  - {at: 61m, expect: {alerts: [{alert_type: mysql_replica_paused, state: firing, severity: warning}]}}
+  - {at: 65m, expect: {alerts: [{alert_type: mysql_replica_paused, state: resolved}]}}
+- name: stalled queries warn, and a parallel dump does not
+  series:
+    mysql_stalled_queries{node=n1}: 9x6 21x6 1x2
+  timeline:
+  - {at: 11m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: mysql_queries_stalled, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: mysql_queries_stalled, state: resolved}]}}
+- name: a server that never runs for three minutes warns
+  series:
+    mysql_uptime_seconds{node=n1}: 9000 10 70 10 70 10 70 10 70 10 70 130+60x6
+  timeline:
+  - {at: 7m, expect: {alerts: []}}
+  - {at: 10m, expect: {alerts: [{alert_type: mysql_restarting, state: firing, severity: warning}]}}
+  - {at: 17m, expect: {alerts: [{alert_type: mysql_restarting, state: resolved}]}}
+- name: two restarts in a row raise nothing
+  series:
+    mysql_uptime_seconds{node=n1}: 9000 10 70 130 10+60x12
+  timeline:
+  - {at: 16m, expect: {alerts: []}}

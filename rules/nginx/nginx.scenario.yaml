@@ -14,3 +14,11 @@ cases:
   - {at: 2m, expect: {alerts: []}}
   - {at: 5m, expect: {alerts: [{alert_type: nginx_connections_dropped, state: firing, severity: warning}]}}
   - {at: 21m, expect: {alerts: [{alert_type: nginx_connections_dropped, state: resolved}]}}
+- name: the fourth short outage warns
+  interval: 15s
+  series:
+    nginx_up{node=n1}: 1x6 0 1x6 0 1x6 0 1x6 0 1x140
+  timeline:
+  - {at: 7m, expect: {alerts: []}}
+  - {at: 9m, expect: {alerts: [{alert_type: nginx_restarting, state: firing, severity: warning}]}}
+  - {at: 42m, expect: {alerts: [{alert_type: nginx_restarting, state: resolved}]}}

@@ -28,9 +28,9 @@ cases:
   - {at: 6m, expect: {alerts: []}}
   - {at: 13m, expect: {alerts: [{alert_type: postgresql_replica_lag, state: firing, severity: warning}]}}
   - {at: 16m, expect: {alerts: [{alert_type: postgresql_replica_lag, state: resolved}]}}
-- name: postgresql_archiver_failing is a warning while pg_stat_archiver_failed_count counts events
+- name: postgresql_archiver_failing is a warning while failures go on
   series:
-    pg_stat_archiver_failed_count{node=n1}: 7x2 10+3x7 31x9
+    pg_archiver_net_failures_per_second{node=n1}: 0x2 0.05x7 0x9
   timeline:
   - {at: 2m, expect: {alerts: []}}
   - {at: 10m, expect: {alerts: [{alert_type: postgresql_archiver_failing, state: firing, severity: warning}]}}
@@ -56,3 +56,50 @@ cases:
   - {at: 6m, expect: {alerts: []}}
   - {at: 13m, expect: {alerts: [{alert_type: postgresql_idle_transaction, state: firing, severity: warning}]}}
   - {at: 16m, expect: {alerts: [{alert_type: postgresql_idle_transaction, state: resolved}]}}
+- name: an archive that takes each file at the second attempt raises nothing
+  series:
+    pg_archiver_net_failures_per_second{node=n1}: 0.0167 -0.0167 0.0167 -0.0167 0.0167 -0.0167 0.0167 -0.0167 0.0167 -0.0167 0.0167 -0.0167 0.0167 -0.0167 0.0167 -0.0167
+  timeline:
+  - {at: 15m, expect: {alerts: []}}
+- name: queries that wait for a table warn, and many of them page
+  series:
+    pg_waiting_queries{node=n1, datname=shop, lock=relation}: 2x4 6x4 21x5 stale
+    pg_up{node=n1}: 1x21
+  timeline:
+  - {at: 7m, expect: {alerts: []}}
+  - {at: 9m, expect: {alerts: [{alert_type: postgresql_lock_waits, state: firing, severity: warning}]}}
+  - {at: 15m, expect: {alerts: [{alert_type: postgresql_lock_waits, state: firing, severity: critical}]}}
+  - {at: 21m, expect: {alerts: [{alert_type: postgresql_lock_waits, state: resolved}]}}
+- name: a queue for one row only warns
+  series:
+    pg_waiting_queries{node=n1, datname=shop, lock=tuple}: 21x10
+  timeline:
+  - {at: 10m, expect: {alerts: [{alert_type: postgresql_lock_waits, state: firing, severity: warning}]}}
+- name: an old exporter shows queries beside a lock
+  series:
+    pg_queries_beside_lock{node=n1, datname=shop}: 8x4 21x4 0x2
+  timeline:
+  - {at: 7m, expect: {alerts: []}}
+  - {at: 9m, expect: {alerts: [{alert_type: postgresql_lock_waits, state: firing, severity: warning}]}}
+  - {at: 12m, expect: {alerts: [{alert_type: postgresql_lock_waits, state: resolved}]}}
+- name: commits that wait for a synchronous replica page
+  series:
+    pg_commit_wait_seconds{node=n1}: 0 3600 0 60+60x3 0x2
+  timeline:
+  - {at: 4m, expect: {alerts: []}}
+  - {at: 6m, expect: {alerts: [{alert_type: postgresql_commits_waiting, state: firing, severity: critical}]}}
+  - {at: 9m, expect: {alerts: [{alert_type: postgresql_commits_waiting, state: resolved}]}}
+- name: deadlocks warn only if they go on
+  series:
+    pg_stat_database_deadlocks{node=n1, datname=shop}: 0 50x5 55+5x13 120x6
+  timeline:
+  - {at: 15m, expect: {alerts: []}}
+  - {at: 20m, expect: {alerts: [{alert_type: postgresql_deadlocks, state: firing, severity: warning}]}}
+  - {at: 27m, expect: {alerts: [{alert_type: postgresql_deadlocks, state: resolved}]}}
+- name: the third crash warns
+  series:
+    pg_run_marker{node=n1}: 1x2 900 1x2 9 1x2 9 1x35
+  timeline:
+  - {at: 10m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: postgresql_restarting, state: firing, severity: warning}]}}
+  - {at: 45m, expect: {alerts: [{alert_type: postgresql_restarting, state: resolved}]}}

@@ -40,3 +40,36 @@ cases:
     pg_replica_lag_bytes{node=n1, replica=db2}: 0x9 stale
   timeline:
   - {at: 20m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing}]}}
+- name: a switchover raises nothing on the former primary
+  series:
+    pg_standby{node=n1}: 0x2 1x1500
+    pg_replica_lag_bytes{node=n1, replica=db2}: 0x2 stale
+  timeline:
+  - {at: 25h, expect: {alerts: []}}
+- name: a replica that loses a replica of its own warns
+  series:
+    pg_standby{node=n1}: 1x12
+    pg_replica_lag_bytes{node=n1, replica=db3}: 0x2 stale
+  timeline:
+  - {at: 12m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing, severity: warning}]}}
+- name: a replica whose address changes, as with postgres_exporter 0.20, raises nothing
+  series:
+    pg_replica_lag_bytes{node=n1, replica=db2, address=10.0.0.2}: 0x2 stale
+    pg_replica_lag_bytes{node=n1, replica=db2, address=10.0.0.2/32}: _x3 0x180
+  timeline:
+  - {at: 3h, expect: {alerts: []}}
+- name: a replica that returns with another address ends the alert
+  series:
+    pg_up{node=n1}: 1x20
+    pg_replica_lag_bytes{node=n1, replica=db2, address=10.0.0.2}: 0x2 stale
+    pg_replica_lag_bytes{node=n1, replica=db2, address=10.0.0.7}: _x15 0x5
+  timeline:
+  - {at: 12m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing, severity: warning}]}}
+  - {at: 20m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: resolved}]}}
+- name: a second replica with the same name hides no loss
+  series:
+    pg_replica_lag_bytes{node=n1, replica=walreceiver, address=10.0.0.2}: 0x2 stale
+    pg_replica_lag_bytes{node=n1, replica=walreceiver, address=10.0.0.3}: 0x180
+  timeline:
+  - {at: 12m, expect: {alerts: [{alert_type: postgresql_replica_gone, state: firing, severity: warning}]}}
+  - {at: 3h, expect: {alerts: []}}

@@ -49,3 +49,10 @@ cases:
   - {at: 6m, expect: {alerts: []}}
   - {at: 13m, expect: {alerts: [{alert_type: rabbitmq_peers_unreachable, state: firing, severity: warning}]}}
   - {at: 16m, expect: {alerts: [{alert_type: rabbitmq_peers_unreachable, state: resolved}]}}
+- name: messages that keep coming back warn, and those of one restart do not
+  series:
+    rabbitmq_global_messages_redelivered_total{node=n1}: 0 5000x4 6000+1000x13 19000x4
+  timeline:
+  - {at: 15m, expect: {alerts: []}}
+  - {at: 19m, expect: {alerts: [{alert_type: rabbitmq_redeliveries, state: firing, severity: warning}]}}
+  - {at: 24m, expect: {alerts: [{alert_type: rabbitmq_redeliveries, state: resolved}]}}

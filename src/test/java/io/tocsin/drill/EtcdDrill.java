@@ -1,6 +1,7 @@
 package io.tocsin.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tocsin.FreePorts;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import org.junit.jupiter.api.Test;
 /** Breaks and repairs an etcd cluster of two members. The pages are those of the first. */
 class EtcdDrill extends Drill {
     private static final String SIZE = "etcd_mvcc_db_total_size_in_bytes .*e\\+06";
+    private static final String COMPACT =
+            "etcdctl compact --physical $(etcdctl get none -w fields | sed -n 's/^\"Revision\" : //p') && etcdctl defrag --cluster";
 
     @Test
     void member() throws IOException {
@@ -26,14 +29,35 @@ class EtcdDrill extends Drill {
         assertThat(lab.run("for i in $(seq 200); do yes | head -c 80000 | etcdctl put key || break; done"))
                 .contains("database space exceeded");
         pages.step("old revisions fill the quota", SIZE).raises("etcd_quota critical", "of its quota");
-        lab.run(
-                "etcdctl compact --physical $(etcdctl get none -w fields | sed -n 's/^\"Revision\" : //p') && etcdctl defrag --cluster && etcdctl alarm disarm");
+        lab.run(COMPACT + " && etcdctl alarm disarm");
         pages.stepWithout("it is compacted", SIZE);
 
         Lab.kill(first);
         pages.refused("the member is killed").raises("etcd_down critical", "etcd");
         start("a", port, metrics);
         pages.step("it is started", "etcd_server_has_leader 1").save("etcd/member");
+    }
+
+    @Test
+    void alarm() throws IOException {
+        Recorder pages = record("etcd-server", "etcd-client")
+                .only(
+                        "etcd_(server_(has_leader|version|quota)|mvcc_db_total_size_in_bytes)|grpc_server_handled_total(.*\"Put\"| )");
+        start("a", port, metrics);
+        start("b", other, FreePorts.free());
+        lab.set("ETCDCTL_ENDPOINTS", "127.0.0.1:" + metrics);
+        await().untilAsserted(() -> lab.run("etcdctl put key value"));
+        pages.step("it is healthy", "etcd_server_has_leader 1").lasts("2m");
+        lab.run("for i in $(seq 200); do yes | head -c 80000 | etcdctl put key || break; done");
+        lab.run(COMPACT);
+        assertThat(lab.run("for i in $(seq 10); do etcdctl put key value || true; done"))
+                .contains("database space exceeded");
+        pages.stepWithout("it was full and is compacted, but nobody has disarmed its alarm", SIZE)
+                .lasts("10m")
+                .header("growing", ".*ResourceExhausted.*")
+                .raises("etcd_requests_failing warning", "keeps failing requests");
+        lab.run("etcdctl alarm disarm && etcdctl put key value");
+        pages.step("the alarm is disarmed").lasts("5m").save("etcd/alarm");
     }
 
     private Process start(String name, int peers, int clients) throws IOException {

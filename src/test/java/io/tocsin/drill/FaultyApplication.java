@@ -1,7 +1,10 @@
 package io.tocsin.drill;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadDeadlockMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -11,6 +14,9 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +25,7 @@ import java.util.concurrent.Phaser;
 /** An application with Micrometer that has a fault when it is asked to. It names its requests as Spring Boot does. */
 final class FaultyApplication {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final HikariDataSource pool = new HikariDataSource();
     private final List<byte[]> leaked = new ArrayList<>();
 
     /** Serves at the port of loopback that is its argument. */
@@ -42,6 +49,8 @@ final class FaultyApplication {
             case "/leak" -> leak();
             case "/free" -> free();
             case "/deadlock" -> deadlock();
+            case "/batch" -> borrow(false);
+            case "/exhaust" -> borrow(true);
             default -> {}
         }
         byte[] page = registry.scrape().getBytes(StandardCharsets.UTF_8);
@@ -54,6 +63,26 @@ final class FaultyApplication {
         for (int i = 0; i < 100; i++) {
             registry.timer("http.server.requests", "uri", "/pay", "status", i < failures ? "500" : "200")
                     .record(Duration.ofMillis(3));
+        }
+    }
+
+    /** Uses the only connection of a pool. If that is to be exhausted, it asks for three more meanwhile. */
+    private void borrow(boolean exhaust) throws IOException {
+        if (pool.getJdbcUrl() == null) {
+            pool.setJdbcUrl("jdbc:sqlite::memory:");
+            pool.setPoolName("shop");
+            pool.setMaximumPoolSize(1);
+            pool.setConnectionTimeout(250);
+            pool.setMetricRegistry(registry);
+        }
+        try {
+            Connection only = pool.getConnection();
+            for (int i = 0; exhaust && i < 3; i++) {
+                assertThatThrownBy(pool::getConnection).isInstanceOf(SQLTransientConnectionException.class);
+            }
+            only.close();
+        } catch (SQLException e) {
+            throw new IOException(e);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.tocsin.drill;
 
+import static org.awaitility.Awaitility.await;
+
 import io.micrometer.core.instrument.Meter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,12 +13,7 @@ class JvmDrill extends Drill {
 
     @Test
     void application() throws IOException {
-        Recorder pages = new Recorder(
-                lab,
-                "Java " + Runtime.version().feature() + ", Micrometer "
-                        + Meter.class.getPackage().getImplementationVersion(),
-                metrics,
-                "/metrics");
+        Recorder pages = recorder();
         Process application = start();
         pages.step("it is healthy");
         ask("fail?1");
@@ -45,6 +42,32 @@ class JvmDrill extends Drill {
         Lab.kill(application);
         start();
         pages.step("it is restarted", "jvm_threads_deadlocked_threads 0.0").save("jvm/micrometer");
+    }
+
+    @Test
+    void pool() throws IOException {
+        Recorder pages = recorder().only("hikaricp_");
+        start();
+        await().untilAsserted(() -> ask("batch"));
+        pages.step("it is healthy").lasts("2m");
+        ask("exhaust");
+        pages.step("the pool is exhausted once").lasts("8m");
+        ask("exhaust");
+        pages.step("it stays exhausted")
+                .lasts("8m")
+                .header("growing", "hikaricp_connections_timeout_total.*")
+                .raises("jvm_pool_exhausted warning", "the pool shop");
+        ask("batch");
+        pages.step("connections are returned again").lasts("5m").save("jvm/pool");
+    }
+
+    private Recorder recorder() {
+        return new Recorder(
+                lab,
+                "Java " + Runtime.version().feature() + ", Micrometer "
+                        + Meter.class.getPackage().getImplementationVersion(),
+                metrics,
+                "/metrics");
     }
 
     private Process start() throws IOException {

@@ -13,13 +13,7 @@ class MysqlDrill extends Drill {
     @Test
     void replica() throws IOException {
         Recorder pages = record("mariadb-server", "prometheus-mysqld-exporter");
-        lab.run(
-                "mariadb-install-db --no-defaults --datadir=$HOME/$PORT --auth-root-authentication-method=normal --skip-test-db"
-                        + " --innodb-log-file-size=8M && cp -r $PORT $OTHER");
-        Process server = server(port);
-        server(other);
-        lab.set("DATA_SOURCE_NAME", "root@tcp(127.0.0.1:" + port + ")/")
-                .start("prometheus-mysqld-exporter --config.my-cnf=/dev/null --web.listen-address=127.0.0.1:$METRICS");
+        Process server = startBoth();
         pages.step(
                 "it is healthy, and not part of a Galera cluster", "mysql_up 1", "mysql_global_status_wsrep_ready 0");
 
@@ -37,6 +31,61 @@ class MysqlDrill extends Drill {
         pages.step("MariaDB is killed", "mysql_up 0").raises("mysql_down critical", "is down");
         server(port);
         pages.step("it is started", "mysql_up 1").save("mysql/replica");
+    }
+
+    @Test
+    void stuck() throws IOException {
+        Recorder pages = record("mariadb-server", "prometheus-mysqld-exporter")
+                .only(
+                        "mysql_(up|global_status_(threads_running|uptime\\b|commands_total.command=\"(select|show_status))"
+                                + "|slave_status_(slave_.*_running|last_sql_errno))");
+        Process server = startBoth();
+        sql(port, "change master to master_host='127.0.0.1', master_port=$OTHER, master_user='root'; start slave");
+        pages.step("it is a healthy replica", "mysql_slave_status_slave_io_running.* 1")
+                .lasts("2m");
+        sql(port, "stop slave sql_thread");
+        pages.step("a backup pauses it", "mysql_slave_status_slave_sql_running.* 0")
+                .lasts("55m");
+        pages.step("nobody starts it again").lasts("10m").raises("mysql_replica_paused warning", "applies no changes");
+        sql(port, "start slave; create database shop; create table shop.t (id int)");
+        pages.step("it is started", "mysql_slave_status_slave_sql_running.* 1").lasts("4m");
+
+        Process lock = lab.start(CLIENT + " -P $PORT -u root --init-command='lock table shop.t write'");
+        await().until(() -> sql(port, "show open tables where in_use > 0").contains("shop"));
+        for (int i = 0; i < 15; i++) {
+            lab.start(CLIENT + " -P $PORT -u root -e 'select * from shop.t'");
+        }
+        pages.step("fifteen queries wait for a lock", "mysql_global_status_threads_running 1[89]")
+                .lasts("8m")
+                .raises("mysql_queries_stalled warning", "pile up");
+        Lab.kill(lock);
+        pages.step("it is released", "mysql_global_status_threads_running [1-3]")
+                .lasts("4m");
+
+        Lab.kill(server);
+        server(port);
+        pages.step("it crashes and is started", "mysql_slave_status_slave_io_running.* 1")
+                .lasts("1m");
+        pages.step("each scrape finds it just started")
+                .lasts("12m")
+                .header("growing", ".*show_status.*")
+                .raises("mysql_restarting warning", "keeps restarting");
+        pages.step("it stays up", "mysql_global_status_uptime [3-9]\\d")
+                .lasts("14m")
+                .header("growing", ".*(show_status|uptime).*")
+                .save("mysql/stuck");
+    }
+
+    /** Starts two servers, and returns the one that the exporter reads. */
+    private Process startBoth() throws IOException {
+        lab.run(
+                "mariadb-install-db --no-defaults --datadir=$HOME/$PORT --auth-root-authentication-method=normal --skip-test-db"
+                        + " --innodb-log-file-size=8M && cp -r $PORT $OTHER");
+        Process server = server(port);
+        server(other);
+        lab.set("DATA_SOURCE_NAME", "root@tcp(127.0.0.1:" + port + ")/")
+                .start("prometheus-mysqld-exporter --config.my-cnf=/dev/null --web.listen-address=127.0.0.1:$METRICS");
+        return server;
     }
 
     private void replication(Recorder pages) throws IOException {

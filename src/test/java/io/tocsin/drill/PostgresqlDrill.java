@@ -1,5 +1,6 @@
 package io.tocsin.drill;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ class PostgresqlDrill extends Drill {
     private static final String PRIMARY = SERVER + " -D primary -p $PORT";
     private static final String REPLICA = SERVER + " -D replica -p $OTHER -c cluster_name=replica-1";
     private static final String LAG = "pg_stat_replication_pg_wal_lsn_diff.*";
+    private static final String ACTIVE = "pg_stat_activity_count.datname=\"postgres\".*\"active\". ";
     private static final String AGE = "pg_database_wraparound_age_datfrozenxid_seconds.datname=\"postgres\".* ";
 
     private Recorder pages;
@@ -21,15 +23,7 @@ class PostgresqlDrill extends Drill {
 
     @Test
     void primary() throws IOException {
-        String bin = lab.run("ls -dv /usr/lib/postgresql/*/bin | tail -n 1");
-        pages = record("postgresql-" + Path.of(bin).getParent().getFileName(), "prometheus-postgres-exporter");
-        lab.set("BIN", bin).set("PGHOST", "127.0.0.1").set("PGUSER", "postgres").set("PGDATABASE", "postgres");
-        lab.run(
-                "$BIN/initdb -N -A trust -U postgres -D primary && echo \"archive_command='true'\" >>primary/postgresql.conf");
-        primary = lab.start(PRIMARY);
-        await().untilAsserted(() -> sql("create role app login; create table t(x text)"));
-        lab.write("queries.yaml", Files.readString(Path.of("docs/examples/postgresql/queries.yaml")));
-        Process exporter = exporter("postgres");
+        Process exporter = start();
         pages.step("it is healthy", "pg_up 1");
 
         connections();
@@ -48,6 +42,85 @@ class PostgresqlDrill extends Drill {
         pages.step("it is started", "pg_up 1");
         wraparound();
         pages.save("postgresql/primary");
+    }
+
+    @Test
+    void stuck() throws IOException {
+        start();
+        pages.only("(?!.*template)pg_(up|exporter_last_scrape_error|locks_|stat_activity_|stat_database_deadlocks"
+                + "|stat_bgwriter_stats_reset|stat_replication_|settings_(in_hot_standby|.*read_only))");
+        pages.step("it is healthy", "pg_up 1").lasts("2m");
+        locks();
+        deadlocks();
+        crashes();
+        switchover();
+        pages.save("postgresql/stuck");
+    }
+
+    private void locks() throws IOException {
+        lab.start("$BIN/psql -p $PORT -c 'begin; alter table t add y int; select pg_sleep(600)'");
+        pages.step(
+                        "a long job holds a lock, and nobody waits",
+                        "pg_stat_activity_max_tx_duration.*\"active\". [6-9]\\d\\..*")
+                .lasts("6m");
+        for (int i = 0; i < 20; i++) {
+            lab.start("$BIN/psql -p $PORT -c 'select * from t'");
+        }
+        pages.step("twenty queries wait behind it", ACTIVE + "2[12]")
+                .lasts("6m")
+                .raises("postgresql_lock_waits warning", "probably wait for a lock");
+        sql("select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'PgSleep'");
+        pages.step("the job is ended", ACTIVE + "1").lasts("4m");
+    }
+
+    private void deadlocks() {
+        String crosswise = "$BIN/psql -p $PORT -c 'select pg_advisory_lock(%d), pg_sleep(0.5), pg_advisory_lock(%d)'";
+        lab.run("for i in 1 2 3; do " + crosswise.formatted(1, 2) + " & " + crosswise.formatted(2, 1)
+                + " & wait; done");
+        pages.step("transactions keep running into deadlocks", "pg_stat_database_deadlocks.* 3")
+                .lasts("15m")
+                .header("growing", "pg_stat_database_deadlocks.*")
+                .raises("postgresql_deadlocks warning", "deadlocks");
+        pages.step("they no longer do").lasts("6m");
+    }
+
+    /** As when the kernel kills a session for lack of memory. The server ends all others, recovers, and is back within a second. */
+    private void crashes() {
+        for (int crash = 1; crash <= 3; crash++) {
+            String reset = "select extract(epoch from stats_reset)::bigint from pg_stat_bgwriter";
+            long before = Long.parseLong(sql(reset));
+            await().until(() -> Long.parseLong(sql("select extract(epoch from now())::bigint")) > before + 1);
+            lab.run("kill -KILL " + sql("select pid from pg_stat_activity where backend_type = 'background writer'"));
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(Long.parseLong(sql(reset))).isGreaterThan(before));
+            pages.step("crash " + crash, "pg_up 1", "pg_exporter_last_scrape_error 0")
+                    .lasts("4m");
+        }
+        pages.raises("postgresql_restarting warning", "keeps crashing");
+        pages.step("it stays up").lasts("30m");
+    }
+
+    private void switchover() throws IOException {
+        lab.run("$BIN/pg_basebackup -p $PORT -D replica -R -c fast -N");
+        lab.start(REPLICA);
+        pages.step("it has a replica without a slot", LAG + "streaming.* 0").lasts("3m");
+        stop(primary, "primary");
+        lab.run("$BIN/pg_ctl promote -D replica && touch primary/standby.signal");
+        lab.start(PRIMARY + " -c primary_conninfo=port=$OTHER");
+        pages.step("they change roles", "pg_up 1", "pg_settings_in_hot_standby.* 1")
+                .lasts("10m");
+    }
+
+    private Process start() throws IOException {
+        String bin = lab.run("ls -dv /usr/lib/postgresql/*/bin | tail -n 1");
+        pages = record("postgresql-" + Path.of(bin).getParent().getFileName(), "prometheus-postgres-exporter");
+        lab.set("BIN", bin).set("PGHOST", "127.0.0.1").set("PGUSER", "postgres").set("PGDATABASE", "postgres");
+        lab.run(
+                "$BIN/initdb -N -A trust -U postgres -D primary && echo \"archive_command='true'\" >>primary/postgresql.conf");
+        primary = lab.start(PRIMARY);
+        await().untilAsserted(() -> sql("create role app login; create table t(x text)"));
+        lab.write("queries.yaml", Files.readString(Path.of("docs/examples/postgresql/queries.yaml")));
+        return exporter("postgres");
     }
 
     private void connections() throws IOException {

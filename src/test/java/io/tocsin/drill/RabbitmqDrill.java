@@ -2,6 +2,7 @@ package io.tocsin.drill;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tocsin.FreePorts;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -9,15 +10,13 @@ import org.junit.jupiter.api.Test;
 class RabbitmqDrill extends Drill {
     private static final String SERVER = "/usr/lib/rabbitmq/bin/rabbitmq-server";
     private static final String MEMORY = "rabbitmq_alarms_memory_used_watermark ";
+    private static final String READY = "rabbitmq_queue_messages_ready ";
     private static final String DISK = "rabbitmq_alarms_free_disk_space_watermark ";
 
     @Test
     void node() throws IOException {
         Recorder pages = record("rabbitmq-server");
-        configure();
-        lab.start("epmd");
-        await().untilAsserted(() -> lab.run("epmd -names"));
-        Process server = lab.start(SERVER);
+        Process server = start("listeners.tcp = none");
         pages.step("it is healthy", MEMORY + 0, "rabbitmq_erlang_processes_used .*");
 
         control("set_vm_memory_high_watermark absolute 20MB");
@@ -44,15 +43,65 @@ class RabbitmqDrill extends Drill {
         pages.step("it is started", MEMORY + 0).save("rabbitmq/node");
     }
 
-    private void configure() throws IOException {
+    @Test
+    void queues() throws IOException {
+        Recorder pages = record("rabbitmq-server", "python3-pika")
+                .only("rabbitmq_(queue_(messages_ready(_bytes)?|consumers) |global_messages_redelivered_total)");
+        int clients = FreePorts.free();
+        lab.set("CLIENTS", clients);
+        start("listeners.tcp.1 = 127.0.0.1:" + clients);
+        await().untilAsserted(() -> client("c.queue_declare('dead'); c.queue_declare('orders')"));
+        client("c.queue_declare('log', durable=True, arguments={'x-queue-type': 'stream'}); send('dead', 500)");
+        pages.step("dead letters have no consumer", READY + 500, "rabbitmq_queue_messages_ready_bytes 5000")
+                .lasts("8m");
+        client("send('log', 500)");
+        pages.step("a stream grows", READY + 1000).lasts("8m");
+        client("send('orders', 1000)");
+        pages.step("orders pile up without a consumer", READY + 2000, "rabbitmq_queue_messages_ready_bytes 15000")
+                .lasts("8m")
+                .raises("rabbitmq_backlog warning", "no consumer");
+        client("c.queue_purge('orders'); send('orders', 1)");
+        pages.step("they are taken", READY + 1001, "rabbitmq_queue_messages_ready_bytes 5010")
+                .lasts("6m");
+        client("[c.basic_reject(m.delivery_tag) for _, (m, _, _) in zip(range(300), c.consume('orders'))]");
+        pages.step("a consumer keeps rejecting one message", "rabbitmq_global_messages_redelivered_total.* [23]\\d\\d")
+                .lasts("14m")
+                .header("growing", ".*redelivered_total.*")
+                .raises("rabbitmq_redeliveries warning", "again");
+        pages.step("it stops").lasts("5m").save("rabbitmq/queues");
+    }
+
+    /** Runs Python with the channel {@code c}, and with {@code send(queue, count)} for messages of ten bytes. */
+    private void client(String statements) throws IOException {
+        lab.write("client.py", """
+                import os, pika
+                connection = pika.BlockingConnection(pika.ConnectionParameters('127.0.0.1', int(os.environ['CLIENTS'])))
+                c = connection.channel()
+                def send(queue, count):
+                    for _ in range(count):
+                        c.basic_publish('', queue, b'0123456789')
+                %s
+                connection.close()
+                """.formatted(statements));
+        lab.run("python3 client.py");
+    }
+
+    private Process start(String listeners) throws IOException {
+        configure(listeners);
+        lab.start("epmd");
+        await().untilAsserted(() -> lab.run("epmd -names"));
+        return lab.start(SERVER);
+    }
+
+    private void configure(String listeners) throws IOException {
         lab.write("plugins", "[rabbitmq_prometheus].");
         lab.write("rabbitmq.conf", """
                 cluster_name = shop
-                listeners.tcp = none
+                %s
                 prometheus.tcp.ip = 127.0.0.1
                 prometheus.tcp.port = %d
                 distribution.listener.interface = 127.0.0.1
-                """.formatted(metrics));
+                """.formatted(listeners, metrics));
         String home = lab.run("pwd");
         lab.set("ERL_EPMD_ADDRESS", "127.0.0.1")
                 .set("ERL_EPMD_PORT", other)

@@ -28,12 +28,19 @@ final class Recorder {
     private final Set<String> types = new HashSet<>();
     private Map<String, String> samples = Map.of();
     private int endOfHeader;
+    private Predicate<String> kept = series -> true;
 
     /** For the page at a port and path of loopback. {@code programs} names what is run, with versions. */
     Recorder(Lab lab, String programs, int port, String path) {
         url = URI.create("http://127.0.0.1:" + port + path);
         lines.add("# recorded: " + programs);
         lines.add("# begins: " + lab.run("date -u +%FT%H:%M:00Z"));
+    }
+
+    /** Saves only the series that begin with a match of a regular expression, because a small file is played faster. */
+    Recorder only(String series) {
+        kept = Pattern.compile("^(?:" + series + ")").asPredicate();
+        return this;
     }
 
     /** Saves the page as the next step, as soon as it has a whole line for each of some regular expressions. */
@@ -58,6 +65,11 @@ final class Recorder {
         return header("alert", alert).header("says", says);
     }
 
+    /** Says how long the last step is played, such as {@code 8m}. */
+    Recorder lasts(String duration) {
+        return header("for", duration);
+    }
+
     /** Adds a line to the header of the last step. */
     Recorder header(String key, String value) {
         lines.add(endOfHeader++, "# " + key + ": " + value);
@@ -80,6 +92,9 @@ final class Recorder {
         begin(name);
         Map<String, String> now = new LinkedHashMap<>();
         for (String line : page.lines().toList()) {
+            if (!kept.test(line.replace("# TYPE ", ""))) {
+                continue;
+            }
             if (line.startsWith("# TYPE ") && types.add(line)) {
                 lines.add(line);
             } else if (!line.startsWith("#") && !line.isBlank()) {

@@ -77,6 +77,60 @@ class RedisDrill extends Drill {
     }
 
     @Test
+    void stuck() throws IOException {
+        Recorder pages = record("redis-server", "prometheus-redis-exporter")
+                .only(
+                        "redis_(up\\b|exporter_last_scrape_error|start_time|errors_total|commands_duration|master_(link|sync))");
+        lab.run("mkdir data");
+        Process server = lab.start(SERVER + " --enable-debug-command yes");
+        lab.start(EXPORTER);
+        await().untilAsserted(() -> redis("debug sleep 0"));
+        pages.step("it is healthy", "redis_up 1").lasts("2m");
+        redis("debug sleep 55");
+        pages.step("slow commands take all its time")
+                .lasts("15m")
+                .header("growing", "redis_commands_duration.*debug.*")
+                .raises("redis_busy warning", "clients wait");
+        pages.step("they end").lasts("5m");
+
+        Lab.kill(server);
+        lab.start(SERVER + " --maxclients 5");
+        pages.step("it keeps crashing", "redis_up 1")
+                .lasts("12m")
+                .header("growing", "redis_start_time_seconds")
+                .raises("redis_restarting warning", "keeps restarting");
+        pages.step("it stays up").lasts("6m");
+
+        Process clients = lab.start("redis-benchmark -h 127.0.0.1 -p $PORT -I -c 5");
+        pages.step("clients take all connections", "redis_up 0", "redis_exporter_last_scrape_error.*(pipe|reset).*")
+                .lasts("4m")
+                .raises("redis_down critical", "refuses its exporter");
+        Lab.kill(clients);
+        pages.step("they leave", "redis_up 1").lasts("6m");
+        demotion(pages);
+        pages.save("redis/stuck");
+    }
+
+    private void demotion(Recorder pages) throws IOException {
+        lab.start(
+                "redis-server --bind 127.0.0.1 --port $OTHER --repl-diskless-sync-delay 0 --rdb-key-save-delay 1000000");
+        await().untilAsserted(() -> lab.run("redis-cli -h 127.0.0.1 -p $OTHER mset a 1 b 2 c 3 d 4 e 5 f 6"));
+        redis("replicaof 127.0.0.1 $OTHER");
+        pages.step("it becomes a replica, and copies a large primary", "redis_master_sync_in_progress.* 1")
+                .lasts("25m");
+        pages.step("the copy does not end", "redis_master_sync_in_progress.* 1")
+                .lasts("13m")
+                .raises("redis_replica_copying warning", "does not finish");
+        pages.step("it ends", "redis_master_link_up.* 1").lasts("8m");
+        assertThat(redis("-r 10 set a b")).contains("READONLY");
+        pages.step("clients keep writing to it")
+                .lasts("10m")
+                .header("growing", "redis_errors_total.*READONLY.*")
+                .raises("redis_commands_refused warning", "READONLY");
+        pages.step("they find the new primary").lasts("5m");
+    }
+
+    @Test
     void cluster() throws IOException {
         Recorder pages = record("redis-server", "prometheus-redis-exporter");
         lab.run("mkdir data");
