@@ -43,6 +43,9 @@ final class SeriesChart {
     /** The rank under which the budget counts it. */
     Rank rank;
 
+    /** Whether a rule reads the series, as of the last sample. */
+    boolean readByRules;
+
     /** Begins a chart with its first reading. */
     SeriesChart(Reading first, int slots, long sample, Rank rank) {
         this.rank = rank;
@@ -53,11 +56,11 @@ final class SeriesChart {
     }
 
     /**
-     * The position of the chart in the order of pages: series with limits or alerts come first, since those are at fault. Uses a
-     * hash of the key, which may be too long for a URL.
+     * The position of the chart in the order of pages: series with limits or alerts come first, since those are at fault, and
+     * then those that rules read. Uses a hash of the key, which may be too long for a URL.
      */
     String cursor() {
-        return (limits.isEmpty() && alerts.isEmpty() ? "1" : "0") + keyHash;
+        return (!limits.isEmpty() || !alerts.isEmpty() ? "0" : readByRules ? "1" : "2") + keyHash;
     }
 
     private static String hash(String key) {
@@ -167,11 +170,11 @@ final class SeriesChart {
     }
 
     Snapshot snapshot() {
-        return new Snapshot(latest, figures.copy(), limits.values().toArray(JsonObject[]::new), alerts);
+        return new Snapshot(latest, figures.copy(), limits.values().toArray(JsonObject[]::new), alerts, readByRules);
     }
 
     /** An immutable copy of a chart. */
-    record Snapshot(Reading latest, double[] figures, JsonObject[] limits, List<AlertKey> alerts) {
+    record Snapshot(Reading latest, double[] figures, JsonObject[] limits, List<AlertKey> alerts, boolean readByRules) {
         /** The chart as JSON, with the arguments of {@link #points}. */
         JsonObject json(long[] times, long oldest, long sample) {
             return new JsonObject()
@@ -182,6 +185,7 @@ final class SeriesChart {
                     .put("unit", unit(latest))
                     .put("points", points(figures, times, oldest, sample))
                     .put("limits", new JsonArray(List.of(limits)))
+                    .put("read_by_rules", readByRules)
                     .put(
                             "alert_keys",
                             new JsonArray(

@@ -92,6 +92,7 @@ final class SeriesCharts {
     }
 
     private void updateRank(SeriesChart chart) {
+        chart.readByRules = !(chart.latest() instanceof Metric metric) || read.contains(metric.name());
         Rank rank = chart.showsAlert(sample) ? Rank.ALERT : rank(chart.latest());
         if (rank != chart.rank) {
             limit.move(chart.rank, rank);

@@ -15,6 +15,7 @@ import { reasons, routing, suppressions } from './alert-reasons.js';
 import { actionButtons, actionError, alertClasses, alertFlags, escalationText, headline, limitText, messageWhenFired, severityLabel } from '../alert-list/alert-row.js';
 import { whatToDo } from './alert-runbook.js';
 import { limitsFor, matchingSeries, seriesAround, seriesOfWindow, windowsOf } from './alert-series.js';
+import { latestSnapshots } from './alert-snapshots.js';
 import { isExternal, sourceUrl } from './alert-text.js';
 import { changesBefore, isRecovery, timeline, whoKnows } from './alert-timeline.js';
 import { seriesTitle } from '../nodes/cluster-charts.js';
@@ -241,15 +242,17 @@ function windowTitle({ key, node, labels }) {
   return [capitalize(humanize(key.figure)) + (key.over && ` over ${key.over}`), [key.name, key.where, node, ...Object.values(labels)]];
 }
 
-/** Type and labels, and the raw documents: those captured for the alert, and the alert itself. */
+/** Type and labels, and the raw documents: those captured for the alert, the latest snapshots of its nodes, and the alert itself. */
 function details(alert) {
   const { data } = cachedGet(`/api/v1/diagnostics?alert_id=${encodeURIComponent(alert.id)}&limit=10`, REFRESH_RELATED_MS);
-  const captures = (data?.diagnostics ?? []).filter((each) => concerns(each, alert));
+  const ofNodes = new URLSearchParams({ cluster: alert.cluster, type: 'system_state', limit: 50, ...(alert.node && { node: alert.node }) });
+  const snapshots = cachedGet(`/api/v1/diagnostics?${ofNodes}`, REFRESH_RELATED_MS).data?.diagnostics ?? [];
+  const captures = [...(data?.diagnostics ?? []).filter((each) => concerns(each, alert)), ...latestSnapshots(alert, snapshots)];
   return html`<section class="panel pad" aria-labelledby="details-title"><h2 id="details-title">Details</h2>
     <dl class="properties flat">${property('Type', humanize(alert.alert_type))}${property('Id', alert.id)}
       ${Object.entries(alert.labels ?? {}).map(([name, value]) => property(name, value))}</dl>
     ${captures.map((each) => html`<details class="capture"><summary>${capitalize(humanize(each.type))} <span class="small">${each.node ?? each.cluster}, ${formatTime(each.at, serverNow())}</span></summary>
-      ${jsonTree(each.document, `alert ${each.id}`, 2)}</details>`)}
+      ${jsonTree(each.document, `alert ${each.id}`, each.alert_id ? 2 : 4)}</details>`)}
     <details class="raw"><summary>The alert as JSON</summary>${jsonTree(alert, `alert ${alert.id}`, 1)}</details></section>`;
 }
 

@@ -4,6 +4,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { capitalize, formatNumber, humanize, pluralize } from '../format.js';
+import { live } from '../live-state.js';
 import { cachedGet } from '../query-cache.js';
 import { serverNow } from '../server-clock.js';
 import { lineStyle } from '../charts/time-chart.js';
@@ -14,8 +15,11 @@ const MIN_RANGE_MS = 120_000;
 const REFRESH_MS = 15_000;
 const MAX_CHARTS = 24;
 const MAX_LINES = 24;
-/** The series types with charts, in the order of the charts. */
+/** The series types with charts, in the order of charts that are equally important. */
 const TYPES = ['throughput', 'latency', 'resource_usage', 'metric'];
+/** The metrics that say most about their cluster, in the order of their charts. */
+const LEADING = ['exesdb_quorum', 'exesdb_leader', 'exesdb_events_per_second', 'exesdb_commits_per_second', 'exesdb_commit_ms',
+  'exesdb_gateway_read_ms', 'exesdb_subscriptions', 'exesdb_subscription_waiting'];
 const TITLE_ENDINGS = { throughput: ' throughput', latency: ' latency', resource_usage: ' usage', health_check: ' check' };
 
 /** The charts of each response, as the page renders every second. */
@@ -44,7 +48,10 @@ export function clusterCharts(cluster, node, percentile = 'p99', types = ['']) {
   const missing = responses.find((response) => !response.data);
   if (missing) return html`<p class="muted panel pad">${loadingText(missing, 'No readings are stored.')}</p>`;
   const charts = responses.flatMap(({ data }) => {
-    if (computed.get(data)?.percentile !== percentile) computed.set(data, { percentile, charts: chartsOf(data.series, node, percentile) });
+    if (computed.get(data)?.percentile !== percentile) {
+      const fired = new Set([...live.alerts.values()].filter((alert) => alert.state !== 'pending').map((alert) => alert.key));
+      computed.set(data, { percentile, charts: chartsOf(data.series, node, percentile, fired) });
+    }
     return computed.get(data).charts;
   });
   if (!charts.length) return html`<p class="muted panel pad">No readings in the last hour.</p>`;
@@ -55,15 +62,28 @@ export function clusterCharts(cluster, node, percentile = 'p99', types = ['']) {
 
 /** The title of a series: "Append latency", "Memory usage". */
 export function seriesTitle(series) {
-  return capitalize(humanize(subject(series)) + (TITLE_ENDINGS[series.type] ?? ''));
+  return capitalize(humanize(subject(series)).replace(/^exesdb\b/, 'ExESDB') + (TITLE_ENDINGS[series.type] ?? ''));
 }
 
 function subject({ type, key }) {
   return key.operation ?? key.resource_type ?? key.check_name ?? key.metric_name ?? key.name ?? type;
 }
 
-/** Combines the series of all nodes into charts, in a stable order. */
-function chartsOf(allSeries, node, percentile) {
+/** Lower comes first: a series with an open alert, the leading metrics, a series that rules read, and then the rest. */
+function importance(series, fired) {
+  if (series.alert_keys?.some((key) => fired.has(key))) return -1;
+  const place = LEADING.indexOf(subject(series));
+  return place >= 0 ? place : LEADING.length + (series.read_by_rules === false ? 1 : 0);
+}
+
+/**
+ * Combines the series of all nodes into charts, the most important first, and otherwise by type and name.
+ * @param {any[]} allSeries
+ * @param {string} node
+ * @param {string} percentile
+ * @param {Set<string>} fired the keys of the open alerts that are not pending
+ */
+export function chartsOf(allSeries, node, percentile, fired) {
   const charts = new Map();
   for (const series of allSeries) {
     if (!TYPES.includes(series.type) || !series.points.length) continue;
@@ -77,9 +97,10 @@ function chartsOf(allSeries, node, percentile) {
     }
   }
   for (const each of charts.values()) {
+    each.importance = Math.min(...each.lines.map((series) => importance(series, fired)));
     each.lines = each.lines.map((series, _, all) => ({ name: lineName(series, all, node), points: series.points }));
   }
-  return [...charts.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
+  return [...charts.values()].sort((a, b) => a.importance - b.importance || (a.key < b.key ? -1 : 1));
 }
 
 /** Names a line by what tells it from the others of its chart: its node, and the values of the labels that differ. */

@@ -51,13 +51,17 @@ function clusterDetails() {
   const nodes = cachedGet(`${apiPath}/nodes`, REFRESH_MS);
   const history = cachedGet(`${apiPath}/history?since=1h`, REFRESH_HISTORY_MS);
   const percentile = route.query.get('p') ?? DEFAULT_PERCENTILE;
+  const small = nodes.data?.nodes.length <= MAX_CHARTED_NODES;
+  const readings = (type) => cachedGet(`${apiPath}/readings?type=${type}`, REFRESH_MS).data?.filter((each) => each.fresh) ?? [];
+  const reportsQuorum = readings('cluster_health').some((each) => each.quorum_status);
   return html`<div class="stack">
     <header class="panel pad view-header ${toneClass(cluster.status)}">
       <p class="breadcrumbs"><a href="#/cluster">Clusters</a></p>
       <div class="title-line"><h1>${cluster.cluster}</h1>${iconLabel(cluster.status ?? 'unknown')}</div>
       <dl class="properties">
         ${property('Nodes', html`<b>${cluster.healthy_nodes ?? '–'}</b> of ${cluster.total_nodes ?? '–'} healthy${alertingText(nodes.data?.nodes ?? [], route.id)}`)}
-        ${property('Quorum', quorum(cluster))}
+        ${property('Quorum', quorum(cluster, reportsQuorum))}
+        ${small ? leaders(readings('component_health')) : nothing}
         ${property('Open alerts', html`<a href=${linkTo('now', '', { q: exactSearch('cluster', cluster.cluster) })}>${countOpenProblems(cluster.cluster)}</a>`)}
         ${property('Owner', owner(cluster))}
         ${ownerResponds(cluster) ? property('Series', formatCount(cluster.series)) : nothing}
@@ -67,7 +71,7 @@ function clusterDetails() {
       ${nodes.data ? nodeTable(nodes.data.nodes, route.id) : loading(nodes)}</section>
     <section class="panel pad" aria-labelledby="health-title"><h2 id="health-title">Healthy nodes, last hour</h2>
       ${history.data ? healthHistory(history.data.points) : loading(history)}</section>
-    ${nodes.data?.nodes.length <= MAX_CHARTED_NODES ? html`<div class="title-line charts-title"><h2>Last hour</h2>
+    ${small ? html`<div class="title-line charts-title"><h2>Last hour</h2>
       <span class="selects">${selectField('p', 'Latency', PERCENTILES.map((each) => [each, each]), percentile)}</span></div>
       ${clusterCharts(route.id, '', percentile)}` : nothing}
   </div>`;
@@ -81,8 +85,15 @@ function owner(cluster) {
   return cluster.owner ?? (ownerResponds(cluster) ? 'this member' : 'unknown');
 }
 
-function quorum(cluster) {
-  if (cluster.quorum == null && cluster.quorum_status !== 'lost') {
+/** The leaders that the components of a cluster name in their details, if any do. */
+function leaders(components) {
+  const names = new Set(components.map(({ details }) => details?.leader).filter((name) => typeof name === 'string'));
+  return names.size ? property(names.size === 1 ? 'Leader' : 'Leaders', [...names].sort().join(', ')) : nothing;
+}
+
+/** Tocsin knows the quorum if the configuration lists the nodes, or if the cluster reports it. */
+function quorum(cluster, reported = false) {
+  if (cluster.quorum == null && cluster.quorum_status !== 'lost' && !reported) {
     return html`<span class="muted">${ownerResponds(cluster) ? 'not configured' : 'unknown'}</span>`;
   }
   return html`${iconLabel(cluster.quorum_status ?? 'unknown')}${cluster.quorum ? html` <span class="small">${cluster.quorum} required</span>` : nothing}`;

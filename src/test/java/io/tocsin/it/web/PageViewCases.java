@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -166,6 +167,24 @@ public class PageViewCases {
                 }
                 assertThat(tab.complaints()).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void clusterShowsTheQuorumAndTheLeaderThatItReports() {
+        JsonArray clusters = new JsonArray("""
+                [{"cluster": "orders", "status": "healthy", "quorum_status": "available", "quorum": null, "open_alerts": 0}]""");
+        JsonArray readings = new JsonArray("""
+                [{"type": "cluster_health", "quorum_status": "available", "fresh": true},
+                 {"type": "component_health", "node": "n1", "details": {"leader": "n2"}, "fresh": true},
+                 {"type": "component_health", "node": "n3", "details": {"leader": "n3"}, "fresh": false}]""");
+        try (FakeAppliance own = FakeIncidents.tell(new FakeAppliance().start(0))
+                        .answers("/api/v1/clusters", ctx -> clusters)
+                        .answers("/api/v1/clusters/orders/readings", ctx -> readings);
+                Browser.Tab tab = open(own.url(), "cluster/orders", Browser.Look.WIDE)) {
+            assertThat(tab.page().locator(".properties"))
+                    .containsText(
+                            Pattern.compile("Quorum\\s*available\\s*Leader\\s*n2\\s*Open", Pattern.CASE_INSENSITIVE));
         }
     }
 

@@ -49,6 +49,23 @@ class SeriesChartsTest extends SharedRulesFixture {
     }
 
     @Test
+    void seriesThatRulesReadComeBeforeTheOthers() {
+        for (int i = 0; i < 30; i++) {
+            fixture.put(0, scraped("n" + i, i % 10 == 7 ? "pg_up" : "raw_" + i));
+        }
+        charts.sample(fixture.monitor(), MonitorFixture.at(1));
+
+        JsonObject first = page("");
+        assertThat(first.getJsonArray("series").stream().map(JsonObject.class::cast))
+                .extracting(one -> one.getString("node") + " " + one.getBoolean("read_by_rules"))
+                .containsExactlyInAnyOrder("n7 true", "n17 true", "n27 true");
+        assertThat(page(first.getString("next_cursor")).getJsonArray("series").stream()
+                        .map(JsonObject.class::cast))
+                .extracting(one -> one.getBoolean("read_by_rules"))
+                .containsOnly(false);
+    }
+
+    @Test
     void onlyTheSeriesThatAnAlertIsAboutNamesIt() {
         fixture.put(0, memory("n1", 0, 97));
         fixture.put(0, memory("n2", 0, 20));

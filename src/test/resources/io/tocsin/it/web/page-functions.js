@@ -130,6 +130,20 @@ async (assets) => {
   const one = (rule, keys) => ({ key: { name: 'memory' }, labels: {}, points: [[1, 100]], limits: [{ rule }], alert_keys: keys });
   check('a series matches if it names the alert; of an earlier version, by its rule', [one('cpu', ['a']), one('memory is high', ['b']), one('memory is high'), one('cpu')]
     .map((each) => series.matchingSeries(alert('a', { key: 'a', value: 100 }), [each]) !== null), [true, false, true, false]);
+  const { chartsOf } = await import(`${assets}cluster-charts.js`);
+  const metric = (name, fields) => ({ type: 'metric', node: 'n1', key: { name }, points: [[1, 1]], read_by_rules: false, ...fields });
+  check('charts with an alert come first, then the leading ones, those that rules read, and the alphabet',
+    chartsOf([metric('b', { alert_keys: ['pending'] }), metric('a'), metric('read', { read_by_rules: true }), metric('exesdb_leader'), metric('exesdb_quorum'),
+      metric('z'), metric('z', { node: 'n2', alert_keys: ['k'] })], '', 'p99', new Set(['k'])).map(({ title }) => title),
+    ['Z', 'ExESDB quorum', 'ExESDB leader', 'Read', 'A', 'B']);
+  const { latestSnapshots } = await import(`${assets}alert-snapshots.js`);
+  const snapshot = (id, node, time, fields) => ({ id, node, at: `2026-03-01T${time}:00Z`, document: { snapshot_type: 'queue' }, ...fields });
+  const snapshots = [snapshot('gone', 'n1', '12:40', { document: { snapshot_type: 'series_gone' } }), snapshot('asked', 'n1', '12:35', { alert_id: 'b' }),
+    snapshot('new', 'n1', '12:30'), snapshot('other', 'n2', '12:20'), snapshot('early', 'n1', '11:58'), snapshot('old', 'n3', '11:00')];
+  check('an alert shows the latest snapshot of its nodes from its own time',
+    [{}, { resolved_at: '2026-03-01T12:10:00Z' }, { node: 'n3' }, { node: null, context: { nodes: ['n2'] } }, { node: null }]
+      .map((fields) => ids(latestSnapshots(alert('a', { since: '2026-03-01T12:00:00Z', ...fields }), snapshots))),
+    ['new', 'early', '', 'other', 'new other']);
   const built = (markup) => runbook.runbookElement(markup).innerHTML;
   const markdown = '<ol start="2"><li><code>a &lt;b&gt; &amp;amp;</code><br><a href="#/alerts/a?runbook=b.md&amp;c">b</a></li></ol><p>end</p>';
   check('a runbook keeps its structure', built(markdown.replace('<br>', '<br />')), markdown);
