@@ -59,3 +59,17 @@ cases:
     restart: true
   - at: 5m
     expect: {alerts: []}
+- name: a forwarder without a store warns, but not one whose store starts late
+  series:
+    exesdb_stores{node=es1}: 0x3 1x3
+    exesdb_stores{node=es2}: 0 1x6
+  timeline:
+  - at: 3m
+    expect:
+      alerts:
+      - alert_type: exesdb_no_store
+        node: es1
+        severity: warning
+        message: 'the forwarder finds no store to watch, so name yours with its option stores: [:my_store]'
+  - at: 5m
+    expect: {alerts: [{alert_type: exesdb_no_store, state: resolved}]}

@@ -1,6 +1,6 @@
 defmodule TocsinForwarder do
   @moduledoc """
-  Reports an ExESDB node to Tocsin. It polls the node's stores and the BEAM, and forwards what ExESDB broadcasts.
+  Reports an ExESDB node to Tocsin. It polls the node's stores, its BEAM and its host, and forwards what ExESDB broadcasts.
 
   Add it to the children of a supervisor on each node, after ExESDB:
 
@@ -17,10 +17,11 @@ defmodule TocsinForwarder do
   | `:timeout_ms` | how long a store has for each answer, at most 5,000 | 2,000 |
   | `:grace_ms` | how long reads may fail, or the quorum be missing, before that is reported | 20,000 |
   | `:memory_bytes` | memory that the BEAM may use | that of the container or machine |
+  | `:host` | whether to report the host's CPU and memory, and the disks of the data folders | `true` |
   | `:most` | messages that wait while Tocsin is away; beyond it the oldest are dropped and counted in the log | 10,000 |
 
   Polls and requests run in processes of their own, so the store never waits for the network, and a store that hangs delays no
-  message. An invalid number or list of stores stops the start with an `ArgumentError`.
+  message. An invalid number, switch or list of stores stops the start with an `ArgumentError`.
   """
   use GenServer
   require Logger
@@ -203,8 +204,15 @@ defmodule TocsinForwarder do
     |> IO.iodata_to_binary()
   end
 
+  # The next poll replaces the readings of this one, but not its snapshot.
   defp polled({:polled, {messages, problems, poller}}, state) do
-    outbox = Outbox.replace_poll(state.outbox, Enum.map(messages, &line(&1, state.cluster)))
+    {snapshots, readings} = Enum.split_with(messages, &(&1.type == "system_state"))
+
+    outbox =
+      state.outbox
+      |> Outbox.replace_poll(Enum.map(readings, &line(&1, state.cluster)))
+      |> Outbox.add(Enum.map(snapshots, &{:routine, line(&1, state.cluster)}))
+
     problems |> Enum.reduce(%{state | poller: poller, outbox: outbox}, &log_once/2) |> send_batch()
   end
 
@@ -240,18 +248,81 @@ defmodule TocsinForwarder do
   end
 end
 
+defmodule TocsinForwarder.Probe do
+  @moduledoc "The tools of a poll: calls with a time limit, and the messages for their results."
+
+  @doc "How long a reading is fresh. That is below the 60 s of others, so a silent cluster is noticed before each of its nodes."
+  def ttl, do: "50s"
+
+  def metric(name, value, labels), do: %{type: "metric", node: node(), name: name, value: value, labels: labels, ttl: ttl()}
+
+  @doc "A metric for each figure that is not nil."
+  def metrics(figures, labels), do: for({name, value} <- figures, value != nil, do: metric(name, value, labels))
+
+  def flag(nil), do: nil
+  def flag(true), do: 1
+  def flag(false), do: 0
+
+  @doc "The problems for the log, one for each answer which says that a function is missing."
+  def missing(answers), do: for({:missing, name} <- answers, do: {name, "this version lacks #{name}, so Tocsin gets fewer readings"})
+
+  def in_parallel(items, work), do: items |> Enum.map(&Task.async(fn -> work.(&1) end)) |> Task.await_many(:infinity)
+
+  @doc "Returns the answer, `{:error, reason}` if the function fails or hangs, or `{:missing, name}` if this version lacks it."
+  def call(module, function, arguments, timeout) do
+    task = Task.async(fn -> attempt(module, function, arguments) end)
+
+    case Task.yield(task, timeout) || Task.shutdown(task, :brutal_kill) do
+      {:ok, answer} -> answer
+      _ -> {:error, :timeout}
+    end
+  end
+
+  @doc """
+  Like `call/4`, for a request that cannot be taken back, such as a message to a worker that hangs. A call that takes too long goes
+  on, and the answer is `{:waiting, pid}`. Pass that as `last` next time, and no second request is made while the first one waits.
+  """
+  def call_once(last, module, function, arguments, timeout) do
+    if match?({:waiting, _}, last) and Process.alive?(elem(last, 1)) do
+      last
+    else
+      {pid, ref} = spawn_monitor(fn -> exit({:answer, attempt(module, function, arguments)}) end)
+
+      receive do
+        {:DOWN, ^ref, :process, _, {:answer, answer}} -> answer
+        {:DOWN, ^ref, :process, _, reason} -> {:error, reason}
+      after
+        timeout -> {:waiting, pid}
+      end
+    end
+  end
+
+  defp attempt(module, function, arguments) do
+    apply(module, function, arguments)
+  catch
+    :error, :undef -> {:missing, Exception.format_mfa(module, function, length(arguments))}
+    _, reason -> {:error, reason}
+  end
+end
+
 defmodule TocsinForwarder.Poller do
   @moduledoc """
   Asks the stores of this node, and the BEAM, how they are. It only reads, and every call has a time limit.
 
   Its messages have no timestamp. They never wait in a backlog, and all nodes report the cluster's health, whatever their clocks say.
   """
+  import TocsinForwarder.Probe
+  alias TocsinForwarder.{Gateway, Host, Processes, Subscriptions, Writes}
 
   # A member that has left is reported as not down for this long, which ends an alert about it.
   @former_member_ms 60_000
-  # Below the 60 s of other readings, so that a silent cluster is noticed before each of its nodes.
-  @ttl "50s"
-  @new_store %{members: [], seen: %{}, unread_since: nil, no_quorum_since: nil}
+  # ExESDB's clients give up after this time.
+  @client_timeout_ms 5_000
+  # The supervisor of a store has one of these before the store's id. The second is that of ExESDB's successor.
+  @supervisors ["exesdb_system_", "reckon_db_system_"]
+  # Each part has observe(store, memory, poller, now), which returns its messages, its problems and its next memory.
+  @parts [Writes, Gateway, Subscriptions]
+  @new_store %{members: [], seen: %{}, unread_since: nil, no_quorum_since: nil, memories: %{}}
 
   @doc "The state before the first poll, from the options of `TocsinForwarder`."
   def new(options) do
@@ -260,13 +331,19 @@ defmodule TocsinForwarder.Poller do
     unless is_list(stores) and Enum.all?(stores, &is_atom/1),
       do: raise(ArgumentError, "TocsinForwarder stores: expected a list of atoms, found #{inspect(stores)}")
 
+    unless options[:host] in [nil, true, false],
+      do: raise(ArgumentError, "TocsinForwarder host: expected true or false, found #{inspect(options[:host])}")
+
     %{
       name: options[:name],
       poll_ms: option(options, :poll_ms, 5_000, 1..20_000),
       timeout_ms: option(options, :timeout_ms, 2_000, 1..5_000),
       grace_ms: option(options, :grace_ms, 20_000, 0..3_600_000),
       memory_bytes: option(options, :memory_bytes, nil, 1..(2 ** 60)),
+      client_timeout_ms: @client_timeout_ms,
       stores: Map.new(stores, &{&1, @new_store}),
+      host: if(options[:host] != false, do: Host.new()),
+      snapshots: Processes.new(),
       peers: []
     }
   end
@@ -281,24 +358,79 @@ defmodule TocsinForwarder.Poller do
 
   @doc "The stores that run on this node or have done so. One that has vanished stays, because it may have crashed."
   def stores(poller) do
-    running = for name <- Process.registered(), "exesdb_system_" <> id <- [Atom.to_string(name)], do: String.to_atom(id)
+    running =
+      for name <- Enum.map(Process.registered(), &Atom.to_string/1), prefix <- @supervisors, String.starts_with?(name, prefix),
+          do: String.to_atom(String.replace_prefix(name, prefix, ""))
+
     Enum.uniq(Map.keys(poller.stores) ++ running)
   end
 
   @doc "Polls at `now`, in monotonic milliseconds. Returns the messages, the problems for the log, and the next state."
   def poll(poller, now) do
     peers = Task.async(fn -> nodes_running(poller.name, Node.list(), poller.timeout_ms) end)
-    stores = in_parallel(stores(poller), &observe(&1, Map.get(poller.stores, &1, @new_store), poller.timeout_ms, now))
-    overdue? = fn since -> since != nil and now - since >= poller.grace_ms end
-    of_stores = Enum.flat_map(stores, &(store_messages(&1, overdue?) ++ member_messages(&1, poller)))
+    ids = stores(poller)
+    of_host = Task.async(fn -> ask(Host, [poller.host, ids, poller.timeout_ms], poller.host) end)
+    results = in_parallel(ids, &poll_store(&1, Map.get(poller.stores, &1, @new_store), poller, now))
+    stores = for {_, _, store} <- results, do: store
+    of_stores = Enum.flat_map(results, &elem(&1, 0))
+    {resources, problems, host} = Task.await(of_host, :infinity)
+    writes_fail? = Enum.any?(of_stores, &(fault(&1) in [:commits_stalled, :gateway_stalled]))
+
     # crashes are broadcast one by one, and only a reading of 0 shows that they have stopped
-    messages = [metric(:exesdb_emitter_crashes, 0, %{}) | of_stores] ++ cluster_messages(stores, overdue?) ++ beam_messages(poller)
+    readings =
+      metrics([exesdb_stores: length(ids), exesdb_emitter_crashes: 0], %{}) ++
+        of_stores ++ cluster_messages(stores, writes_fail?, &overdue?(&1, poller, now)) ++ beam_messages(poller) ++ resources
 
-    problems =
-      for store <- stores, name <- store.missing, do: {name, "this version lacks #{name}, so Tocsin gets fewer readings"}
-
-    {messages, problems, %{poller | stores: Map.new(stores, &{&1.id, &1}), peers: Task.await(peers, :infinity)}}
+    {of_processes, snapshots} = Processes.observe(poller.snapshots, faults(readings, stores), poller.timeout_ms, now)
+    next = %{poller | stores: Map.new(stores, &{&1.id, &1}), host: host, snapshots: snapshots, peers: Task.await(peers, :infinity)}
+    {readings ++ of_processes, problems ++ Enum.flat_map(results, &elem(&1, 1)), next}
   end
+
+  @doc "The ttl of what only a leader reports. It is short, because the word of the next leader counts only once that has expired."
+  def leader_ttl(poller), do: "#{div(2 * poller.poll_ms + max(5 * poller.timeout_ms, poller.client_timeout_ms), 1000) + 1}s"
+
+  defp overdue?(since, poller, now), do: since != nil and now - since >= poller.grace_ms
+
+  # The parts ask only a store that answers and has a quorum. Otherwise they would report the same outage a second time.
+  defp poll_store(id, before, poller, now) do
+    store = observe(id, before, poller.timeout_ms, now)
+    parts = if store.error == nil and store.quorum == true, do: @parts, else: []
+    results = in_parallel(parts, &ask(&1, [store, before.memories[&1], poller, now], before.memories[&1]))
+    memories = Enum.into(Enum.zip(parts, Enum.map(results, &elem(&1, 2))), before.memories)
+    own = store_messages(store, &overdue?(&1, poller, now)) ++ member_messages(store, poller)
+    index = if parts == [], do: Writes.without_quorum(store, before.memories[Writes], poller), else: []
+
+    {own ++ index ++ Enum.flat_map(results, &elem(&1, 0)), store.missing ++ Enum.flat_map(results, &elem(&1, 1)),
+     Map.put(store, :memories, memories)}
+  end
+
+  # An answer of an unknown form costs the readings of its part, and not the whole poll.
+  defp ask(part, arguments, memory) do
+    apply(part, :observe, arguments)
+  rescue
+    fault -> {[], [{part, "#{inspect(part)} has failed with #{inspect(fault.__struct__)}, so Tocsin gets fewer readings"}], memory}
+  end
+
+  # What is wrong, as far as this node can tell. Whether it is worth an alert is for Tocsin's rules to say.
+  defp faults(readings, stores) do
+    of_stores =
+      for store <- stores,
+          {fault, true} <- [unread: store.error != nil, no_quorum: store.quorum == false, members_left: map_size(store.seen) > length(store.members)],
+          do: fault
+
+    (of_stores ++ Enum.map(readings, &fault/1)) |> Enum.reject(&is_nil/1) |> Enum.uniq()
+  end
+
+  defp fault(%{name: :exesdb_commits_stalled, value: 1}), do: :commits_stalled
+  defp fault(%{name: :exesdb_log_stalled, value: 1}), do: :log_stalled
+  defp fault(%{name: :exesdb_gateway_stalled, value: 1}), do: :gateway_stalled
+  defp fault(%{name: :exesdb_member_down, value: 1}), do: :member_down
+  defp fault(%{name: :exesdb_subscription_state, value: state}) when state > 0, do: :subscription_dead
+  defp fault(%{name: :exesdb_subscription_waiting, value: events}), do: if(Subscriptions.behind?(events), do: :subscription_behind)
+  defp fault(%{name: :exesdb_stores, value: 0}), do: :no_store
+  defp fault(%{name: :exesdb_beam_usage_percent, value: percent}) when percent > 80, do: :beam_limit
+  defp fault(%{resource_type: type, usage_percent: percent}) when type != :cpu and percent > 85, do: :"#{type}_full"
+  defp fault(_reading), do: nil
 
   defp observe(id, before, timeout, now) do
     {read_us, read} = :timer.tc(fn -> call(:khepri, :exists, [id, [:streams], %{favor: :low_latency, timeout: timeout}], timeout) end)
@@ -323,7 +455,7 @@ defmodule TocsinForwarder.Poller do
       leader: leader,
       quorum: quorum,
       no_quorum_since: if(quorum == false, do: before.no_quorum_since || now),
-      missing: for({:missing, name} <- [read, listed, confirmation | Keyword.values(pings)], do: name)
+      missing: missing([read, listed, confirmation | Keyword.values(pings)])
     }
   end
 
@@ -378,8 +510,7 @@ defmodule TocsinForwarder.Poller do
       exesdb_quorum: flag(store.quorum)
     ]
 
-    metrics = for {name, value} <- figures, value != nil, do: metric(name, value, %{store: store.id})
-    store_health(store, overdue?) ++ metrics
+    store_health(store, overdue?) ++ metrics(figures, %{store: store.id})
   end
 
   # Nothing is said during the grace period, so a restart of the forwarder does not resolve an alert.
@@ -394,25 +525,23 @@ defmodule TocsinForwarder.Poller do
     end
   end
 
-  # Only a confirmed leader says who is down, since a node that is cut off would accuse all others. Its word expires soon,
-  # because the next leader's counts only from then on.
+  # Only a confirmed leader says who is down, since a node that is cut off would accuse all others.
   defp member_messages(%{leader: leader} = store, poller) when leader == node() do
-    ttl = "#{div(2 * poller.poll_ms + 5 * poller.timeout_ms, 1000) + 1}s"
-
     for member <- Map.keys(store.seen) do
-      %{metric(:exesdb_member_down, flag(member in store.down), %{store: store.id, member: member}) | ttl: ttl}
+      %{metric(:exesdb_member_down, flag(member in store.down), %{store: store.id, member: member}) | ttl: leader_ttl(poller)}
     end
   end
 
   defp member_messages(_store, _poller), do: []
 
-  defp cluster_messages(stores, overdue?) do
+  defp cluster_messages(stores, writes_fail?, overdue?) do
     known = Enum.reject(stores, &is_nil(&1.quorum))
 
     cond do
       Enum.any?(known, &overdue?.(&1.no_quorum_since)) -> [%{cluster_health(known) | status: :unhealthy, quorum_status: :lost}]
-      known != [] and Enum.all?(known, & &1.quorum) -> [cluster_health(known)]
-      true -> []
+      known == [] or not Enum.all?(known, & &1.quorum) -> []
+      writes_fail? -> [%{cluster_health(known) | status: :degraded}]
+      true -> [cluster_health(known)]
     end
   end
 
@@ -427,7 +556,7 @@ defmodule TocsinForwarder.Poller do
       total_nodes: length(members),
       healthy_nodes: length(members -- down),
       unhealthy_nodes: down,
-      ttl: @ttl
+      ttl: ttl()
     }
   end
 
@@ -457,32 +586,374 @@ defmodule TocsinForwarder.Poller do
     machine = for {:total_memory, bytes} <- List.wrap(system), do: bytes
     (container ++ machine) |> Enum.filter(&(&1 > 0)) |> Enum.min(fn -> nil end)
   end
+end
 
-  defp metric(name, value, labels), do: %{type: "metric", node: node(), name: name, value: value, labels: labels, ttl: @ttl}
+defmodule TocsinForwarder.Writes do
+  @moduledoc "Tells without a write whether a store takes writes, and how many. Ra's figures come from counters, and cost the store nothing."
+  import TocsinForwarder.Probe
 
-  defp flag(nil), do: nil
-  defp flag(true), do: 1
-  defp flag(false), do: 0
+  # Counting the events visits each stream in the store's own process, and 10,000 took 0.1 s. So it is done only for so many.
+  @most_streams 2_000
 
-  defp in_parallel(items, work), do: items |> Enum.map(&Task.async(fn -> work.(&1) end)) |> Task.await_many(:infinity)
+  def observe(store, before, poller, now) do
+    answer = call(:ra, :key_metrics, [{store.id, node()}], poller.timeout_ms)
+    ra = if match?(%{commit_index: _, last_index: _, last_written_index: _}, answer), do: answer
+    streams = children(store.id, "/:streams", poller)
+    events = if is_integer(streams) and streams <= @most_streams, do: children(store.id, "/:streams/*", poller)
+    present = %{at: now, commits: ra[:commit_index], events: if(is_integer(events), do: events), ra: ra}
+    commits = rate(before, present, :commits)
+    commits_stalled = stalled?(before[:ra], ra, :commit_index)
 
-  # Returns the answer, {:error, reason} if the function fails or hangs, or {:missing, name} if this version lacks it.
-  defp call(module, function, arguments, timeout) do
-    task =
-      Task.async(fn ->
-        try do
-          apply(module, function, arguments)
-        catch
-          :error, :undef -> {:missing, Exception.format_mfa(module, function, length(arguments))}
-          _, reason -> {:error, reason}
-        end
-      end)
+    figures = [
+      exesdb_commit_index: present.commits,
+      exesdb_streams: if(is_integer(streams), do: streams),
+      exesdb_commits_per_second: commits,
+      exesdb_events_per_second: rate(before, present, :events),
+      # Ra keeps the figure of the last commit for ever
+      exesdb_commit_ms: if(commits != nil and commits > 0, do: ra[:commit_latency]),
+      exesdb_commits_stalled: flag(commits_stalled && store.leader == node()),
+      exesdb_log_stalled: flag(stalled?(before[:ra], ra, :last_written_index))
+    ]
 
-    case Task.yield(task, timeout) || Task.shutdown(task, :brutal_kill) do
-      {:ok, answer} -> answer
-      _ -> {:error, :timeout}
+    too_many =
+      if is_integer(streams) and streams > @most_streams,
+        do: [{{:streams, store.id}, "#{store.id} has more than #{@most_streams} streams, so Tocsin gets its commits but not its events"}]
+
+    {metrics(figures, %{store: store.id}), missing([answer, streams]) ++ List.wrap(too_many), present}
+  end
+
+  @doc """
+  The commit index of a member without a quorum, if that shows that it still has its copy. A lower one means nothing, because Ra
+  learns the true index only from a leader, as after `kill -9`.
+  """
+  def without_quorum(%{error: nil} = store, %{commits: last}, poller) when last != nil do
+    case call(:ra, :key_metrics, [{store.id, node()}], poller.timeout_ms) do
+      %{commit_index: index} when index >= last -> [metric(:exesdb_commit_index, index, %{store: store.id})]
+      _ -> []
     end
   end
+
+  def without_quorum(_store, _before, _poller), do: []
+
+  # Entries were waiting at the last poll, and the index has not moved since: last_index is 357, and commit_index stays at 353.
+  defp stalled?(%{} = before, %{} = present, index), do: before.last_index > before[index] and present[index] == before[index]
+  defp stalled?(_before, _present, _index), do: nil
+
+  # A figure falls when a stream is deleted or the copy is erased.
+  defp rate(before, present, figure) do
+    if before[figure] != nil and present[figure] != nil and present[figure] >= before[figure] and present.at > before.at,
+      do: Float.round((present[figure] - before[figure]) * 1000 / (present.at - before.at), 2)
+  end
+
+  @doc "How many children the tree nodes of a path have together, or the answer if it fails. Khepri knows that without reading them."
+  def children(id, path, poller) do
+    options = %{favor: :low_latency, timeout: poller.timeout_ms, props_to_return: [:child_list_length]}
+
+    with {:ok, found} <- call(:khepri_adv, :get_many, [id, path, options], poller.timeout_ms),
+         do: Enum.sum(for {_, %{child_list_length: length}} <- found, do: length)
+  end
+end
+
+defmodule TocsinForwarder.Gateway do
+  @moduledoc "Reads through each gateway worker of this node, as every call of a client goes through one of them."
+  import TocsinForwarder.Probe
+
+  # This stream does not exist, so the read takes no longer in a large store.
+  @stream "tocsin-probe"
+
+  def observe(store, before, poller, _now) do
+    results = in_parallel(workers(store.id, poller.timeout_ms), &{&1, :timer.tc(fn -> read(&1, store.id, before[&1], poller) end)})
+    times = for {_, {microseconds, {:ok, _}}} <- results, do: microseconds / 1000
+
+    figures = [
+      exesdb_gateway_stalled: if(results != [], do: flag(length(times) < length(results))),
+      exesdb_gateway_read_ms: Enum.max(times, fn -> nil end)
+    ]
+
+    {metrics(figures, %{store: store.id}), [], Map.new(results, fn {worker, {_, answer}} -> {worker, answer} end)}
+  end
+
+  defp read(worker, id, last, poller),
+    do: call_once(last, GenServer, :call, [worker, {:get_version, id, @stream}, :infinity], poller.client_timeout_ms)
+
+  # A worker crashes on a request that it does not know, so none is asked unless the clients' API has this one.
+  defp workers(id, timeout) do
+    with supervisor when is_pid(supervisor) <- Process.whereis(:"exesdb_gatewayworkers_#{id}"),
+         true <- Code.ensure_loaded?(ExESDBGater.API) and function_exported?(ExESDBGater.API, :get_version, 2),
+         children when is_list(children) <- call(Supervisor, :which_children, [supervisor], timeout) do
+      for {_, pid, :worker, _} when is_pid(pid) <- children, do: pid
+    else
+      _ -> []
+    end
+  end
+end
+
+defmodule TocsinForwarder.Subscriptions do
+  @moduledoc """
+  Compares the stored subscriptions with their emitters and subscribers. Only the leader does that, because the emitters run there.
+  Its memory is the time at which each subscription last had trouble.
+  """
+  import TocsinForwarder.Probe
+  alias TocsinForwarder.{Json, Poller, Writes}
+
+  @alive 0
+  @no_emitter 1
+  @no_subscriber 2
+  # All subscriptions are counted, but only so many get series of their own, those with trouble first.
+  @most_named 100
+  # The records are read in the store's own process, and ExESDB adds one for each stream whose events a subscriber acknowledges.
+  @most_records 5_000
+  # A subscription is still reported for this long after its trouble, even if it was removed, which ends an alert about it.
+  @remembered_ms 60_000
+  @emitter_timeout_ms 200
+
+  @doc "Whether so many waiting events count as trouble."
+  def behind?(waiting), do: waiting > 10
+
+  def observe(store, before, poller, now) do
+    case subscriptions(store, poller) do
+      {:ok, found} ->
+        recent = Map.filter(before || %{}, fn {_, at} -> now - at < @remembered_ms end)
+        all = recent |> Map.new(fn {name, _} -> {name, {@alive, 0}} end) |> Map.merge(found || %{})
+        named = all |> Enum.sort_by(&urgency(&1, recent)) |> Enum.take(@most_named)
+        messages = counts(found, store.id) ++ Enum.flat_map(named, &series(&1, store.id))
+        memory = for {name, figures} <- named, trouble?(figures), into: recent, do: {name, now}
+        {Enum.map(messages, &%{&1 | ttl: Poller.leader_ttl(poller)}), [], memory}
+
+      {:too_many, records} ->
+        text = "#{store.id} has #{records} records of subscriptions, and Tocsin watches them only up to #{@most_records}"
+        {[], [{{:subscriptions, store.id}, text}], before}
+
+      failure ->
+        {[], missing([failure]), before}
+    end
+  end
+
+  defp trouble?({state, waiting}), do: state != @alive or (waiting != nil and behind?(waiting))
+
+  # A subscriber that has exited may be why the others have no emitter, so it comes first. Those that were named before keep their places.
+  defp urgency({name, {state, _} = figures}, recent), do: {state != @no_subscriber, not is_map_key(recent, name), not trouble?(figures), name}
+
+  defp counts(nil, _id), do: []
+
+  defp counts(found, id) do
+    dead = Enum.count(found, fn {_, {state, _}} -> state != @alive end)
+    for {state, count} <- [alive: map_size(found) - dead, dead: dead], do: metric(:exesdb_subscriptions, count, %{store: id, state: state})
+  end
+
+  defp series({name, {state, waiting}}, id),
+    do: metrics([exesdb_subscription_state: state, exesdb_subscription_waiting: waiting], %{store: id, subscription: name})
+
+  # The state and the waiting events of each subscription by its name; nil on a follower, and for reckon_db.
+  defp subscriptions(%{id: id} = store, %{timeout_ms: timeout} = poller) do
+    options = %{favor: :low_latency, timeout: timeout, props_to_return: [:payload]}
+
+    with true <- (store.leader == node() and Process.whereis(:"exesdb_system_#{id}") != nil) || {:ok, nil},
+         count when is_integer(count) <- Writes.children(id, "/:subscriptions", poller),
+         true <- count <= @most_records || {:too_many, count},
+         {:ok, found} <- call(:khepri_adv, :get_many, [id, "/:subscriptions/*", options], timeout),
+         records = for({_, %{data: %{type: _, selector: _, subscription_name: _, subscriber: _} = record}} <- found, do: record),
+         groups when is_map(groups) <- call(__MODULE__, :processes, [id, records], timeout) do
+      mailboxes = groups |> Enum.flat_map(fn {_, {emitters, subscribers}} -> emitters ++ subscribers end) |> mailboxes(timeout)
+      {:ok, groups |> Enum.reject(&unused?/1) |> Map.new(fn {name, processes} -> {name, judge(processes, mailboxes)} end)}
+    end
+  end
+
+  @doc false
+  def processes(id, records) do
+    for {name, same} <- Enum.group_by(records, &name/1), into: %{} do
+      topics = Enum.uniq(for one <- same, do: apply(ExESDB.Topics, :sub_topic, [one.type, one.subscription_name, one.selector]))
+      subscribers = Enum.uniq(for %{subscriber: pid} when is_pid(pid) <- same, do: pid)
+      emitters = Enum.flat_map(topics, &apply(:emitter_group, :members, [id, &1]))
+      {name, {Enum.reject(emitters, &(subscribers != [] and serves_former_subscriber?(&1))), subscribers}}
+    end
+  end
+
+  # When a subscriber restarts and subscribes again, ExESDB 0.11 stores its new process, but the emitter keeps the old one. Each
+  # event then makes the emitter stop its pool, which starts it with the old one again. An emitter that is busy is not asked.
+  defp serves_former_subscriber?(emitter) do
+    case node(emitter) == node() && Process.info(emitter, [:current_function, :message_queue_len]) do
+      [current_function: {:proc_lib, :stop, _}, message_queue_len: _] -> true
+      [current_function: _, message_queue_len: 0] -> exited?(:sys.get_state(emitter, @emitter_timeout_ms))
+      _ -> false
+    end
+  catch
+    :exit, _ -> false
+  end
+
+  defp exited?(%{subscriber: pid}) when node(pid) == node(), do: not Process.alive?(pid)
+  defp exited?(_state), do: false
+
+  # All subscriptions without a name are called "transient".
+  defp name(%{subscription_name: "transient"} = record), do: String.slice("transient " <> Json.text(record.selector), 0, 100)
+  defp name(record), do: String.slice(Json.text(record.subscription_name), 0, 100)
+
+  # ExESDB saves all-events by itself, and does not always start its emitter, so that is no sign of a fault.
+  defp unused?(group), do: group == {"all-events", {[], []}}
+
+  # The records of acknowledgements keep earlier subscribers, so one that lives is enough.
+  defp judge({emitters, subscribers}, mailboxes) do
+    lengths = Enum.map(emitters ++ subscribers, &mailboxes[&1])
+    waiting = if :unknown not in lengths, do: lengths |> Enum.filter(&is_integer/1) |> Enum.sum()
+
+    cond do
+      subscribers != [] and Enum.all?(subscribers, &(mailboxes[&1] == :exited)) -> {@no_subscriber, waiting}
+      emitters == [] -> {@no_emitter, waiting}
+      true -> {@alive, waiting}
+    end
+  end
+
+  # The length of each mailbox, :exited or :unknown. Subscribers may run on other nodes, and each node is asked once.
+  defp mailboxes(pids, timeout) do
+    pids
+    |> Enum.uniq()
+    |> Enum.group_by(&node/1)
+    |> in_parallel(fn {node, pids} -> Enum.zip(pids, lengths(node, pids, timeout)) end)
+    |> Enum.concat()
+    |> Map.new()
+  end
+
+  defp lengths(node, pids, timeout) do
+    arguments = [&:erlang.process_info/2, pids, Enum.map(pids, fn _ -> :message_queue_len end)]
+
+    case node in Node.list([:this, :connected]) && call(:erpc, :call, [node, :lists, :zipwith, arguments, timeout], timeout) do
+      false -> Enum.map(pids, fn _ -> :exited end)
+      infos when is_list(infos) -> Enum.map(infos, &if(&1 == :undefined, do: :exited, else: elem(&1, 1)))
+      _failure -> Enum.map(pids, fn _ -> :unknown end)
+    end
+  end
+end
+
+defmodule TocsinForwarder.Host do
+  @moduledoc "Reads the CPU and memory of a Linux host, and asks `df` about the disks of the data folders."
+  import TocsinForwarder.Probe
+
+  def new, do: %{ticks: nil, df: nil}
+
+  @doc "Returns the messages, the problems and the next state, which is nil if the host is not to be reported."
+  def observe(nil, _stores, _timeout), do: {[], [], nil}
+
+  def observe(before, stores, timeout) do
+    ticks = ticks(read("/proc/stat", timeout))
+    folders = folders(stores, timeout)
+    df = if folders != [], do: call_once(before.df, System, :cmd, ["df", ["-Pk", "--" | folders], [stderr_to_stdout: true]], timeout)
+    disks = disks(df)
+    problems = if df != nil and disks == [], do: [{:df, "df says #{inspect(df)}, so Tocsin does not see the disks fill"}], else: []
+    {cpu(before.ticks, ticks) ++ memory(read("/proc/meminfo", timeout)) ++ disks, problems, %{ticks: ticks, df: df}}
+  end
+
+  defp read(file, timeout) do
+    case call(File, :read, [file], timeout) do
+      {:ok, text} -> text
+      _ -> ""
+    end
+  end
+
+  # The time that the processors were busy, and all their time.
+  defp ticks("cpu " <> text) do
+    [_, _, _, idle, waiting | _] = all = text |> String.split("\n") |> hd() |> String.split() |> Enum.take(8) |> Enum.map(&String.to_integer/1)
+    {Enum.sum(all) - idle - waiting, Enum.sum(all)}
+  end
+
+  defp ticks(_other), do: nil
+
+  defp cpu({busy_before, all_before}, {busy, all}) when all > all_before and busy >= busy_before,
+    do: [usage(:cpu, busy - busy_before, all - all_before)]
+
+  defp cpu(_before, _ticks), do: []
+
+  defp memory(text) do
+    for [_, total, available] <- Regex.scan(~r/MemTotal: +(\d+) kB.*MemAvailable: +(\d+) kB/s, text),
+        do: space(:memory, bytes(total) - bytes(available), bytes(total))
+  end
+
+  # Khepri keeps all stores in Ra's system of its own name, unless the application has started one for the store.
+  defp folders(stores, timeout) do
+    for system <- if(stores == [], do: [], else: [:khepri | stores]),
+        %{data_dir: _} = config <- [call(:ra_system, :fetch, [system], timeout)],
+        folder <- Map.values(Map.take(config, [:data_dir, :wal_data_dir])),
+        uniq: true,
+        do: to_string(folder)
+  end
+
+  # Blocks that are reserved for root do not count, as in the figure that df shows.
+  defp disks({text, _status}) when is_binary(text) do
+    for [_, used, free, mount] <- Regex.scan(~r/ \d+ +(\d+) +(\d+) +\d+% +(\/.*)$/m, text), bytes(used) + bytes(free) > 0 do
+      Map.put(space(:disk, bytes(used), bytes(used) + bytes(free)), :labels, %{mount: mount})
+    end
+    |> Enum.uniq_by(& &1.labels)
+  end
+
+  defp disks(_failure), do: []
+
+  defp bytes(kibibytes), do: String.to_integer(kibibytes) * 1024
+  defp space(type, used, total), do: Map.merge(usage(type, used, total), %{current_used: used, total_available: total})
+
+  defp usage(type, used, total),
+    do: %{type: "resource_usage", node: node(), resource_type: type, usage_percent: Float.round(used * 100 / total, 2), ttl: ttl()}
+end
+
+defmodule TocsinForwarder.Processes do
+  @moduledoc """
+  Reports the longest mailbox of the BEAM, and takes snapshots of its processes while a fault lasts. A snapshot has names and
+  sizes, but no message and no state, as those hold the application's data.
+  """
+  import TocsinForwarder.Probe
+
+  @listed 5
+  # The pause between two snapshots doubles while no new fault comes.
+  @first_pause_ms 30_000
+  @longest_pause_ms 3_600_000
+
+  def new, do: %{faults: [], reported: [], at: nil, pause: @first_pause_ms}
+
+  @doc "Returns the messages and the next state. A fault counts from the second poll that sees it."
+  def observe(before, faults, timeout, now) do
+    lasting = Enum.filter(faults, &(&1 in before.faults))
+    pause = if lasting -- before.reported == [], do: min(2 * before.pause, @longest_pause_ms), else: @first_pause_ms
+    due? = lasting != [] and (before.at == nil or now - before.at >= pause)
+    state = %{before | faults: faults, reported: Enum.filter(before.reported, &(&1 in faults))}
+
+    case call(__MODULE__, :messages, [if(due?, do: lasting)], timeout) do
+      messages when is_list(messages) and due? -> {messages, %{state | reported: lasting, at: now, pause: pause}}
+      messages when is_list(messages) -> {messages, state}
+      _failure -> {[], state}
+    end
+  end
+
+  @doc false
+  def messages(faults) do
+    mailboxes = top(:message_queue_len)
+    longest = metric(:exesdb_longest_mailbox, mailboxes |> Enum.map(&elem(&1, 0)) |> Enum.max(fn -> 0 end), %{})
+    if faults, do: [longest, snapshot(faults, mailboxes)], else: [longest]
+  end
+
+  defp snapshot(faults, mailboxes) do
+    data = %{
+      faults: faults,
+      used_memory: :erlang.memory(:total),
+      process_count: :erlang.system_info(:process_count),
+      longest_mailboxes: describe(mailboxes),
+      largest_processes: describe(top(:memory))
+    }
+
+    %{type: "system_state", node: node(), snapshot_type: "exesdb_fault", state_data: data, timestamp: DateTime.utc_now()}
+  end
+
+  defp top(item) do
+    sizes = for pid <- Process.list(), {_, size} when size > 0 <- [Process.info(pid, item)], do: {size, pid}
+    sizes |> Enum.sort(:desc) |> Enum.take(@listed)
+  end
+
+  defp describe(sizes) do
+    for {_, pid} <- sizes, [_ | _] = info <- [Process.info(pid, [:registered_name, :memory, :message_queue_len, :current_function])] do
+      name = if info[:registered_name] == [], do: function(:proc_lib.translate_initial_call(pid)), else: info[:registered_name]
+      %{pid: pid, name: name, memory: info[:memory], mailbox: info[:message_queue_len], function: function(info[:current_function])}
+    end
+  end
+
+  defp function({module, name, arity}), do: Exception.format_mfa(module, name, arity)
+  defp function(_unknown), do: nil
 end
 
 defmodule TocsinForwarder.Broadcasts do
@@ -585,13 +1056,19 @@ defmodule TocsinForwarder.Broadcasts do
   defp message(kind, _fields, _origin) when kind in ~w(ProcessLifecycle AlertAck AlertEscalation NotificationStatus), do: nil
   defp message(kind, fields, _origin) when is_map_key(@types, kind), do: Map.put(fields, :type, @types[kind])
 
+  # Nothing in ExESDB 0.11 feeds the gateway's counters, so api_calls stays 0 under any load. A group is left out until one of its
+  # counters has moved.
   defp message(:metrics_update, fields, _origin) do
-    for {group, figures} <- as_map(fields.metrics), {name, value} when is_number(value) <- as_map(figures) do
+    for {group, figures} <- as_map(fields.metrics),
+        Enum.any?(as_map(figures), &moved?/1),
+        {name, value} when is_number(value) <- as_map(figures) do
       metric(Enum.map_join([fields.package, group, name], "_", &Json.text/1), value, [], fields)
     end
   end
 
   defp message(kind, fields, origin), do: diagnostic(kind, fields, origin)
+
+  defp moved?({name, value}), do: is_number(value) and value != 0 and name != :success_rate
 
   defp diagnostic(kind, fields, origin) do
     {head, data} = Map.split(fields, [:component, :node, :timestamp])

@@ -2,42 +2,9 @@
 # It cannot send alerts or fail a persistence cycle, so those follow its structs. JobsIT checks what Tocsin makes of them.
 # usage: elixir observed.exs URL
 Code.require_file("pubsub.exs", __DIR__)
+Code.require_file("store.exs", __DIR__)
 ExUnit.start()
-
-defmodule Store do
-  def answers(changes) do
-    leader = {:orders, node()}
-
-    healthy = [
-      {node(), {:pong, :leader}},
-      es2: {:pong, :follower},
-      es3: {:pong, :follower},
-      exists: true,
-      members: {:ok, [leader, orders: :es2, orders: :es3], leader},
-      consistent_query: {:ok, false, leader}
-    ]
-
-    :persistent_term.put(Store, Keyword.merge(healthy, changes))
-  end
-
-  def answer(question) do
-    case Keyword.fetch!(:persistent_term.get(Store), question) do
-      :hangs -> Process.sleep(:infinity)
-      :undefined -> :erlang.error(:undef)
-      answer -> answer
-    end
-  end
-end
-
-defmodule :khepri do
-  def exists(:orders, _path, _options), do: Store.answer(:exists)
-end
-
-defmodule :ra do
-  def members({:local, {:orders, _}}, _timeout), do: Store.answer(:members)
-  def ping({:orders, member}, _timeout), do: Store.answer(member)
-  def consistent_query({:orders, _}, _query, _timeout), do: Store.answer(:consistent_query)
-end
+Code.require_file("work.exs", __DIR__)
 
 defmodule PollTest do
   use ExUnit.Case
@@ -101,6 +68,7 @@ defmodule PollTest do
 
   test "an invalid option is named" do
     assert_raise ArgumentError, ~r/poll_ms: expected an integer in 1..20000, found "5s"/, fn -> Poller.new(poll_ms: "5s") end
+    assert_raise ArgumentError, ~r/host: expected true or false, found :no/, fn -> Poller.new(host: :no) end
   end
 end
 
@@ -192,6 +160,19 @@ defmodule BroadcastTest do
              Wait.until(fn -> answer(server, 404) =~ "Write failed" end)
              for status <- [302, 202], do: assert(answer(server, status) =~ "Write failed")
            end) =~ "trying again: {:status, 404}"
+  end
+
+  test "the gateway's figures are left out until it counts something" do
+    groups = %{
+      api_calls: %{total: 0, errors: 0, by_function: %{}},
+      gateway_workers: %{assignments: 0, success_rate: 1.0},
+      cluster_nodes: %{connected: [], total_events: 0},
+      system: %{error: "Failed to collect system metrics"}
+    }
+
+    names = &for(one <- TocsinForwarder.Broadcasts.messages(:metrics_update, %{package: :gater, metrics: &1}, %{store: nil}), do: one.name)
+    assert names.(groups) == []
+    assert Enum.sort(names.(put_in(groups.api_calls.total, 7))) == ~w(gater_api_calls_errors gater_api_calls_total)
   end
 
   test "metrics do not push an alert out of a full outbox" do

@@ -70,7 +70,7 @@ final class DefaultAlertsPage {
     String markdown() {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         rules.raised().stream()
-                .filter(this::opens)
+                .filter(alert -> opens(alert) || raises(alert))
                 .sorted(Comparator.comparing(RaisedAlert::alertType)
                         .thenComparing(RaisedAlert::severity, Comparator.nullsLast(Comparator.naturalOrder()))
                         .thenComparing(alert -> alert.rule().line()))
@@ -88,6 +88,17 @@ final class DefaultAlertsPage {
     private boolean opens(RaisedAlert alert) {
         RuleOutline rule = outlines.get(alert.rule().name());
         return rule == null || !rule.continuesAlert(alert.alertType());
+    }
+
+    /** Such a rule is listed all the same if it alone gives the alert a higher severity, after a hold of its own. */
+    private boolean raises(RaisedAlert alert) {
+        return alert.severity() != null
+                && alert.hold() != null
+                && !alert.hold().isZero()
+                && rules.raised().stream()
+                        .filter(other -> other.alertType().equals(alert.alertType()) && opens(other))
+                        .allMatch(other ->
+                                other.severity() != null && other.severity().compareTo(alert.severity()) < 0);
     }
 
     private String line(RaisedAlert alert) {

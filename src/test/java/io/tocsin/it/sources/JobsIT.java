@@ -143,7 +143,8 @@ class JobsIT {
                         tuple("critical exesdb_persistence_errors", "persistence has failed 3 times in 5 minutes"),
                         tuple("warning exesdb_emitter_crashes", "emitters have crashed 3 times in 10 minutes")));
         assertThat(tocsin.http().get("/api/v1/clusters/observed/readings").body())
-                .contains("persistence_operation_duration_ms", "exesdb_read_ms", "exesdb_beam_usage_percent", "append");
+                .contains("persistence_operation_duration_ms", "exesdb_read_ms", "exesdb_beam_usage_percent", "append")
+                .contains("exesdb_commit_index", "exesdb_subscriptions", "resource_usage");
         await().untilAsserted(() -> assertThat(
                         tocsin.http().get("/api/v1/diagnostics").body())
                 .contains("slow_append", "probe_cycle_degraded", "emitter_pool"));
