@@ -49,3 +49,34 @@ cases:
       - {receiver: log, alert_type: node_failure, node: router-1}
       - {receiver: slack, alert_type: node_failure, node: router-1}
       - {receiver: pagerduty, alert_type: node_failure, node: router-1}
+- name: a router that still reports but cannot be reached is the page for the nodes behind it
+  timeline:
+  - at: 0s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: pass, labels: {behind: router-1}, ttl: 45s}
+    - {type: metric, node: router-1, name: threads, value: 1, ttl: 1h}
+  - at: 62s
+    every:
+      from: 15s
+      until: 55s
+      step: 10s
+      send:
+      - {type: health_check, node: n1, check_name: node, result: fail, details: {node_connection: none}, labels: {behind: router-1}, ttl: 45s}
+      - {type: health_check, node: router-1, check_name: node, result: fail, details: {node_connection: none}, ttl: 45s}
+    expect:
+      delivered:
+      - {receiver: log, alert_type: router_unreachable}
+      - {receiver: slack, alert_type: router_unreachable}
+      - {receiver: pagerduty, alert_type: router_unreachable}
+- name: a router and a node behind it that miss one scrape raise nothing
+  timeline:
+  - at: 0s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: fail, details: {node_connection: none}, labels: {behind: router-1}, ttl: 45s}
+    - {type: health_check, node: router-1, check_name: node, result: fail, details: {node_connection: none}, ttl: 45s}
+  - at: 15s
+    send:
+    - {type: health_check, node: n1, check_name: node, result: pass, labels: {behind: router-1}, ttl: 1h}
+    - {type: health_check, node: router-1, check_name: node, result: pass, ttl: 1h}
+  - at: 5m
+    expect: {alerts: [], notifications: []}

@@ -85,3 +85,21 @@ cases:
       - {alert_type: node_silent, node: router-1, not_told: null}
       - {alert_type: nodes_down, not_told: consequence of node_silent router-1}
       delivered: [{receiver: log, node: router-1}]
+- name: five servers that report just in time raise nothing
+  timeline:
+  - at: 0s
+    send:
+    - {type: metric, node: n1, name: threads, value: 1}
+    - {type: metric, node: n2, name: threads, value: 1}
+    - {type: metric, node: n3, name: threads, value: 1}
+    - {type: metric, node: n4, name: threads, value: 1}
+    - {type: metric, node: n5, name: threads, value: 1}
+  - at: 59s
+    send:
+    - {type: metric, node: n1, name: threads, value: 1, ttl: 1h}
+    - {type: metric, node: n2, name: threads, value: 1, ttl: 1h}
+    - {type: metric, node: n3, name: threads, value: 1, ttl: 1h}
+    - {type: metric, node: n4, name: threads, value: 1, ttl: 1h}
+    - {type: metric, node: n5, name: threads, value: 1, ttl: 1h}
+  - at: 5m
+    expect: {alerts: [], notifications: []}
