@@ -54,3 +54,9 @@ cases:
       alerts:
       - {alert_type: etcd_down, not_told: null}
       - {alert_type: node_silent, severity: critical, suppression: {kind: consequence}}
+- name: it hides a unit whose name has the version of the program
+  series:
+    phpfpm_up{node=n1}: 0x5
+    node_systemd_unit_state{node=n1, name=php8.2-fpm.service, state=failed}: 1x5
+  timeline:
+  - {at: 4m, expect: {alerts: [{alert_type: phpfpm_down, not_told: null}, {alert_type: unit_failed, suppression: {kind: consequence}}]}}

@@ -28,4 +28,10 @@ abstract class Drill {
     Recorder record(String... packages) {
         return new Recorder(lab, lab.versions(packages), metrics, "/metrics");
     }
+
+    /** Sets {@code $CONDA} to the environment of a package from conda-forge, and returns the package's name and version. */
+    String conda(String name) {
+        return lab.set("CONDA", Path.of(System.getProperty("tocsin.conda", "/opt/drills"), name))
+                .run("cd $CONDA/conda-meta && ls " + name + "-[0-9]*.json | cut -d- -f1,2 | tr - ' '");
+    }
 }

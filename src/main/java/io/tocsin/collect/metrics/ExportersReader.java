@@ -37,12 +37,19 @@ public final class ExportersReader {
     private static final Path DEFAULT_FOLDER = Path.of("config", SECTION);
     private static final String YAML = ".yaml";
     static final List<String> SHIPPED = List.of(
+            "apache",
+            "backup",
+            "caddy",
             "common",
             "container",
+            "elasticsearch",
             "etcd",
             "haproxy",
             "jvm",
+            "kafka",
+            "kubernetes",
             "linux",
+            "mongodb",
             "mysql",
             "nginx",
             "node",
@@ -50,11 +57,17 @@ public final class ExportersReader {
             "node-macos",
             "node-tmpfs",
             "opentelemetry",
+            "pgbouncer",
+            "phpfpm",
+            "postfix",
             "postgresql",
+            "proxmox",
             "rabbitmq",
             "redis",
             "smart",
             "smart-py",
+            "traefik",
+            "ups",
             "windows",
             "windows-old");
 

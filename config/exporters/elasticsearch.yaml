@@ -1,0 +1,38 @@
+# elasticsearch_exporter, which also reads OpenSearch, and the Prometheus plugin of OpenSearch.
+# docs/reference/mappings.md explains the keys.
+
+success_signs: [elasticsearch_scrape_success]
+
+metric:
+  # Since 1.7 the exporter has no metric that says whether the cluster responds. It only leaves the health out.
+  elasticsearch_health_series:
+    value: count(elasticsearch_cluster_health_status)?
+    active: count(elasticsearch_scrape_success)? + count(elasticsearch_cluster_health_up)? + count(elasticsearch_clusterinfo_up)?
+
+  # A single node is always yellow if an index asks for a replica, so it gives no reading.
+  elasticsearch_cluster_yellow:
+    value: elasticsearch_cluster_health_status{color="yellow"}
+    active: elasticsearch_cluster_health_number_of_nodes - 1
+  opensearch_status_of_several_nodes:
+    value: opensearch_cluster_status
+    active: opensearch_cluster_nodes_number - 1
+
+  elasticsearch_disk_percent:
+    labels: {name: name, path: path}
+    free: elasticsearch_filesystem_data_available_bytes
+    total: elasticsearch_filesystem_data_size_bytes
+    except:
+      - es_data_node="false"
+  opensearch_disk_percent:
+    free: opensearch_fs_total_available_bytes
+    total: opensearch_fs_total_total_bytes
+
+  elasticsearch_heap_percent:
+    labels: {name: name}
+    used: elasticsearch_jvm_memory_used_bytes{area="heap"}
+    total: elasticsearch_jvm_memory_max_bytes{area="heap"}
+
+  # Before Elasticsearch 6.3, the pool for writes was called bulk.
+  elasticsearch_rejections_per_second:
+    labels: {name: name, pool: type}
+    value: elasticsearch_thread_pool_rejected_count{type=~"write|bulk|search"}

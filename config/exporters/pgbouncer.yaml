@@ -1,0 +1,8 @@
+# pgbouncer_exporter of the Prometheus community, and prometheus-pgbouncer-exporter of Spreaker.
+# docs/reference/mappings.md explains the keys.
+
+metric:
+  # The two exporters differ in the name of the limit.
+  pgbouncer_clients_percent:
+    used: pgbouncer_pools_client_active_connections + pgbouncer_pools_client_waiting_connections
+    total: pgbouncer_config_max_client_connections? + pgbouncer_config_max_client_conn?

@@ -1,0 +1,11 @@
+# php-fpm_exporter.
+# docs/reference/mappings.md explains the keys.
+
+# It has the label of its pool, so Tocsin would not take it for a sign by itself.
+success_signs: [phpfpm_up]
+
+metric:
+  # The status page has no pm.max_children. A pool with pm = ondemand has no idle worker at night either, but then it has few workers.
+  phpfpm_spare_workers:
+    labels: {pool: pool, scrape_uri: scrape_uri}
+    value: max(phpfpm_idle_processes, 5 - phpfpm_active_processes)
