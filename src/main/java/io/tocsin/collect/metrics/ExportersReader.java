@@ -127,6 +127,7 @@ public final class ExportersReader {
                         SECTION,
                         "cannot be read: " + Text.clean(fault.getMessage()));
             }
+            OlderMappings.complete(all, report);
         }
         root.entries().put(SECTION, new YamlNode.Entry(SettingPlace.NOWHERE, all));
     }
@@ -138,7 +139,7 @@ public final class ExportersReader {
     }
 
     /** Null in a build without shipped files. */
-    private static YamlNode shipped(String name, ProblemCollector report) {
+    static YamlNode shipped(String name, ProblemCollector report) {
         String file = "config/exporters/" + name + YAML;
         try (InputStream text = ExportersReader.class.getResourceAsStream("/io/tocsin/shipped/" + file)) {
             return text == null ? null : YamlReader.read(file, text.readAllBytes(), problems(name, report));

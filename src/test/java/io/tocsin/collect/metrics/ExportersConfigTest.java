@@ -161,6 +161,29 @@ class ExportersConfigTest {
                 .allMatch(line -> line.contains(": exporters."));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "etcd, etcd_member_has_leader",
+        "mysql, mysql_replica_sound_threads mysql_replica_paused",
+        "postgresql, pg_archiver_net_failures_per_second",
+        "redis, redis_primary_contact redis_unevictable_percent"
+    })
+    void anEditedOlderMappingGetsOnlyTheReadingsThatReleasedAlertsNowNeed(String file, String readings)
+            throws Exception {
+        Files.writeString(exporter.resolveSibling(file + ".yaml"), "metric: {own: {value: a}}");
+        assertThat(load().computed()).map(Computed::name).containsExactly(("own " + readings).split(" "));
+    }
+
+    @Test
+    void aSitesOwnDefinitionOfSuchAReadingIsTheOnlyOne() throws Exception {
+        Files.writeString(exporter.resolveSibling("etcd.yaml"), "drop: [a]");
+        assertThat(load().computed()).map(Computed::name).containsExactly("etcd_member_has_leader");
+        Files.writeString(exporter, "metric: {etcd_member_has_leader: {value: b}}");
+        assertThat(load().computed())
+                .map(Computed::used)
+                .containsExactly(List.of(List.of(new Term("b", List.of(), false, false))));
+    }
+
     @Test
     void filesAreReadAgainForAReload() throws Exception {
         Files.writeString(exporter, "drop: [a]");

@@ -1,0 +1,60 @@
+package io.tocsin.collect.metrics;
+
+import io.tocsin.platform.settings.ProblemCollector;
+import io.tocsin.platform.settings.YamlNode;
+import java.util.List;
+
+/**
+ * Keeps the alerts of earlier releases working beside a mapping that a site has edited, and that an upgrade therefore keeps.
+ *
+ * <p>For example, {@code etcd_no_leader} once read the exporter's own metric, and now reads {@code etcd_member_has_leader}. An older
+ * {@code etcd.yaml} lacks that reading, so the new rule would be silent. Such a file gets the shipped definition. All other readings
+ * stay as the site has written them, as it may have deleted one on purpose.
+ */
+final class OlderMappings {
+    private static final String METRIC = "metric";
+
+    /** A reading of a shipped file that has taken the place of an exporter's own metric in a released alert. */
+    private record Successor(String file, String reading) {}
+
+    private static final List<Successor> SUCCESSORS = List.of(
+            new Successor("etcd", "etcd_member_has_leader"),
+            new Successor("mysql", "mysql_replica_sound_threads"),
+            new Successor("mysql", "mysql_replica_paused"),
+            new Successor("postgresql", "pg_archiver_net_failures_per_second"),
+            new Successor("redis", "redis_primary_contact"),
+            new Successor("redis", "redis_unevictable_percent"));
+
+    private OlderMappings() {}
+
+    /**
+     * Adds each such reading to the site's version of its file, unless one of the site's files has it.
+     *
+     * @param files the site's mappings by their names
+     */
+    static void complete(YamlNode.Mapping files, ProblemCollector report) {
+        for (Successor successor : SUCCESSORS) {
+            if (files.get(successor.file()) instanceof YamlNode.Mapping own
+                    && files.entries().values().stream().noneMatch(file -> entry(file.value(), successor) != null)) {
+                add(own, successor, entry(ExportersReader.shipped(successor.file(), report), successor));
+            }
+        }
+    }
+
+    private static void add(YamlNode.Mapping file, Successor successor, YamlNode.Entry shipped) {
+        if (shipped == null) {
+            return;
+        }
+        file.entries().putIfAbsent(METRIC, new YamlNode.Entry(file.place(), new YamlNode.Mapping(file.place())));
+        if (file.get(METRIC) instanceof YamlNode.Mapping readings) {
+            readings.entries().put(successor.reading(), shipped);
+        }
+    }
+
+    /** Null if the file does not define the reading. */
+    private static YamlNode.Entry entry(YamlNode file, Successor successor) {
+        return file instanceof YamlNode.Mapping keys && keys.get(METRIC) instanceof YamlNode.Mapping readings
+                ? readings.entries().get(successor.reading())
+                : null;
+    }
+}
