@@ -12,11 +12,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the rules that raise one type of alert, and those that depend on it, so that it can be tuned. */
 public final class AlertTypeRules {
     private static final Pattern ONE_TYPE = Pattern.compile("alertType\\s*==\\s*\"[^\"]*\"");
+    private static final Pattern TYPE_ENDING = Pattern.compile("alertType\\.endsWith\\(\"(\\w+)\"\\)");
 
     private final Map<String, String> texts;
     private final RuleFiles parsed;
@@ -101,8 +103,15 @@ public final class AlertTypeRules {
         return (pattern.type() == Alert.class || pattern.type() == Recurrence.class)
                 && (namesType(pattern)
                         || pattern.constraints().stream()
-                                .noneMatch(one ->
-                                        ONE_TYPE.matcher(one.written().strip()).matches()));
+                                .noneMatch(
+                                        one -> asksForOtherTypes(one.written().strip())));
+    }
+
+    private boolean asksForOtherTypes(String constraint) {
+        Matcher ending = TYPE_ENDING.matcher(constraint);
+        return ending.matches()
+                ? !alertType.endsWith(ending.group(1))
+                : ONE_TYPE.matcher(constraint).matches();
     }
 
     /** Loosens the rules and rows that open such an alert. */

@@ -68,5 +68,8 @@ class VariantsTest {
         assertThat(new AlertTypeRules(DEFAULT_RULES, "quorum_lost").dependents())
                 .extracting(RuleRef::file)
                 .contains("cause/quorum_lost.drl");
+        assertThat(new AlertTypeRules(DEFAULT_RULES, "redis_down").dependents())
+                .extracting(RuleRef::file)
+                .contains("program/down.drl");
     }
 }
