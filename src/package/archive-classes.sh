@@ -8,12 +8,18 @@ case $name in
   run) training=io.tocsin.CdsTrainingRun ;;
   commands) training=io.tocsin.CdsTrainingCommands ;;
 esac
-# the bundled runtime comes without the archive of Java's own classes, on which the others build
-runtime=$(dirname "$jar")/../runtime
-if [ -d "$runtime" ] && [ ! -e "$runtime/lib/server/classes.jsa" ]; then "$java" -Xshare:dump; fi
-
+# each archive gets its name when it is complete, as Tocsin and its commands may start meanwhile
 new=$folder/.$name-$$.jsa
 trap 'rm -f "$new"' EXIT
+trap 'exit 1' HUP TERM
+
+# the bundled runtime comes without the archive of Java's own classes, on which the others build
+runtime=$(dirname "$jar")/../runtime
+if [ -d "$runtime" ] && [ ! -e "$runtime/lib/server/classes.jsa" ]; then
+  "$java" -Xshare:dump -XX:SharedArchiveFile="$new"
+  mv -f "$new" "$runtime/lib/server/classes.jsa"
+fi
+
 "$java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ArchiveClassesAtExit="$new" -Xlog:cds=off -Xlog:cds+dynamic=off \
   -cp "$jar" "$training" "$rules"
 mv -f "$new" "$folder/$name.jsa"

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code ./tocsin} tells Java, for example about its terminal. This Java prints its arguments. */
 class LauncherTerminalTest {
@@ -133,6 +135,33 @@ class LauncherTerminalTest {
         assertThat(command("backup").out())
                 .as("a nightly backup does not depend on Maven")
                 .contains(folder.relativize(build) + "\nbackup\n");
+    }
+
+    /** This Tocsin runs until both archives are there, and they can be prepared only once it is up. */
+    @ParameterizedTest
+    @ValueSource(strings = {"lib", ".build/20260101-000000-1"})
+    void classArchivesArePreparedAfterTheStartAtALowPriority(String place) throws IOException {
+        Path jar = jar(place);
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(1000));
+        Path archiver = jar.resolveSibling("archive-classes.sh");
+        if (place.equals("lib")) {
+            Files.createFile(jar.resolveSibling("run.jsa"));
+        } else {
+            sources(0);
+            Files.writeString(folder.resolve(".build/newest"), "20260101-000000-1\n");
+            archiver = Files.createDirectories(folder.resolve("src/package")).resolve("archive-classes.sh");
+        }
+        script(archiver, "[ -e up ] && nice >\"$5/$4.jsa\"");
+        script(
+                Files.createDirectories(folder.resolve("bin")).resolve("sleep"),
+                "until [ -e up ]; do /bin/sleep 0.05; done");
+        script(
+                folder.resolve("jdk/bin/java"),
+                "echo \"$@\"; : >up; until [ -s " + place + "/commands.jsa ]; do /bin/sleep 0.05; done");
+
+        assertThat(run().out()).doesNotContain("SharedArchiveFile");
+        assertThat(jar.resolveSibling("run.jsa")).hasContent("19");
+        assertThat(run().out()).contains(place + "/run.jsa");
     }
 
     @Test
