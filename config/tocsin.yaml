@@ -6,6 +6,8 @@
 # Add the examples of the manual at the end. If the file has their section
 # already, such as receivers, put the new lines into that section.
 #
+#   ./tocsin add HOST URL       enters your servers and sites here
+#   ./tocsin add ntfy URL       enters a receiver; also slack, teams and others
 #   ./tocsin check              finds mistakes, with line and column
 #   ./tocsin check --show       prints the settings in force
 #   ./tocsin config reference   prints every key
@@ -21,9 +23,3 @@ defaults: 3
 
 # Hours in files, commands and messages are in UTC until you name your zone.
 # time_zone: Europe/Vienna
-
-# To be notified in Slack, remove the # from these lines and put the address of
-# an incoming webhook into that file. docs/notifications.md has other services.
-# receivers:
-#   slack:
-#     url_file: secrets/slack-url

@@ -1,6 +1,14 @@
 # apache_exporter.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  apache:
+    name: Apache
+    metrics: [apache_up]
+    ports: [9117]
+    units: [apache2.service, httpd.service]
+    package: prometheus-apache-exporter
+
 metric:
   # The scoreboard has a slot for each of MaxRequestWorkers. Busy against idle workers would ignore those that Apache can still start.
   apache_workers_percent:

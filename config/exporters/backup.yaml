@@ -1,6 +1,12 @@
 # restic-exporter, and the timers that node_exporter's collector for systemd reports.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  restic:
+    name: restic
+    metrics: [restic_check_success, restic_backup_timestamp, resticprofile_backup_status]
+    ports: [8001]
+
 metric:
   # The exporter keeps a series for each set of paths, tags and version of restic that a host has ever used.
   backup_newest_snapshot_seconds:

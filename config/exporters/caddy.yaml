@@ -1,6 +1,14 @@
 # The metrics that are built into Caddy.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  caddy:
+    name: Caddy
+    metrics: [caddy_config_last_reload_successful, caddy_admin_http_requests_total, caddy_http_requests_total]
+    ports: [2019]
+    units: [caddy.service]
+    setup: serve its directive "metrics" at a port that Tocsin reaches
+
 # It repeats caddy_http_request_duration_seconds.
 background: [caddy_http_response_duration_seconds]
 

@@ -2,6 +2,14 @@
 # A series without a name is a slice of systemd, a whole pod or the machine.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  containers:
+    name: Docker
+    metrics: [cadvisor_version_info, container_last_seen, container_memory_rss]
+    ports: [8080]
+    units: [docker.service, snap.docker.dockerd.service]
+    setup: run cAdvisor at port 8080
+
 metric:
   # The working set would count cached files too, which fill any limit and give way. A limit of 0 means none, and gives no reading.
   container_memory_percent:

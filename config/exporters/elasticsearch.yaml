@@ -1,6 +1,14 @@
 # elasticsearch_exporter, which also reads OpenSearch, and the Prometheus plugin of OpenSearch.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  elasticsearch:
+    name: Elasticsearch
+    metrics: [elasticsearch_exporter_build_info, elasticsearch_cluster_health_status, opensearch_cluster_status]
+    ports: [9114, 9200/_prometheus/metrics]
+    units: [elasticsearch.service, opensearch.service]
+    package: prometheus-elasticsearch-exporter
+
 success_signs: [elasticsearch_scrape_success]
 
 metric:

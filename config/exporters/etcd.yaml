@@ -1,6 +1,14 @@
 # etcd, which exports its metrics itself.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  etcd:
+    name: etcd
+    metrics: [etcd_server_has_leader]
+    ports: [2379, 2381]
+    units: [etcd.service]
+    setup: start it with --listen-metrics-urls http://0.0.0.0:2381
+
 metric:
   etcd_quota_percent:
     used: etcd_mvcc_db_total_size_in_bytes

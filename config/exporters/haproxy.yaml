@@ -1,6 +1,14 @@
 # The exporter that is built into HAProxy.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  haproxy:
+    name: HAProxy
+    metrics: [haproxy_process_build_info, haproxy_process_current_connections]
+    ports: [8404, 8405]
+    units: [haproxy.service]
+    setup: give it a frontend at port 8405 with "http-request use-service prometheus-exporter"
+
 metric:
   haproxy_connections_percent:
     used: haproxy_process_current_connections

@@ -1,6 +1,12 @@
 # Java applications: jmx_exporter, the Prometheus client for Java, Micrometer, OpenTelemetry.
 # docs/prometheus.md#map-another-exporter explains the keys.
 
+programs:
+  java:
+    name: Java
+    metrics: [jvm_memory_used_bytes, jvm_memory_bytes_used]
+    ports: [8080/actuator/prometheus, 9404]
+
 metric:
   # the names since version 1 of the Prometheus client, before it, and of OpenTelemetry. Under generational ZGC and Shenandoah,
   # both generations report the whole heap as their maximum.

@@ -1,6 +1,14 @@
 # kafka_exporter, and jmx_exporter with its example configuration for Kafka.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  kafka:
+    name: Kafka
+    metrics: [kafka_brokers, kafka_server_replicamanager_underreplicatedpartitions]
+    ports: [9308, 9404]
+    units: [kafka.service, confluent-kafka.service, confluent-server.service]
+    setup: run jmx_exporter in it at port 9404
+
 metric:
   # kafka_exporter leaves out the offset of a partition without a leader.
   kafka_partitions_without_leader:

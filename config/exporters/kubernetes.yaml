@@ -1,6 +1,12 @@
 # kube-state-metrics, and the volumes that a kubelet reports.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  kubernetes:
+    name: Kubernetes
+    metrics: [kube_node_info, kube_pod_info, kube_deployment_spec_replicas]
+    ports: [8080]
+
 metric:
   # The share of the wanted pods that are not available. It is 0 for a workload that is scaled to zero.
   kubernetes_deployment_missing_percent:

@@ -1,6 +1,14 @@
 # Percona's mongodb_exporter, and the older one in Debian. Percona's labels change with the role of a member, so these readings keep none.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  mongodb:
+    name: MongoDB
+    metrics: [mongodb_up]
+    ports: [9216, 9001]
+    units: [mongod.service, mongodb.service]
+    package: prometheus-mongodb-exporter
+
 success_signs: [mongodb_up]
 
 metric:

@@ -1,6 +1,14 @@
 # mysqld_exporter, for MySQL and MariaDB.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  mysql:
+    name: MySQL
+    metrics: [mysql_up]
+    ports: [9104]
+    units: [mysql.service, mysqld.service, mariadb.service, mysql@*.service, mysqld@*.service, mariadb@*.service]
+    package: prometheus-mysqld-exporter
+
 metric:
   mysql_connections_percent:
     used: mysql_global_status_threads_connected

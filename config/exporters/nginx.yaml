@@ -1,6 +1,14 @@
 # nginx-prometheus-exporter.
 # docs/prometheus.md#map-another-exporter explains the keys.
 
+programs:
+  nginx:
+    name: nginx
+    metrics: [nginx_up]
+    ports: [9113]
+    units: [nginx.service]
+    package: prometheus-nginx-exporter
+
 # for sources that do not declare types, such as remote write 1.0
 counters: [nginx_connections_accepted, nginx_connections_handled]
 

@@ -1,6 +1,12 @@
 # node_exporter on FreeBSD, OpenBSD, NetBSD and DragonFly: what differs from node.yaml.
 # docs/prometheus.md#map-another-exporter explains the keys.
 
+programs:
+  bsd:
+    name: BSD
+    metrics: [node_memory_size_bytes]
+    replaces: node
+
 resource_usage:
   # pages that are not in use give way, and so does the cache of ZFS down to its least size
   memory:

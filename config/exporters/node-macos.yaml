@@ -1,6 +1,12 @@
 # node_exporter on macOS: what differs from node.yaml.
 # docs/prometheus.md#map-another-exporter explains the keys.
 
+programs:
+  macos:
+    name: macOS
+    metrics: [node_memory_internal_bytes]
+    replaces: node
+
 resource_usage:
   # "Memory Used" of the Activity Monitor
   memory:

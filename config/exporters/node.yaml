@@ -2,6 +2,12 @@
 # collector has for the same node.
 # docs/prometheus.md#map-another-exporter explains the keys.
 
+programs:
+  node:
+    name: Linux
+    metrics: [node_uname_info, node_exporter_build_info, node_cpu_seconds_total]
+    ports: [9100]
+
 one_per_node: [node_*]
 
 # in the readings below, or of no use for alerts

@@ -1,6 +1,14 @@
 # pgbouncer_exporter of the Prometheus community, and prometheus-pgbouncer-exporter of Spreaker.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  pgbouncer:
+    name: PgBouncer
+    metrics: [pgbouncer_up]
+    ports: [9127]
+    units: [pgbouncer.service]
+    setup: run pgbouncer_exporter of the Prometheus community
+
 metric:
   # The two exporters differ in the name of the limit.
   pgbouncer_clients_percent:

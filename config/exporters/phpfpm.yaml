@@ -1,6 +1,14 @@
 # php-fpm_exporter.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  phpfpm:
+    name: PHP-FPM
+    metrics: [phpfpm_up]
+    ports: [9253]
+    units: [php*-fpm.service]
+    setup: run php-fpm_exporter
+
 # It has the label of its pool, so Tocsin would not take it for a sign by itself.
 success_signs: [phpfpm_up]
 

@@ -1,6 +1,14 @@
 # postfix_exporter.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  postfix:
+    name: Postfix
+    metrics: [postfix_up]
+    ports: [9154]
+    units: [postfix.service, postfix@*.service]
+    package: prometheus-postfix-exporter
+
 success_signs: [postfix_up]
 
 # Nobody waits for a mail in these histograms, and one that is retried may take days.

@@ -1,6 +1,14 @@
 # postgres_exporter.
 # docs/prometheus.md#map-another-exporter explains the keys.
 
+programs:
+  postgres:
+    name: PostgreSQL
+    metrics: [pg_up]
+    ports: [9187]
+    units: [postgresql.service, postgresql@*.service, postgresql-1*.service, patroni.service]
+    package: prometheus-postgres-exporter
+
 drop: [pg_settings_*]
 
 # for sources that do not declare types, such as remote write 1.0

@@ -1,6 +1,14 @@
 # prometheus-pve-exporter.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  proxmox:
+    name: Proxmox
+    metrics: [pve_up]
+    ports: [9221/pve]
+    units: [pvedaemon.service]
+    setup: run prometheus-pve-exporter
+
 metric:
   # 1 for a guest that should run and does not. A backup or a migration locks its guest, and HA has alerts of its own.
   proxmox_guest_missing:

@@ -1,6 +1,14 @@
 # RabbitMQ with the plugin rabbitmq_prometheus.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  rabbitmq:
+    name: RabbitMQ
+    metrics: [rabbitmq_build_info, rabbitmq_identity_info]
+    ports: [15692]
+    units: [rabbitmq-server.service]
+    setup: sudo rabbitmq-plugins enable rabbitmq_prometheus
+
 metric:
   rabbitmq_processes_percent:
     used: rabbitmq_erlang_processes_used

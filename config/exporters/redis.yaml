@@ -1,6 +1,14 @@
 # redis_exporter, for Redis and Valkey.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  redis:
+    name: Redis
+    metrics: [redis_up]
+    ports: [9121]
+    units: [redis.service, redis-server.service, redis-server@*.service, valkey.service, valkey-server.service]
+    package: prometheus-redis-exporter
+
 metric:
   # The second name needs no right to run CONFIG, which hosted servers do not give.
   redis_connections_percent:

@@ -1,6 +1,12 @@
 # SMART: smartctl_exporter, and the script smartmon.sh, which writes a text file for node_exporter.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  smart:
+    name: SMART
+    metrics: [smartctl_version, smartctl_device_smart_status, smartmon_device_smart_healthy]
+    ports: [9633]
+
 # replaced by the reading of the same name below
 drop: [smartctl_device_smart_status]
 

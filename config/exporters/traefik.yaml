@@ -1,6 +1,14 @@
 # The metrics that are built into Traefik.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  traefik:
+    name: Traefik
+    metrics: [traefik_config_reloads_total]
+    ports: [8080, 8082]
+    units: [traefik.service]
+    setup: start it with --metrics.prometheus
+
 metric:
   # It tells rules/traefik/down.drl what the target was.
   traefik_series:

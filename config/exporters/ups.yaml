@@ -1,6 +1,14 @@
 # Network UPS Tools: nut_exporter, whose names begin with network_ups_tools, and prometheus-nut-exporter, whose names begin with nut.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  ups:
+    name: NUT
+    metrics: [network_ups_tools_ups_status, nut_ups_status]
+    ports: [9199/ups_metrics]
+    units: [nut-server.service]
+    setup: run nut_exporter
+
 metric:
   # A calibration (CAL) runs on the battery on purpose, until it is low.
   ups_battery_in_use:

@@ -1,6 +1,12 @@
 # windows_exporter: cpu, memory, disks and network become resource_usage, so the same rules apply as on Linux.
 # docs/reference/mappings.md explains the keys.
 
+programs:
+  windows:
+    name: Windows
+    metrics: [windows_os_info, windows_cpu_time_total, windows_exporter_build_info]
+    ports: [9182]
+
 one_per_node: [windows_*]
 
 resource_usage:

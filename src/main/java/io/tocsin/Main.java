@@ -10,6 +10,7 @@ import io.tocsin.cli.run.check.RuleCheck;
 import io.tocsin.config.Kinds;
 import io.tocsin.notify.part.MessagePreview;
 import io.tocsin.platform.log.LogOutput;
+import java.net.InetAddress;
 
 /** The entry point: runs a command line with the services of the product. */
 public final class Main {
@@ -29,6 +30,7 @@ public final class Main {
                 (options, terminal, output) -> TestRun.run(options, terminal, output),
                 (options, terminal, output) -> Replay.run(options, terminal, output),
                 (receivers, alert, now) -> MessagePreview.of(Kinds.RECEIVERS, receivers, alert, now),
-                (settings, recipients, now) -> RotaComparison.of(settings, recipients, now));
+                (settings, recipients, now) -> RotaComparison.of(settings, recipients, now),
+                name -> InetAddress.getAllByName(name));
     }
 }

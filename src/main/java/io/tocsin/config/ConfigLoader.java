@@ -101,7 +101,7 @@ public final class ConfigLoader {
         return read(source, tree, new ProblemCollector());
     }
 
-    private static LoadedConfig read(ConfigSource source, YamlNode.Mapping tree, ProblemCollector report)
+    static LoadedConfig read(ConfigSource source, YamlNode.Mapping tree, ProblemCollector report)
             throws ConfigProblems {
         Settings settings = settings(source, tree, report);
         if (report.failed()) {
@@ -242,7 +242,7 @@ public final class ConfigLoader {
     }
 
     /** The keys of all sources. */
-    private static YamlNode.Mapping tree(ConfigSource source, YamlNode.Mapping file, ProblemCollector report) {
+    static YamlNode.Mapping tree(ConfigSource source, YamlNode.Mapping file, ProblemCollector report) {
         YamlNode.Mapping tree = ConfigFile.copy(file);
         OverrideLayers layers = new OverrideLayers(tree, report);
         layers.environment(source.environment());

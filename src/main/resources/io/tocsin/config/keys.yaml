@@ -560,6 +560,17 @@ configuration:
       metric: {entry: load, include: [reading], about: numbers}
       throughput: {entry: requests, include: [reading], about: rates}
       health_check: {entry: up, include: [reading], about: checks}
+      programs:
+        about: how tocsin add finds the exporter of each program, by the name of its job
+        entry: redis
+        keys:
+          name: {about: what people call it}
+          metrics: {list: true, about: a page with one of these metrics is about it}
+          ports: {list: true, about: "the usual ports of its exporter, each with its path unless that is /metrics"}
+          units: {list: true, about: the units of systemd in which it runs}
+          package: {about: the Debian package with its exporter}
+          setup: {about: what else gives it an exporter}
+          replaces: {about: a program that is not named if a page fits both}
       counters: {list: true, about: counters whose names do not end with _total}
       gauges: {list: true, about: "gauges whose names end with _count, _sum or _total"}
       drop: {list: true, about: metrics that become no readings of their own}

@@ -2,7 +2,9 @@ package io.tocsin.cli;
 
 import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Terminal;
+import io.tocsin.connect.Connector;
 import java.io.InputStream;
+import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -30,20 +32,29 @@ public final class CliFixture {
     ProductServices.Previews previews = (receivers, alert, now) -> Map.of();
     ProductServices.Rotas rotas = (settings, recipients, now) -> Map.of();
 
+    /** No name resolves, and no name server is asked. */
+    public Connector.Resolver resolver = name -> {
+        throw new UnknownHostException(name);
+    };
+
     /** The result of a command line. */
     public record Result(int code, String out, String err) {}
 
     public Result run(String... args) {
         paper.clear();
         Terminal terminal = paper.terminal(env, onTerminal, width, Clock.fixed(NOW, ZoneOffset.UTC), keyboard);
-        int code = Cli.run(args, terminal, new ProductServices(appliance, rules, scenarios, replays, previews, rotas));
+        int code = Cli.run(args, terminal, services());
         return new Result(code, paper.out(), paper.err());
+    }
+
+    private ProductServices services() {
+        return new ProductServices(appliance, rules, scenarios, replays, previews, rotas, resolver);
     }
 
     /** A new parser for a command line; without one, it has all commands. */
     CommandLine parser(String... args) {
         Terminal terminal = paper.terminal(env, false, width, Clock.fixed(NOW, ZoneOffset.UTC), null);
-        return Cli.commands(args, terminal, new ProductServices(appliance, rules, scenarios, replays, previews, rotas));
+        return Cli.commands(args, terminal, services());
     }
 
     /** Runs a command against a fake member. */

@@ -67,7 +67,12 @@ public final class ApiOption {
 
     /** A client for {@code --url}, {@code TOCSIN_URL} or the default. An invalid address ends the command with an error. */
     public ApiClient connect(Terminal terminal) {
-        String address = url == null ? terminal.env("TOCSIN_URL", DEFAULT) : url;
+        return connect(terminal, DEFAULT);
+    }
+
+    /** The same with another default, for a command that has read the member's configuration. */
+    public ApiClient connect(Terminal terminal, String otherwise) {
+        String address = url == null ? terminal.env("TOCSIN_URL", otherwise) : url;
         try {
             URI uri = URI.create(address);
             boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());

@@ -73,6 +73,11 @@ public final class ConfigOptions {
         return ConfigLoader.load(file, overrides, terminal.env(), new Overrides(rules, data));
     }
 
+    /** The sources of the configuration of the working directory, whose file must exist. */
+    public ConfigSource source(Terminal terminal) {
+        return new ConfigSource(place(), false, overrides, terminal.env(), new Overrides(rules, null));
+    }
+
     /** Where the configuration file of the working directory belongs; it may be missing. */
     public Path place() {
         return config != null ? config : DEFAULT_FILE;

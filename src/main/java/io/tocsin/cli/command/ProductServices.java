@@ -2,6 +2,7 @@ package io.tocsin.cli.command;
 
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.config.Settings;
+import io.tocsin.connect.Connector;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.tables.ExternalReference;
 import io.tocsin.notify.ReceiverSettings;
@@ -23,9 +24,16 @@ import java.util.Map;
  * @param replays replays recorded telemetry, for {@code replay}
  * @param previews shows messages without sending them, for {@code notify preview}
  * @param rotas compares rotas with those in force, for {@code check}
+ * @param resolver looks up the names of hosts, for {@code add}
  */
 public record ProductServices(
-        Appliance appliance, Rules rules, Scenarios scenarios, Replays replays, Previews previews, Rotas rotas) {
+        Appliance appliance,
+        Rules rules,
+        Scenarios scenarios,
+        Replays replays,
+        Previews previews,
+        Rotas rotas,
+        Connector.Resolver resolver) {
 
     /** Compares the rotas of a configuration with those in force. */
     @FunctionalInterface

@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
         description = {
             "Monitors clusters, sends alerts, and escalates until a person acknowledges.",
             "",
-            "Start with ./tocsin run, and open http://127.0.0.1:8626 in your browser."
+            "Start with ./tocsin run, and open http://127.0.0.1:8626 in your browser.",
+            "Then name your servers and sites: ./tocsin add web-1 https://shop.example.org"
         },
         footer = {
             "",

@@ -52,6 +52,33 @@ public final class RouteCommand extends CommandGroup {
         return Json.text(rule, "file") + ":" + Json.text(rule, "line") + "  " + Json.text(rule, "name");
     }
 
+    /** What {@code route test severity=critical} answers with a configuration, which need not be written yet. */
+    public static JsonNode critical(LoadedConfig loaded, RuleSet rules, Instant now) throws IOException {
+        AssumedAlert alert = AssumedAlert.of(List.of("severity=critical"), ConfiguredNodes.mapping(loaded.settings()));
+        ClusterSketch cluster = ClusterSketch.choose(List.of(), alert);
+        Instant fires = AssumedAlert.time(null, now, loaded.settings().rules().zone());
+        return Json.parse(RoutePreview.of(rules, setup(loaded, cluster), cluster, alert, fires)
+                .encode());
+    }
+
+    /** Prints an answer of {@code route test} for people, with times in a zone. */
+    public static void print(Reply reply, JsonNode answer, ZoneId zone) {
+        new PreviewText(reply, answer, new ServerTimes(zone).zone()).print();
+    }
+
+    private static RoutePreview.Setup setup(LoadedConfig loaded, ClusterSketch cluster) {
+        Settings settings = loaded.settings();
+        return new RoutePreview.Setup(
+                ReferenceCheck.recipients(loaded),
+                SilenceIndex.of(List.of(), settings.maintenance()),
+                settings.rules().zone(),
+                Map.of(),
+                settings.clusters().stream()
+                        .filter(topology -> topology.cluster().equals(cluster.cluster()))
+                        .findFirst()
+                        .orElse(null));
+    }
+
     /** The command {@code route test}. */
     @Command(
             name = "test",
@@ -158,18 +185,9 @@ public final class RouteCommand extends CommandGroup {
             } catch (IllegalArgumentException invalid) {
                 throw Exit.failure(invalid.getMessage());
             }
-            RoutePreview.Setup setup = new RoutePreview.Setup(
-                    ReferenceCheck.recipients(loaded),
-                    SilenceIndex.of(List.of(), settings.maintenance()),
-                    zone,
-                    Map.of(),
-                    settings.clusters().stream()
-                            .filter(topology -> topology.cluster().equals(cluster.cluster()))
-                            .findFirst()
-                            .orElse(null));
             try (RuleSet rules = rules(settings.rules().path())) {
-                return Json.parse(
-                        RoutePreview.of(rules, setup, cluster, alert, fires).encode());
+                return Json.parse(RoutePreview.of(rules, setup(loaded, cluster), cluster, alert, fires)
+                        .encode());
             }
         }
 

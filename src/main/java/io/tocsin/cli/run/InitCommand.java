@@ -80,7 +80,8 @@ public final class InitCommand extends Subcommand {
         }
         String there = folder.toString().isEmpty() ? "" : "cd " + folder + " && ";
         Table steps = new Table("NEXT STEPS", "");
-        steps.row("$EDITOR " + folder.resolve("config/tocsin.yaml"), "set receivers such as Slack and PagerDuty");
+        steps.row(there + "tocsin add HOST URL", "watch your servers and sites");
+        steps.row(there + "tocsin add ntfy URL", "get alerts on your phone");
         steps.row(there + "tocsin check", "check configuration and rules");
         steps.row(there + "tocsin run", "start");
         reply.nextSteps(steps);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
         name = "targets",
         description = {
             "List scrape targets and queries, and why some fail.",
-            "Says which alerts are watched on each target, or that no rule reads it.",
+            "Says which alerts are watched on each target, or that no rule reads it, and which programs run unwatched.",
             "Exits with 1 if there are none."
         },
         footer = {"", "Example:", "  ./tocsin targets"})
@@ -49,6 +49,7 @@ public final class TargetsCommand extends RemoteCommand {
                             ? reply.ansi().red(cell)
                             : cell);
             WatchedList.lines(targets).forEach(reply::fitted);
+            WatchedList.unwatched(targets).forEach(reply::line);
         }
         if (!queries.isEmpty()) {
             if (!targets.isEmpty()) {

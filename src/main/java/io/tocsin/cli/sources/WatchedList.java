@@ -44,6 +44,24 @@ final class WatchedList {
         return lines.stream().map(Text::clean).toList();
     }
 
+    /** A line for each program that runs on some nodes and that nothing watches, below an empty one. */
+    static List<String> unwatched(List<JsonNode> targets) {
+        Map<JsonNode, Map<String, String>> hostsByNode = new LinkedHashMap<>();
+        for (JsonNode target : targets) {
+            String host = Json.text(target, "target").replaceFirst(":\\d+$", "");
+            target.path("unwatched")
+                    .forEach(program -> hostsByNode
+                            .computeIfAbsent(program, any -> new LinkedHashMap<>())
+                            .put(Json.text(target, "node"), host));
+        }
+        List<String> lines = new ArrayList<>(hostsByNode.isEmpty() ? List.of() : List.of(""));
+        hostsByNode.forEach((program, hosts) -> lines.add(Json.text(program, "program") + " runs on "
+                + Rules.some(List.copyOf(hosts.keySet())) + ", and nothing watches it: "
+                + (program.hasNonNull("setup") ? Json.text(program, "setup") + ", then " : "") + "./tocsin add "
+                + (hosts.size() == 1 ? hosts.values().iterator().next() : "HOST")));
+        return lines;
+    }
+
     private static void add(List<String> lines, String heading, JsonNode types) {
         if (types.isEmpty()) {
             return;

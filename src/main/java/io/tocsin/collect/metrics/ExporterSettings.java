@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param ownNode metrics whose label {@code node} is the exporter's own, and names no node of Tocsin
  * @param ownCluster the same for the label {@code cluster}
  * @param gauges metrics that are gauges although their names end with {@code _count} or the like; for sources that do not declare types
+ * @param programs how the exporter of each program is found
  */
 public record ExporterSettings(
         List<String> counters,
@@ -37,7 +38,8 @@ public record ExporterSettings(
         List<String> foreground,
         List<String> ownNode,
         List<String> ownCluster,
-        List<String> gauges) {
+        List<String> gauges,
+        List<Program> programs) {
     /**
      * The metrics in which node_exporter and windows_exporter describe the host that they run on. A target that has one proves
      * by its answer that its node is up; other exporters, such as mysqld_exporter, may run on another host.
@@ -67,9 +69,10 @@ public record ExporterSettings(
         ownNode = List.copyOf(ownNode);
         ownCluster = List.copyOf(ownCluster);
         gauges = List.copyOf(gauges);
+        programs = List.copyOf(programs);
     }
 
-    /** With no histogram that users wait for, and no labels that are known to be an exporter's own. */
+    /** With no histogram that users wait for, no labels that are known to be an exporter's own, and no programs. */
     public ExporterSettings(
             List<String> counters,
             List<String> drop,
@@ -91,6 +94,7 @@ public record ExporterSettings(
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -102,6 +106,13 @@ public record ExporterSettings(
             List<String> background,
             List<Computed> computed) {
         this(counters, drop, onePerNode, background, computed, List.of(), List.of(), List.of());
+    }
+
+    /** With nothing but programs. */
+    static ExporterSettings of(List<Program> programs) {
+        List<String> none = List.of();
+        return new ExporterSettings(
+                none, none, none, none, List.of(), none, none, List.of(), none, none, none, none, programs);
     }
 
     /** These and others. */
@@ -118,7 +129,8 @@ public record ExporterSettings(
                 joined(foreground, more.foreground),
                 joined(ownNode, more.ownNode),
                 joined(ownCluster, more.ownCluster),
-                joined(gauges, more.gauges));
+                joined(gauges, more.gauges),
+                joined(programs, more.programs));
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {

@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -158,10 +159,12 @@ public final class ExportersReader {
     /** Reads what {@link #addFiles} has added. */
     public static ExporterSettings read(ConfigSection root, ProblemCollector report) {
         ProblemCollector own = new ProblemCollector();
-        ExporterSettings all = ExporterSettings.NONE;
+        ExporterSettings all;
         // its many values are not listed as settings in force
         try (ConfigSection files = root.section(SECTION, own)) {
-            for (ConfigSection file : files.entries().values()) {
+            Collection<ConfigSection> mappings = files.entries().values();
+            all = ExporterSettings.of(ProgramsReader.read(mappings));
+            for (ConfigSection file : mappings) {
                 List<Computed> computed = Stream.of(Type.values())
                         .flatMap(type ->
                                 file.entries(type.wire(), entry -> computed(type, entry.name(), entry)).stream())
@@ -170,8 +173,10 @@ public final class ExportersReader {
                         .map(text -> file.parsed("buckets", text, ExportersReader::bucket))
                         .filter(Objects::nonNull)
                         .toList();
-                all = all.and(
-                        file.with("computed", computed).with("buckets", buckets).build(ExporterSettings.class));
+                all = all.and(file.with("computed", computed)
+                        .with("buckets", buckets)
+                        .with(ProgramsReader.KEY, List.of())
+                        .build(ExporterSettings.class));
             }
         }
         own.problems().forEach(problem -> report.problem(problem.place(), problem.key(), problem.what()));

@@ -46,7 +46,11 @@ public final class MetricsMapper {
 
     /** The settings of exporters, and the series that are grouped as they say. */
     private record Exporters(
-            ExporterSettings settings, MetricNames names, GroupRegistry groups, Alternatives alternatives) {}
+            ExporterSettings settings,
+            MetricNames names,
+            GroupRegistry groups,
+            Alternatives alternatives,
+            ProgramIndex programs) {}
 
     /** With the labels that name clusters and nodes; no exporter is known. */
     public MetricsMapper(MappingSettings mapping) {
@@ -83,7 +87,8 @@ public final class MetricsMapper {
                 settings,
                 new MetricNames(settings),
                 new GroupRegistry(maxSeries, places, registry),
-                new Alternatives());
+                new Alternatives(),
+                new ProgramIndex(settings.programs()));
     }
 
     /**
@@ -111,6 +116,11 @@ public final class MetricsMapper {
     /** Tells an exporter's own labels from those that name a node or cluster. A protocol asks it before it finds a series. */
     public OwnLabels ownLabels() {
         return ownLabels;
+    }
+
+    /** The programs that the mappings in force declare. */
+    public ProgramIndex programs() {
+        return exporters.programs();
     }
 
     /** Calls back when series that were found before are outdated, on any thread. */

@@ -17,6 +17,13 @@ final class ConfiguredTargets {
 
     /** See {@link ScrapeSettings#listedTargets}. */
     static List<NodeSource> of(ScrapeSettings job, MappingSettings mapping, String cluster, String host) {
+        Duration ttl = job.every().multipliedBy(3).plus(job.timeout());
+        return targets(job, mapping, cluster, host).stream()
+                .map(target -> new NodeSource(target.cluster(), target.node(), target.labels(), ttl, true))
+                .toList();
+    }
+
+    static List<ScrapeTarget> targets(ScrapeSettings job, MappingSettings mapping, String cluster, String host) {
         List<TargetGroup> groups = new ArrayList<>(TargetGroup.of(job.targets()));
         job.files()
                 .forEach(name ->
@@ -32,9 +39,6 @@ final class ConfiguredTargets {
                 }
             }
         }
-        Duration ttl = job.every().multipliedBy(3).plus(job.timeout());
-        return TargetCollisions.resolve(targets, mapping, reportedWhenRunning -> {}).stream()
-                .map(target -> new NodeSource(target.cluster(), target.node(), target.labels(), ttl, true))
-                .toList();
+        return TargetCollisions.resolve(targets, mapping, reportedWhenRunning -> {});
     }
 }

@@ -94,6 +94,19 @@ public final class ScrapeRequest {
                             + (job.fallbackProtocol() == null ? " If so, set fallback_scrape_protocol" : ""),
                     Set.of(200));
         }
+
+        /** The metrics of what may be an exporter, within the limits that a job has by default. */
+        static Wanted sample(Duration timeout) {
+            return new Wanted(
+                    Map.of("Accept", ACCEPT),
+                    Map.of(),
+                    timeout,
+                    ScrapeSettings.Limits.DEFAULT.body(),
+                    "of a scrape",
+                    type -> ScrapeProtocol.of(type, null) != null,
+                    "metrics",
+                    Set.of(200));
+        }
     }
 
     /** A body as it was received, with its content type in lower case. */

@@ -158,7 +158,7 @@ public final class ScrapeVerticle extends VerticleBase {
         Gauge.builder("tocsin_scrape_targets", scrapers, Map::size)
                 .description("Targets that this member scrapes")
                 .register(collector.registry());
-        TargetList list = new TargetList(vertx.eventBus(), self, members, this::own);
+        TargetList list = new TargetList(vertx.eventBus(), self, members, this::own, mapper::programs);
         list.serve();
         if (listPort != null) {
             listPort.serve(context, list);

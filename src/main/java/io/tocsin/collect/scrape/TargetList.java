@@ -1,6 +1,7 @@
 package io.tocsin.collect.scrape;
 
 import io.tocsin.bus.Address;
+import io.tocsin.collect.metrics.ProgramIndex;
 import io.tocsin.platform.call.StatusReport;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -19,18 +20,26 @@ final class TargetList implements StatusReport {
     private final String self;
     private final Supplier<List<String>> members;
     private final Supplier<JsonObject> own;
+    private final Supplier<ProgramIndex> programs;
 
     /**
      * For one member.
      *
      * @param self its {@code host:port}; null if there are no others
      * @param own what it scrapes
+     * @param programs those that its mappings declare
      */
-    TargetList(EventBus bus, String self, Supplier<List<String>> members, Supplier<JsonObject> own) {
+    TargetList(
+            EventBus bus,
+            String self,
+            Supplier<List<String>> members,
+            Supplier<JsonObject> own,
+            Supplier<ProgramIndex> programs) {
         this.bus = bus;
         this.self = self;
         this.members = members;
         this.own = own;
+        this.programs = programs;
     }
 
     /** Answers the other members from now on. */
@@ -54,7 +63,10 @@ final class TargetList implements StatusReport {
                                         .put("problem", member + " does not respond; its targets are missing here"))));
             }
         }
-        return Future.join(others).transform(any -> Future.succeededFuture(all));
+        return Future.join(others).transform(any -> {
+            TargetPrograms.dropWatched(all.getJsonArray("targets"), programs.get());
+            return Future.succeededFuture(all);
+        });
     }
 
     /** Adds what another member scrapes. A problem that several members have is listed once. */

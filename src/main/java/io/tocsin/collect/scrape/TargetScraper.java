@@ -79,6 +79,7 @@ final class TargetScraper {
     private HttpTarget renewed;
     private ExpositionParser<MetricSeries> parser;
     private PageSeries pages;
+    private TargetPrograms programs;
     private boolean outdated;
 
     /** Whether the parser has read all of the last answer, so that a series which it does not know is new on the target. */
@@ -145,6 +146,7 @@ final class TargetScraper {
         this.request = new ScrapeRequest(
                 ScrapeRequest.Wanted.metrics(job), http, scope.collector().bodyBytes());
         this.parser = newParser();
+        this.programs = new TargetPrograms(scope.mapper().programs());
         this.pages =
                 new PageSeries(scope.mapper(), job, target, scope.collector().now());
         this.dropped = job.drop().isEmpty()
@@ -255,6 +257,7 @@ final class TargetScraper {
             knowsAllSeries = false;
             describesHost = false;
             parser = newParser();
+            programs = new TargetPrograms(scope.mapper().programs());
             pages = new PageSeries(
                     scope.mapper(), job, target, scope.collector().now());
         }
@@ -333,6 +336,7 @@ final class TargetScraper {
                         .increment(lines));
         if (error == null) {
             coverage.scraped(done.result().telemetry());
+            programs.scraped(done.result().telemetry(), target.node());
         }
         return take(
                 done.succeeded() ? done.result().telemetry() : List.of(),
@@ -495,6 +499,7 @@ final class TargetScraper {
     /** The series of a sample, with the labels of the target. */
     private MetricSeries series(String name, MetricType type, Map<String, String> own) throws SeriesText.Unreadable {
         describesHost |= ExporterSettings.OF_HOST.contains(name);
+        programs.found(name);
         Map<String, String> labels = labelsOf(name, own);
         if (dropped != null && dropped.matcher(name).matches()) {
             return pages.found(scope.mapper().dropped(name, type, labels));
@@ -586,6 +591,7 @@ final class TargetScraper {
                 .put("samples", samples)
                 .put("error", error)
                 .put("problem", problem)
-                .mergeIn(coverage.status());
+                .mergeIn(coverage.status())
+                .mergeIn(programs.status());
     }
 }

@@ -5,7 +5,8 @@
  * <p>{@code TargetDiscovery} finds the targets, {@code TargetAddress} parses their addresses, and {@code ScrapeJob} decides which are
  * gone. {@code TargetScraper} keeps the interval and decides whether a target is up. {@code ScrapeRequest} has the HTTP request with
  * its headers and limits, and {@code ExpositionParser} parses the metrics. In between, pages wait in {@code PageQueue} while
- * evaluation is behind.
+ * evaluation is behind. {@code TargetCoverage} and {@code TargetPrograms} say what is watched on a target, and what runs unwatched.
+ * {@code ExporterSearch} finds the exporters of a host for {@code tocsin add}.
  *
  * <p>To add a kind of discovery, such as {@code consul}:
  *

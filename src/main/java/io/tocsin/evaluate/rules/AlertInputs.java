@@ -33,7 +33,11 @@ public record AlertInputs(String alertType, Severity severity, List<List<RuleInp
      * @param texts DRL and tables by file name
      */
     public static List<AlertInputs> of(Map<String, String> texts) {
-        RuleFiles files = new RuleFiles(new TreeMap<>(texts));
+        return of(new RuleFiles(new TreeMap<>(texts)));
+    }
+
+    /** The same for files that are parsed already. */
+    public static List<AlertInputs> of(RuleFiles files) {
         Map<String, List<RuleInput>> inputs = RuleInputs.of(files);
         files.outlines().stream()
                 .filter(rule -> rule.patterns().stream().anyMatch(AlertInputs::needsOtherFact))

@@ -6,6 +6,7 @@ import io.tocsin.evaluate.exceptions.ExceptionTarget;
 import io.tocsin.evaluate.parse.WindowSpec;
 import io.tocsin.evaluate.rules.AlertInputs;
 import io.tocsin.evaluate.rules.InputSelector;
+import io.tocsin.evaluate.rules.RuleFiles;
 import io.tocsin.evaluate.rules.RuleInput;
 import io.tocsin.model.Reading;
 import io.tocsin.model.RuleCoverage;
@@ -13,6 +14,7 @@ import io.tocsin.model.Severity;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -35,20 +37,30 @@ public final class WatchedAlerts implements RuleCoverage {
     @Override
     public Result on(List<Reading> readings) {
         RuleSet inForce = rules.get();
+        return on(readings, inForce.hash(), inputs(inForce), inForce.exceptions());
+    }
+
+    /** Gives the types of the alerts that some files can raise on readings. It compiles no rule, so that a command starts quickly. */
+    public static Function<List<Reading>, List<String>> typesOf(RuleFiles files) {
+        List<AlertInputs> inputs = AlertInputs.of(files);
+        return readings -> on(readings, "", inputs, files.exceptions()).types();
+    }
+
+    private static Result on(List<Reading> readings, String hash, List<AlertInputs> inputs, ExceptionTable exceptions) {
         SeriesIndex index = new SeriesIndex(readings);
         Set<String> types = new TreeSet<>();
         Set<String> off = new TreeSet<>();
-        for (AlertInputs rule : inputs(inForce)) {
+        for (AlertInputs rule : inputs) {
             if (!types.contains(rule.alertType())
                     && rule.needs().stream()
                             .allMatch(need -> find(need, index).findAny().isPresent())) {
                 boolean isOff = rule.needs().stream()
-                        .anyMatch(need -> find(need, index).allMatch(one -> isOff(inForce.exceptions(), rule, one)));
+                        .anyMatch(need -> find(need, index).allMatch(one -> isOff(exceptions, rule, one)));
                 (isOff ? off : types).add(rule.alertType());
             }
         }
         off.removeAll(types);
-        return new Result(inForce.hash(), List.copyOf(types), List.copyOf(off));
+        return new Result(hash, List.copyOf(types), List.copyOf(off));
     }
 
     private synchronized List<AlertInputs> inputs(RuleSet inForce) {

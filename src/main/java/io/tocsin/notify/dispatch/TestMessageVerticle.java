@@ -104,7 +104,7 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
 
     @Override
     public Future<JsonObject> send(String name) {
-        String text = "This is a test of the receiver " + name + ". Nothing is wrong.";
+        String text = testText(name);
         Future<Optional<String>> number = receivers.get(name) instanceof WaySettings way
                         && way.way().needsNumber()
                 ? ways.number(way.person())
@@ -114,6 +114,23 @@ public final class TestMessageVerticle extends VerticleBase implements TestMessa
                 : Future.succeededFuture(Optional.empty());
         return number.compose(found -> send(name, new PlainText(Purpose.TEST, text, found.orElse(null)), false))
                 .compose(report -> unmark(name, report));
+    }
+
+    private static String testText(String receiver) {
+        return "This is a test of the receiver " + receiver + ". Nothing is wrong.";
+    }
+
+    /**
+     * Sends a test message without a running member, and closes the receiver. Call it on an event loop.
+     *
+     * @return {@code accepted} and {@code answer}, as {@link #send(String)} has them
+     */
+    public static Future<JsonObject> sendOnce(Receiver receiver, ReceiverSettings settings, Instant now) {
+        return deliver(receiver, settings, new PlainText(Purpose.TEST, testText(settings.name()), null), now)
+                .timeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .otherwise(error -> unanswered(error, TIMEOUT))
+                .map(result -> report(settings, result))
+                .andThen(any -> receiver.close());
     }
 
     /** A way that has passed a test is not marked as failing any more. Calls and SMS say that themselves, once they have arrived. */

@@ -30,6 +30,8 @@ const GROUPINGS = [['', 'None'], ['cluster', 'Cluster'], ['node', 'Node'], ['typ
 /** The list as last computed, and the key of the data that it was computed from. */
 let list = { key: '', filterKey: '', layoutKey: '', ids: [], items: [], total: 0, hidden: 0 };
 let frozenUntil = 0;
+/** Says how to begin; loaded when the list is first empty. */
+let firstSteps;
 /** Keys of the groups and causes that the user has unfolded. */
 const unfolded = new Set();
 /** The open alerts folded into problems, with their counts and the names of their labels, as of one version of the alerts. */
@@ -213,7 +215,12 @@ function emptyState(filter, counts) {
   if (live.connection === 'lost' || live.error) {
     return html`<div class="empty"><h3>Open alerts are unknown</h3><p>There were none at the last update.</p></div>`;
   }
-  return html`<div class="empty all-clear">${icon('healthy')}<h3>No open alerts</h3></div>`;
+  if (!firstSteps) {
+    firstSteps = () => nothing;
+    // the hint is not worth an error if it cannot be loaded
+    import('./first-steps.js').then((module) => { ({ firstSteps } = module); requestRender(); }, () => {});
+  }
+  return html`<div class="empty all-clear">${icon('healthy')}<h3>No open alerts</h3>${firstSteps()}</div>`;
 }
 
 /** Keyboard shortcuts of this view. */

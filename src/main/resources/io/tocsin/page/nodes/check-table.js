@@ -64,9 +64,9 @@ function ofProbe({ name, cluster, node, labels, target, result, fresh, error, du
   };
 }
 
-function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at, watched, switched_off: off }) {
+function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at, watched, switched_off: off, unwatched }) {
   const [health, state] = { true: [problem ? 'degraded' : 'healthy', 'up'], false: ['unhealthy', 'down'] }[up] ?? ['unknown', 'new'];
-  return { kind: 'scrape', name: job, cluster, node, target, health, state, ms, at, problem: error ?? problem, watched, off };
+  return { kind: 'scrape', name: job, cluster, node, target, health, state, ms, at, problem: error ?? problem, watched, off, unwatched };
 }
 
 function ofQuery({ name, labels, expr, state, problem, duration_ms: ms, last_run: at }) {
@@ -100,7 +100,7 @@ function row(check, withNodes) {
   const cell = (label, value) => html`<td class="right nowrap ${value ? '' : 'muted'}" data-label=${label}>${value || '–'}</td>`;
   return html`<tr><td class="title"><b>${name}</b> <span class="small">${target}${due ? `, due ${formatTime(due, serverNow())}` : ''}</span>
       ${problem ? html`<div class="small">${inLocalTime(problem)}</div>` : nothing}
-      ${coverage(check, !withNodes)}
+      ${coverage(check, !withNodes)}${unwatchedPrograms(check)}
       ${output ? html`<details><summary class="small">Output</summary><pre>${output}</pre></details>` : nothing}</td>
     <td>${iconLabel(check.health, check.state === 'ok' ? 'OK' : capitalize(humanize(check.state)))}</td>
     ${withNodes ? html`<td class=${node ? 'node-cell' : 'muted'}>${node ? html`<a href=${linkTo('node', node, { cluster })}><bdi>${node}</bdi></a>` : '–'}</td>` : nothing}
@@ -119,6 +119,12 @@ function coverage({ watched, off }, listed) {
   if (!watched.length && !off.length) return html`<div class="small">No rule reads its metrics. Only a failed scrape raises an alert.</div>`;
   const line = (title, types) => (listed && types.length ? html`<div class="small">${title}: ${types.join(', ')}</div>` : nothing);
   return html`${line('Watched', watched)}${line('Switched off by exceptions', off)}`;
+}
+
+/** The programs that run on the node of a scrape target, and that no target is about. */
+function unwatchedPrograms({ unwatched = [], target }) {
+  return unwatched.map(({ program, setup }) => html`<div class="small unwatched"><b>${program} runs here, and nothing watches it:</b>
+    ${setup ? html`<code>${setup}</code>, then ` : nothing}<code>./tocsin add ${target.replace(/:\d+$/, '')}</code></div>`);
 }
 
 function took(ms) {

@@ -24,7 +24,7 @@ export function view() {
       ${loading ? nothing : html`<span class="small">${pluralize(checks.length, 'check')}, ${formatCount(failing)} failing</span>`}
       ${searchField('Search checks')}${selectField('kind', 'Kind', [['', 'All'], ...KINDS], kind)}</div>
     <div class="stack"><section class="panel pad">${notices}
-      ${found.length ? checkTable(found, true) : html`<p class="muted">${loading ? 'Loading…' : checks.length ? 'No check matches.' : 'No checks yet.'}</p>`}</section>
+      ${found.length ? checkTable(found, true) : html`<p class="muted">${loading ? 'Loading…' : checks.length ? 'No check matches.' : html`No checks yet. To begin, run <code>./tocsin add web-1 https://shop.example.org</code>`}</p>`}</section>
     ${loading || checks.some((check) => check.kind === 'job') ? nothing : firstJob()}</div>`;
 }
 

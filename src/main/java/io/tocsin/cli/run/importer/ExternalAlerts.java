@@ -1,5 +1,6 @@
 package io.tocsin.cli.run.importer;
 
+import io.tocsin.cli.output.YamlText;
 import io.tocsin.model.Head;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;

@@ -1,5 +1,6 @@
 package io.tocsin.cli.run.importer;
 
+import io.tocsin.cli.output.YamlText;
 import io.tocsin.model.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;

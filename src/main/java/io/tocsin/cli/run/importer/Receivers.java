@@ -1,5 +1,6 @@
 package io.tocsin.cli.run.importer;
 
+import io.tocsin.cli.output.YamlText;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;

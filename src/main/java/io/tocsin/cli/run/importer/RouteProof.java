@@ -1,5 +1,6 @@
 package io.tocsin.cli.run.importer;
 
+import io.tocsin.cli.output.YamlText;
 import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.model.Head;

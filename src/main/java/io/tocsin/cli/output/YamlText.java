@@ -1,4 +1,4 @@
-package io.tocsin.cli.run.importer;
+package io.tocsin.cli.output;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.tocsin.model.Text;
@@ -7,31 +7,31 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes texts into YAML files so that they stay texts, each in one line. */
-final class YamlText {
+public final class YamlText {
     private static final Pattern PLAIN =
             Pattern.compile("(?!(?i:true|false|null|yes|no|on|off|y|n)$)[A-Za-z/][\\w./-]*");
 
     private YamlText() {}
 
     /** A value, in quotes if it needs them. */
-    static String of(String text) {
+    public static String of(String text) {
         return PLAIN.matcher(text).matches() ? text : quoted(text);
     }
 
     /** A mapping. */
-    static String of(Map<String, String> entries) {
+    public static String of(Map<String, String> entries) {
         return entries.entrySet().stream()
                 .map(entry -> of(entry.getKey()) + ": " + of(entry.getValue()))
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
     /** A text in quotes, as JSON, YAML and Java read it. */
-    static String quoted(String text) {
+    public static String quoted(String text) {
         return new TextNode(text).toString();
     }
 
     /** A text that does not end the comment it is in. */
-    static String comment(String text) {
+    public static String comment(String text) {
         return Text.clean(text);
     }
 }

@@ -1,0 +1,234 @@
+package io.tocsin.cli.sources;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.cli.oncall.RouteCommand;
+import io.tocsin.cli.output.Exit;
+import io.tocsin.cli.output.Json;
+import io.tocsin.cli.sources.add.Address;
+import io.tocsin.cli.sources.add.ConfigEdit;
+import io.tocsin.cli.sources.add.Outcome;
+import io.tocsin.cli.sources.add.ReceiverAddition;
+import io.tocsin.cli.sources.add.Service;
+import io.tocsin.cli.sources.add.SiteAddition;
+import io.tocsin.model.DidYouMean;
+import io.tocsin.model.FileText;
+import io.tocsin.model.Secret;
+import io.tocsin.model.Text;
+import io.tocsin.notify.log.LogSettings;
+import java.io.Console;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code add}. */
+@Command(
+        name = "add",
+        description = {
+            "Watch hosts and web pages, or connect a receiver.",
+            "Finds the exporters of each host at their usual ports, adds a probe for each URL, and enters them in the"
+                    + " configuration. Exits with 1 if one was not added.",
+            "After ntfy, slack, teams, discord, mattermost, google-chat or apprise, the URL is that of a receiver;"
+                    + " pagerduty takes its integration key. The receiver is added if it accepts a test message."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin add web-1 db-1 https://shop.example.org",
+            "  ./tocsin add db-2 db-2:9188 --label team=db --dry-run",
+            "  ./tocsin add ntfy https://ntfy.sh/tocsin-4fZ8kQ2mVx",
+            "  ./tocsin add slack"
+        })
+public final class AddCommand extends EditCommand {
+    private static final List<String> FOR_SITES = List.of("--label", "--timeout");
+    private static final List<String> FOR_RECEIVERS =
+            List.of("--name", "--alerts", "--time-zone", "--allow-http", "--no-test");
+
+    @Parameters(
+            paramLabel = "HOST|URL",
+            description = "Hosts, HOST:PORT for an exporter at another port, and URLs; or a service and its URL."
+                    + " What is missing, or -, is read from standard input.")
+    private List<String> words = List.of();
+
+    @Option(
+            names = "--label",
+            paramLabel = "NAME=VALUE",
+            description = "Label of the hosts and pages, such as team=db; repeatable.")
+    private Map<String, String> labels = new LinkedHashMap<>();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "4s",
+            description = "How long a host may take to answer. Default: ${DEFAULT-VALUE}.")
+    private String timeout;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the receiver. Default: its service.")
+    private String name;
+
+    @Option(
+            names = "--alerts",
+            paramLabel = "WHICH",
+            description = "What the receiver gets: critical, critical_and_warnings or critical_and_daytime_warnings."
+                    + " Default: the first for PagerDuty, the last for ntfy, else the second.")
+    private String alerts;
+
+    @Option(
+            names = "--time-zone",
+            paramLabel = "ZONE",
+            description = "Where the receiver's reader lives, such as Europe/Vienna. Default: time_zone of the"
+                    + " configuration, else for ntfy that of this machine.")
+    private String zone;
+
+    @Option(names = "--allow-http", description = "Let the receiver's URL be http://, which is not encrypted.")
+    private boolean allowHttp;
+
+    @Option(names = "--no-test", description = "Add the receiver without a test message.")
+    private boolean noTest;
+
+    @Override
+    protected int run() throws IOException {
+        Optional<Service> service = words.stream().findFirst().flatMap(Service::named);
+        for (String option : service.isPresent() ? FOR_SITES : FOR_RECEIVERS) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw Exit.failure(option + " applies only to "
+                        + (service.isPresent() ? "hosts and pages" : "a receiver, as in ./tocsin add ntfy URL"));
+            }
+        }
+        return service.isPresent() ? addReceiver(service.get()) : addSites();
+    }
+
+    private int addSites() throws IOException {
+        refuseServices();
+        Duration limit = limit();
+        List<Address> addresses = addresses(words);
+        ConfigEdit edit = open();
+        List<Outcome> outcomes = new SiteAddition(edit, new TreeMap<>(labels), limit)
+                .add(
+                        addresses,
+                        member(edit),
+                        services.resolver(),
+                        terminal.clock().instant());
+        refuseMistypedService(addresses, outcomes);
+        int code = finish(edit, outcomes);
+        if (edit.isChanged()
+                && !dryRun
+                && edit.loaded().settings().receivers().stream().allMatch(LogSettings.class::isInstance)) {
+            reply.note("So far, alerts reach only the log. To get them on your phone: ./tocsin add ntfy URL");
+        }
+        return code;
+    }
+
+    /** The secret URL after the name of a service must not become a probe. A host of such a name can come from standard input. */
+    private void refuseServices() {
+        for (int i = 0; i + 1 < words.size(); i++) {
+            String word = words.get(i).toLowerCase(Locale.ROOT);
+            if (words.get(i + 1).contains("://") && Service.words().contains(word)) {
+                throw Exit.failure("a receiver needs a command of its own: ./tocsin add " + word + " URL");
+            }
+            if (words.get(i + 1).contains("://") && Service.BY_HAND.contains(word)) {
+                throw Exit.failure(
+                        "a receiver for " + word + " needs more than a URL, see docs/notifications.md; add can connect "
+                                + String.join(", ", Service.words()) + ". If " + word + " is a host, name it last");
+            }
+        }
+    }
+
+    /** The same for {@code add ntyf URL}. */
+    private static void refuseMistypedService(List<Address> addresses, List<Outcome> outcomes) {
+        if (addresses.size() == 2
+                && addresses.get(1) instanceof Address.Page
+                && outcomes.get(0).result() == Outcome.Result.FAILED) {
+            DidYouMean.of(addresses.get(0).shown(), Service.words()).ifPresent(meant -> {
+                throw Exit.failure(
+                        addresses.get(0).shown() + " is neither a service nor a host with an exporter; did you mean "
+                                + meant + "? Nothing was changed");
+            });
+        }
+    }
+
+    private Duration limit() {
+        try {
+            Duration limit = Text.duration(timeout);
+            if (limit.compareTo(Duration.ZERO) <= 0) {
+                throw Exit.failure("--timeout " + timeout + ": is too short; allowed: 1ms or more");
+            }
+            return limit;
+        } catch (IllegalArgumentException invalid) {
+            throw Exit.failure("--timeout: " + invalid.getMessage());
+        }
+    }
+
+    private int addReceiver(Service service) throws IOException {
+        ConfigEdit edit = open();
+        ReceiverAddition addition = new ReceiverAddition(
+                edit, service, secret(service), new ReceiverAddition.Wishes(name, alerts, zone, allowHttp));
+        Instant now = terminal.clock().instant();
+        ReceiverAddition.Plan plan = addition.plan(now);
+        boolean tested = !dryRun && !noTest;
+        if (tested) {
+            addition.test(plan, services.resolver(), now);
+        }
+        ObjectNode document = Json.object().put("receiver", plan.name()).put("tested", tested);
+        document.set("route", plan.route());
+        int code = finish(edit, plan.config(), document, List.of(plan.name()), () -> {
+            RouteCommand.print(
+                    reply,
+                    withoutAbsentees(plan.route()),
+                    plan.config().settings().report().zone());
+            reply.line("");
+            reply.line(plan.text());
+            if (tested) {
+                // the response is left out, as that of ntfy repeats the secret topic
+                reply.done("sent", "a test message, which " + plan.name() + " has accepted");
+            }
+        });
+        return plan.reached() ? code : Exit.NEGATIVE;
+    }
+
+    /** The default escalation names a rota and a manager that a new site does not have, which would bury the one line that matters. */
+    private static JsonNode withoutAbsentees(JsonNode route) {
+        JsonNode shown = route.deepCopy();
+        for (JsonNode step : shown.path("steps")) {
+            for (Iterator<JsonNode> names = step.path("to").iterator(); names.hasNext(); ) {
+                if (names.next().path("receivers").isEmpty()) {
+                    names.remove();
+                }
+            }
+        }
+        return shown;
+    }
+
+    private Secret secret(Service service) throws IOException {
+        if (words.size() > 2) {
+            throw Exit.failure("add " + service.wire() + " takes one " + service.secretName() + ", found "
+                    + (words.size() - 1) + " arguments; add hosts and pages with a command of their own");
+        }
+        String given = FileText.value(words.size() == 2 && !words.get(1).equals(INPUT) ? words.get(1) : ask(service));
+        if (given.isEmpty() || given.split("\\s+").length > 1) {
+            throw Exit.failure("add " + service.wire() + " needs one " + service.secretName()
+                    + ", as its next argument or on standard input");
+        }
+        return Secret.of(given);
+    }
+
+    /** A person is asked without an echo, so that the secret is neither on the screen nor in the history of the shell. */
+    private String ask(Service service) throws IOException {
+        Console console = terminal.canAsk() ? System.console() : null;
+        if (console == null) {
+            return input();
+        }
+        char[] typed = console.readPassword("Paste the %s for %s: ", service.secretName(), service.wire());
+        return typed == null ? "" : new String(typed);
+    }
+}

@@ -1,0 +1,50 @@
+package io.tocsin.cli.sources;
+
+import io.tocsin.cli.sources.add.Address;
+import io.tocsin.cli.sources.add.ConfigEdit;
+import io.tocsin.cli.sources.add.Outcome;
+import io.tocsin.cli.sources.add.Removal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code remove}. */
+@Command(
+        name = "remove",
+        description = {
+            "Stop watching hosts and web pages, or remove a receiver.",
+            "Takes their targets and probes out of the configuration, and a running Tocsin resolves their alerts."
+                    + " Exits with 1 if one was not found, or is still named elsewhere."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin remove web-3 https://old.example.org",
+            "  ./tocsin remove db-1:9187 --dry-run",
+            "  ./tocsin remove --receiver ntfy"
+        })
+public final class RemoveCommand extends EditCommand {
+    @Parameters(
+            paramLabel = "HOST|URL",
+            description = "Hosts, HOST:PORT for one exporter, and URLs. None, or -, reads them from standard input.")
+    private List<String> words = List.of();
+
+    @Option(names = "--receiver", paramLabel = "NAME", description = "Receiver to remove.")
+    private String receiver;
+
+    @Override
+    protected int run() throws IOException {
+        List<Address> addresses = receiver != null && words.isEmpty() ? List.of() : addresses(words);
+        ConfigEdit edit = open();
+        Removal removal = new Removal(edit);
+        List<Outcome> outcomes = new ArrayList<>();
+        addresses.forEach(address -> outcomes.add(removal.remove(address)));
+        if (receiver != null) {
+            outcomes.add(removal.removeReceiver(receiver));
+        }
+        return finish(edit, outcomes);
+    }
+}

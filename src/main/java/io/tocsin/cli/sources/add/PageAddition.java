@@ -1,0 +1,167 @@
+package io.tocsin.cli.sources.add;
+
+import io.tocsin.bus.ProductVersion;
+import io.tocsin.cli.sources.add.Outcome.Result;
+import io.tocsin.collect.probe.ProbeSettings;
+import io.tocsin.connect.BasicLogin;
+import io.tocsin.connect.ConnectError;
+import io.tocsin.connect.Connector;
+import io.tocsin.connect.GetRequest;
+import io.tocsin.connect.HttpTarget;
+import io.tocsin.connect.UnreadHeadersException;
+import io.tocsin.model.Secret;
+import io.tocsin.model.Text;
+import io.tocsin.platform.settings.InitialValues;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Turns web pages into probes. */
+final class PageAddition {
+    /** From this value of {@code defaults} on, a probe follows redirects and waits for a slow page by itself. */
+    private static final int LIKE_A_VISITOR = 3;
+
+    private static final int FIRST_ERROR = 400;
+    private static final String AUTHORIZATION = "Authorization";
+
+    private final ConfigEdit edit;
+    private final List<ProbeSettings> former;
+    private final Map<String, String> labels;
+    private final Map<String, YamlEdit.Inline> added = new LinkedHashMap<>();
+
+    /**
+     * What a page has answered.
+     *
+     * @param resolves whether its name has an address
+     * @param problem why a probe would fail now; null if it would not
+     */
+    record Visit(boolean resolves, String problem) {}
+
+    /** Adds nothing before {@link #insert}. */
+    PageAddition(ConfigEdit edit, Map<String, String> labels) {
+        this.edit = edit;
+        this.former = edit.loaded().settings().probes();
+        this.labels = labels;
+    }
+
+    /** Requests a page once, up to its status. It follows no redirect, which could lead to a host that the user has not named. */
+    static Future<Visit> visit(Address.Page page, Connector connector, Duration timeout) {
+        Map<String, String> headers = new HashMap<>();
+        headers.put("User-Agent", "tocsin/" + ProductVersion.running().version());
+        Optional.ofNullable(BasicLogin.of(page.url())).ifPresent(login -> headers.put(AUTHORIZATION, login.reveal()));
+        HttpTarget target = new HttpTarget(connector, page.url(), timeout);
+        return new GetRequest<>(target, headers, timeout, response -> {
+                    // the connection is closed on purpose, which is not worth a log line
+                    response.exceptionHandler(closed -> {});
+                    return Future.succeededFuture(response.statusCode());
+                })
+                .send()
+                .map(status -> new Visit(true, status < FIRST_ERROR ? null : "it returned status " + status))
+                .otherwise(cause -> new Visit(
+                        !ConnectError.isUnresolved(cause),
+                        cause instanceof UnreadHeadersException
+                                ? null
+                                : ConnectError.isLate(cause)
+                                        ? ConnectError.late(cause, timeout)
+                                        : ConnectError.words(cause)))
+                .andThen(any -> target.close());
+    }
+
+    /** A page that fails is added too, as that is what a probe is for. A name without an address is taken to be mistyped. */
+    Outcome add(Address.Page page, Visit visit) {
+        String text = "https".equalsIgnoreCase(page.url().getScheme()) ? "the page and its certificate" : "the page";
+        Optional<ProbeSettings> probe =
+                former.stream().filter(page::isRequestedBy).findFirst();
+        if (probe.isPresent()) {
+            return known(page, probe.get(), text);
+        }
+        if (!visit.resolves()) {
+            return Outcome.failed(page, "not added: " + visit.problem(), List.of());
+        }
+        List<String> notes = new ArrayList<>();
+        if (visit.problem() != null) {
+            notes.add("it fails just now, which will raise an alert: " + visit.problem());
+        }
+        if (page.url().getRawPath().endsWith("/metrics")) {
+            notes.add("this only checks that the page answers; to read its metrics: ./tocsin add "
+                    + page.shown().replaceFirst("/.*", ""));
+        }
+        String name = Names.free(
+                Names.of(page.shown()),
+                one -> added.containsKey(one)
+                        || former.stream().anyMatch(other -> other.name().equals(one)));
+        added.put(name, new YamlEdit.Inline(keys(page, name)));
+        return new Outcome(page.shown(), Result.ADDED, text, null, notes);
+    }
+
+    private Outcome known(Address.Page page, ProbeSettings probe, String text) {
+        Secret login = BasicLogin.of(page.url());
+        boolean otherLogin = login != null
+                && !Objects.equals(
+                        login, ((ProbeSettings.Http) probe.target()).headers().get(AUTHORIZATION));
+        boolean otherLabels = !probe.labels().entrySet().containsAll(labels.entrySet());
+        String note = "watched already by the probe " + probe.name();
+        if (otherLogin || otherLabels) {
+            note += ", which did not get " + (otherLogin ? "this password" : Text.labels(labels))
+                    + "; remove the URL with ./tocsin remove first, or edit the probe";
+        }
+        return new Outcome(
+                page.shown(), otherLogin || otherLabels ? Result.FAILED : Result.UNCHANGED, text, null, List.of(note));
+    }
+
+    private Map<String, Object> keys(Address.Page page, String name) {
+        Map<String, Object> keys = new LinkedHashMap<>();
+        keys.put("node", page.host());
+        keys.put("component", component(page));
+        if (page.isSecret()) {
+            keys.put(
+                    "http_file",
+                    edit.secretFile(name + "-url", Secret.of(page.url().toString())));
+        } else {
+            keys.put("http", page.url().toString());
+        }
+        if (defaults() < LIKE_A_VISITOR) {
+            keys.put("follow_redirects", true);
+            keys.put("timeout", "10s");
+        }
+        if (!labels.isEmpty()) {
+            keys.put("labels", labels);
+        }
+        return keys;
+    }
+
+    /** An alert names it, as in "site is unhealthy" or "api-health is unhealthy". */
+    private String component(Address.Page page) {
+        String path = Names.of(page.url().getRawPath());
+        return Names.free(
+                path.isEmpty() ? "site" : path,
+                one -> former.stream()
+                                .anyMatch(other -> other.node().equals(page.host())
+                                        && other.component().equals(one))
+                        || added.values().stream()
+                                .map(YamlEdit.Inline::entries)
+                                .anyMatch(keys -> keys.get("node").equals(page.host())
+                                        && keys.get("component").equals(one)));
+    }
+
+    private int defaults() {
+        return edit.loaded().values().stream()
+                .filter(value -> value.key().equals(InitialValues.KEY))
+                .mapToInt(value -> Integer.parseInt(value.shown()))
+                .findFirst()
+                .orElse(1);
+    }
+
+    /** Puts the new probes into the file. */
+    void insert() {
+        if (!added.isEmpty()) {
+            edit.put(List.of("collect", "probes"), added);
+        }
+    }
+}

@@ -1,0 +1,14 @@
+/**
+ * What {@code tocsin add} and {@code tocsin remove} do. Of the commands, it imports only {@link io.tocsin.cli.oncall.RouteCommand}, to show who is notified.
+ *
+ * <h2>Where things are</h2>
+ *
+ * <ul>
+ *   <li>{@link Address} parses a host or URL. {@link SiteAddition} adds them, with {@link HostAddition} for the exporters of hosts
+ *       and {@link PageAddition} for probes. {@link ReceiverAddition} connects a {@link Service}, and {@link Removal} takes all
+ *       of these out again.
+ *   <li>{@link ConfigEdit} checks and writes the file and its secrets, and {@link YamlEdit} changes its text.
+ *   <li>{@link RunningMember} has a running Tocsin take the file up.
+ * </ul>
+ */
+package io.tocsin.cli.sources.add;

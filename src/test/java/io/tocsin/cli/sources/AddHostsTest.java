@@ -1,0 +1,374 @@
+package io.tocsin.cli.sources;
+
+import static io.tocsin.cli.sources.SmallSite.LINUX;
+import static io.tocsin.cli.sources.SmallSite.START;
+import static io.tocsin.cli.sources.SmallSite.active;
+import static io.tocsin.cli.sources.SmallSite.respond;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tocsin.FreePorts;
+import io.tocsin.Slow;
+import io.tocsin.cli.CliFixture.Result;
+import io.tocsin.it.LocalAppliance;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code add} and {@code remove} for hosts and pages. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+class AddHostsTest {
+    private final int webPort = FreePorts.free();
+    private final String shop = "http://shop:" + webPort;
+    private SmallSite site;
+
+    @BeforeEach
+    void start(@TempDir Path home) throws IOException {
+        site = new SmallSite(home);
+        site.exporter("web-1", site.nodePort, LINUX);
+        site.exporter(
+                "db-1", site.nodePort, LINUX + active("postgresql@15-main.service") + active("redis-server.service"));
+        site.exporter("db-1", site.postgresPort, "pg_up 1\n");
+        site.serve(
+                "shop",
+                webPort,
+                exchange -> respond(
+                        exchange, exchange.getRequestURI().getPath().equals("/cart") ? 503 : 200, "text/html", "<p>"));
+    }
+
+    @AfterEach
+    void stop() {
+        site.close();
+    }
+
+    private String out(Result result) {
+        return site.shown(result.out()).replace("" + webPort, "WEB");
+    }
+
+    @Test
+    void hostsAndPagesAreEnteredOnceAndRemovedWithoutATrace() throws IOException {
+        Result added = site.run("add web-1 db-1 " + shop);
+        assertThat(added.code()).as(added.err()).isZero();
+        assertThat(out(added).replaceAll(" {3,}", " | ")).isEqualTo("""
+                web-1 | Linux | 2 alerts
+                db-1 | Linux, PostgreSQL | 3 alerts
+                 | Redis runs here, and nothing watches it: sudo apt install prometheus-redis-exporter
+                shop:WEB | the page
+
+                ✅ wrote tocsin.yaml
+                """);
+        assertThat(added.err())
+                .contains("Tocsin has put the change in force", "./tocsin add ntfy URL")
+                .doesNotContain("copy");
+        String written = site.config();
+        assertThat(written.replace("" + webPort, "WEB")).isEqualTo(START + """
+
+                collect:
+                  scrape:
+                    node:
+                      targets:
+                        - "web-1:NODE"
+                        - "db-1:NODE"
+                    postgres:
+                      targets:
+                        - "db-1:POSTGRES"
+                  probes:
+                    shop-WEB: {node: shop, component: site, http: "http://shop:WEB"}
+                """);
+
+        Result again = site.run("add WEB-1 db-1 " + shop + "/");
+        assertThat(again.code()).isZero();
+        assertThat(out(again)).contains("watched already: web-1:NODE in job node", "Nothing was changed.");
+        assertThat(site.config()).isEqualTo(written);
+
+        assertThat(site.run("remove db-1 " + shop + " web-1").code()).isZero();
+        assertThat(site.config()).isEqualTo(START);
+    }
+
+    @Test
+    void labelsGetAJobOfTheirOwnAndNamesComeFromStandardInput() throws IOException {
+        site.run("add web-1");
+        assertThat(site.run("add - --label team=db", "# ours\r\ndb-1  db-1 # twice\n\n")
+                        .code())
+                .isZero();
+        assertThat(site.config()).contains("""
+                    node-db:
+                      targets:
+                        - "db-1:NODE"
+                      labels: {team: db}
+                """);
+
+        Result relabelled = site.run("add web-1 --label team=web");
+        assertThat(relabelled.code()).isEqualTo(1);
+        assertThat(relabelled.out()).contains("did not get", "./tocsin remove web-1", "Nothing was changed.");
+    }
+
+    @Test
+    void dryRunShowsOnlyTheNewLines() throws IOException {
+        String before = "receivers: {slack: {url: \"https://hooks.example.org/s3cret\"}}\n";
+        site.config(before);
+        Result result = site.run("add web-1 " + shop + " --dry-run");
+        assertThat(out(result))
+                .contains("- \"web-1:NODE\"", "follow_redirects: true")
+                .doesNotContain("s3cret");
+        assertThat(site.config()).isEqualTo(before);
+        assertThat(site.member.requests).isEmpty();
+    }
+
+    @Test
+    void hostThatIsConfiguredByHandGetsOnlyWhatItLacks() throws IOException {
+        String before = """
+                collect:
+                  scrape:
+                    dmz: {targets: ["127.0.82.2:NODE"], scheme: https}  # db-1
+                    servers:
+                      targets: ["old-1:NODE"%s]
+                      every: 30s
+                """;
+        site.config(before.formatted(""));
+        Result result = site.run("add db-1 web-1");
+        assertThat(out(result)).contains("watched already: 127.0.82.2:NODE in job dmz");
+        assertThat(site.config())
+                .isEqualTo(before.formatted(", \"web-1:NODE\"")
+                        + "    postgres:\n      targets:\n        - \"db-1:POSTGRES\"\n");
+    }
+
+    @Test
+    void targetThatOnlyTheMemberKnowsIsNotScrapedTwice() throws IOException {
+        site.config("collect: {scrape: {found: {dns: [\"web.internal:NODE\"]}}}\n");
+        site.member.answer(
+                "/api/v1/targets",
+                200,
+                "{\"targets\":[{\"job\":\"found\",\"url\":\"http://127.0.82.1:" + site.nodePort + "/metrics\"}]}");
+        assertThat(site.run("add web-1").out()).contains("in job found", "Nothing was changed.");
+    }
+
+    @Test
+    void whatIsNoKnownExporterIsNamedAndLeftOut() throws IOException {
+        site.serve("web-1", site.postgresPort, exchange -> respond(exchange, 200, "text/html", "<p>"));
+        site.exporter("web-1", site.redisPort, "shop_orders_total 3\n");
+        site.exporter("web-1", site.javaPort, "Welcome to our shop!\n");
+        Result result = site.run("add web-1 nowhere shop http://nowhere/ " + shop + "/cart");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(out(result).replaceAll(" {3,}", " | "))
+                .contains(
+                        "port POSTGRES is left out, as no exporter answers there: returned text/html, expected metrics",
+                        "port JAVA is left out, as no exporter answers there: returned a page without metrics",
+                        "port REDIS has metrics of an unknown program; to scrape them: ./tocsin add web-1:REDIS",
+                        "shop | not added: no exporter answers at the usual ports",
+                        "it fails just now, which will raise an alert: it returned status 503")
+                .containsPattern("(?s)(nowhere \\| not added: the name does not resolve.*){2}");
+        assertThat(site.config())
+                .contains("web-1:NODE", "component: cart")
+                .doesNotContain("POSTGRES", "REDIS", "nowhere");
+
+        assertThat(site.run("add web-1:" + site.redisPort).code()).isZero();
+        assertThat(site.config()).contains("    exporter:\n      targets:\n        - \"web-1:REDIS\"\n");
+    }
+
+    @Test
+    void programIsKnownByItsPageWhateverThePort() throws IOException {
+        site.exporter(
+                "odd",
+                site.nodePort,
+                LINUX + "node_memory_size_bytes 1\n" + active("redis.service")
+                        + active("prometheus-redis-exporter.service"));
+        site.exporter("odd", site.redisPort, "pg_up 0\n");
+        site.exporter("odd", site.javaPort, "jvm_memory_used_bytes 1\n");
+        assertThat(out(site.run("add odd")))
+                .containsPattern("odd +BSD, (PostgreSQL, Java|Java, PostgreSQL)")
+                .contains(
+                        "PostgreSQL is down or refuses its exporter (pg_up is 0)",
+                        "Redis runs here, and nothing watches it: its exporter runs too",
+                        "no rule reads the metrics of Java");
+        assertThat(site.config()).contains("    node:\n", "- \"http://odd:JAVA/actuator/prometheus\"");
+    }
+
+    /** No exporter answers before all have been asked, so the hosts are not searched one after the other. */
+    @Test
+    @Slow
+    void thirtyHostsAreAskedAtOnceWhileOthersDropPacketsOrAnswerEndlessly() throws IOException {
+        CountDownLatch asked = new CountDownLatch(30);
+        for (int i = 0; i < 30; i++) {
+            site.serve("s" + i, site.nodePort, exchange -> {
+                asked.countDown();
+                try {
+                    respond(exchange, asked.await(1, TimeUnit.MINUTES) ? 200 : 500, "text/plain", LINUX);
+                } catch (InterruptedException stopped) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+        }
+        site.dropPackets("dark");
+        site.serve("s0", site.redisPort, exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            byte[] lines = "redis_up 1\n".repeat(1000).getBytes(StandardCharsets.UTF_8);
+            while (true) {
+                exchange.getResponseBody().write(lines);
+            }
+        });
+        Result result = site.run(
+                "add dark " + IntStream.range(0, 30).mapToObj(i -> "s" + i).collect(Collectors.joining(" ")));
+        assertThat(out(result)).contains("not added: no complete response within 4s", "port REDIS is left out");
+        assertThat(site.config().lines().filter(line -> line.contains(":NODE"))).hasSize(30);
+    }
+
+    @Test
+    void passwordOfAPageIsKeptInAFileAndNeverPrinted() throws IOException {
+        String url = "http://ann:s3cret@shop:" + webPort + "/admin?token=t0ken";
+        Path secret = site.home.resolve("secrets/shop-" + webPort + "-admin-url");
+        for (String command : new String[] {"add --dry-run -o json ", "add ", "add ", "remove "}) {
+            Result result = site.run(command + url);
+            assertThat(result.code()).as(result.toString()).isZero();
+            assertThat(result.out() + result.err() + site.config()).doesNotContain("s3cret", "t0ken");
+        }
+        assertThat(secret).hasContent(url);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)))
+                .isEqualTo("rw-------");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            add web-1 127.0.82.0/24                 | name each host, as Tocsin scans no network
+            add web-1 web-2:70000                   | is neither a host nor a URL; write web-1,
+            add ann:s3cret@web-1                    | "…@web-1" is neither a host nor a URL
+            add https://ann:12/s3cret@shop/         | %2F for a / in the password
+            add web-1 --label my-team=db            | labels.my-team: is not a label name
+            add web-1 --name phone                  | --name applies only to a receiver
+            add web-1 --timeout soon                | --timeout:
+            add web-1 slack https://nowhere/s3cret  | a receiver needs a command of its own
+            add telegram https://nowhere/s3cret     | needs more than a URL
+            add slak https://nowhere/s3cret         | did you mean slack?
+            """)
+    void badInputChangesNothing(String line, String message) throws IOException {
+        Result result = site.run(line);
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.err()).contains(message);
+        assertThat(result.out() + result.err()).doesNotContain("s3cret");
+        assertThat(site.config()).isEqualTo(START);
+    }
+
+    /** The tests may run as root, who can write to any folder, so something is in the way instead. */
+    @ParameterizedTest
+    @ValueSource(strings = {"secrets", "tocsin.yaml.new"})
+    void nothingIsWrittenUnlessAllCanBe(String obstacle) throws IOException {
+        Files.createFile(site.home.resolve(obstacle));
+        Result result = site.run("add web-1 " + shop + "/?token=t0ken");
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.err()).contains(obstacle, "nothing was changed");
+        assertThat(site.config()).isEqualTo(START);
+        assertThat(site.home.toFile().list()).containsExactlyInAnyOrder("tocsin.yaml", "exporters", "rules", obstacle);
+    }
+
+    @Test
+    void editByAPersonMeanwhileIsNotOverwritten() throws IOException {
+        site.serve("slow", site.nodePort, exchange -> {
+            site.config("rehearse: true\n");
+            respond(exchange, 200, "text/plain", LINUX);
+        });
+        assertThat(site.run("add slow").err()).contains("was edited meanwhile; nothing was changed");
+        assertThat(site.config()).isEqualTo("rehearse: true\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void fileKeepsItsEncodingItsPermissionsAndItsLink(String encoding) throws IOException {
+        String before = "\ufeff# Müller\r\ndefaults: 3\r\n";
+        Path real = Files.writeString(site.home.resolve("real.yaml"), before, Charset.forName(encoding));
+        Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rw-r-----"));
+        Files.delete(site.file);
+        Files.createSymbolicLink(site.file, real);
+        assertThat(site.run("add web-1").code()).isZero();
+        assertThat(site.file).isSymbolicLink();
+        assertThat(Files.readString(real, Charset.forName(encoding))).startsWith(before + "\r\ncollect:\r\n");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(real)))
+                .isEqualTo("rw-r-----");
+    }
+
+    @Test
+    void mistakeInTheRulesKeepsNoHostOut() throws IOException {
+        Files.writeString(site.rules.resolve("torn.drl"), "rule");
+        assertThat(site.run("add web-1").out()).contains("not counted, as the rules have errors", "wrote");
+    }
+
+    @Test
+    void severalMembersAreToldWhatToCopy() {
+        site.member.answer("/api/v1/members", 200, "{\"members\":[{},{}]}");
+        assertThat(site.shown(site.run("add web-1").err())).contains("copy tocsin.yaml to the other members");
+    }
+
+    @Test
+    void removalNamesWhatItCannotRemove() throws IOException {
+        Path list = Files.writeString(site.home.resolve("list.json"), "[{\"targets\": [\"db-1:9633\"]}]");
+        String config = """
+                collect:
+                  scrape:
+                    node: {targets: [%s"db-10:NODE"]}
+                    more: {%sfiles: ["%s"]}
+                  checkins:
+                    dump: {every: 1d, node: db-1}
+                """;
+        site.config(config.formatted("\"db-1:NODE\", ", "targets: db-1, ", list));
+        Result result = site.run("remove db-1 db-11");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out())
+                .contains(
+                        "job more still lists it as db-1:9633",
+                        "collect.checkins.dump still expects",
+                        "did you mean db-1");
+        assertThat(site.config()).isEqualTo(config.formatted("", "", "list.json"));
+    }
+
+    @Test
+    @Slow
+    void runningTocsinTakesAHostUpAndNoticesAProgramThatIsStartedLater() throws IOException {
+        AtomicReference<String> units =
+                new AtomicReference<>(active("redis.service").replace("} 1", "} 0"));
+        String host = "127.0.82.200";
+        site.serve(host, site.nodePort, exchange -> respond(exchange, 200, "text/plain", LINUX + units.get()));
+        try (LocalAppliance tocsin =
+                new LocalAppliance(site.home, site.rules).withSkips().start()) {
+            assertThat(site.run("add " + host + " --url " + tocsin.url()).err())
+                    .contains("has put the change in force");
+            tocsin.skipping(120)
+                    .untilAsserted(() -> assertThat(tocsin.run("targets").out())
+                            .containsPattern(host + " +up ")
+                            .doesNotContain("Redis"));
+
+            units.set(active("redis.service"));
+            tocsin.skipping(120)
+                    .untilAsserted(() -> assertThat(tocsin.run("targets").out())
+                            .contains("Redis runs on " + host + ", and nothing watches it: sudo apt install"
+                                    + " prometheus-redis-exporter, then ./tocsin add " + host));
+
+            site.exporter(host, site.redisPort, "redis_up 1\n");
+            site.run("add " + host + " --url " + tocsin.url());
+            await().untilAsserted(() -> assertThat(tocsin.run("targets").out())
+                    .contains(":" + site.redisPort)
+                    .doesNotContain("nothing watches it"));
+
+            site.run("remove " + host + " --url " + tocsin.url());
+            tocsin.skipping(120)
+                    .untilAsserted(
+                            () -> assertThat(tocsin.http().get("/api/v1/nodes").body())
+                                    .doesNotContain(host));
+        }
+    }
+}
