@@ -1,5 +1,6 @@
 package io.tocsin.collect.probe;
 
+import io.tocsin.bus.ProductVersion;
 import io.tocsin.connect.ClientTls;
 import io.tocsin.connect.ClientTlsSettings;
 import io.tocsin.connect.ConnectError;
@@ -19,7 +20,9 @@ import io.vertx.core.http.HttpMethod;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 
@@ -30,6 +33,7 @@ import javax.net.ssl.SSLSession;
  */
 final class HttpProbe implements Probe {
     private static final int LONGEST_BODY = 64 * 1024;
+    private static final String USER_AGENT = "User-Agent";
 
     private final Vertx vertx;
     private final ProbeSettings.Http settings;
@@ -47,7 +51,7 @@ final class HttpProbe implements Probe {
     /** That of the running or last request. */
     private HttpTarget target;
 
-    private final Map<String, String> headers = new LinkedHashMap<>();
+    private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final SecretFilter filter;
     private final String shown;
 
@@ -57,10 +61,11 @@ final class HttpProbe implements Probe {
      * @param redirects how many have led to it
      * @param onServer whether none of them has left the configured server, so that the request has the probe's credentials
      * @param deadline the end of the check's time limit, by {@link System#nanoTime}
+     * @param cookies what the responses of this check have set
      */
-    private record Hop(URI url, int redirects, boolean onServer, long deadline) {
+    private record Hop(URI url, int redirects, boolean onServer, long deadline, CookieJar cookies) {
         Hop to(URI next) {
-            return new Hop(next, redirects + 1, onServer && Redirects.staysOnServer(url, next), deadline);
+            return new Hop(next, redirects + 1, onServer && Redirects.staysOnServer(url, next), deadline, cookies);
         }
 
         Duration timeLeft() {
@@ -68,8 +73,8 @@ final class HttpProbe implements Probe {
         }
     }
 
-    /** A response, with its header {@code Location} or null. */
-    private record Page(int status, String location, Buffer body) {}
+    /** A response, with its header {@code Location} or null, and its headers {@code Set-Cookie}. */
+    private record Page(int status, String location, List<String> cookies, Buffer body) {}
 
     HttpProbe(Vertx vertx, Connector connector, ProbeSettings.Http settings, Duration timeout) {
         this.vertx = vertx;
@@ -84,6 +89,8 @@ final class HttpProbe implements Probe {
         this.plain = settings.usesTls() ? null : new HttpTarget(connector, settings.url(), timeout);
         this.filter = new SecretFilter(settings.secrets());
         settings.headers().forEach((name, value) -> headers.put(name, value.reveal()));
+        // firewalls such as AWS WAF refuse a request without one
+        headers.putIfAbsent(USER_AGENT, "tocsin/" + ProductVersion.running().version());
     }
 
     /** Without the query, which may contain secrets. */
@@ -99,7 +106,7 @@ final class HttpProbe implements Probe {
     }
 
     private Hop firstHop() {
-        return new Hop(settings.url(), 0, true, System.nanoTime() + timeout.toNanos());
+        return new Hop(settings.url(), 0, true, System.nanoTime() + timeout.toNanos(), new CookieJar());
     }
 
     /**
@@ -132,27 +139,43 @@ final class HttpProbe implements Probe {
         if (target.proxy() != null) {
             details.put("proxy", target.proxy());
         }
-        Future<Page> fetched = target.request(HttpMethod.GET, hop.onServer() ? headers : Map.of())
+        Future<Page> fetched = target.request(HttpMethod.GET, headers(hop))
                 .onComplete(sent)
                 // the body is read in the same step as the head: a later step could find the response already over
                 .compose(request -> request.send()
                         .compose(response -> read(response, details)
-                                .map(body -> new Page(response.statusCode(), response.getHeader("Location"), body))));
+                                .map(body -> new Page(
+                                        response.statusCode(),
+                                        response.getHeader("Location"),
+                                        response.cookies(),
+                                        body))));
         return SteppedTimeout.limit(vertx, limit, fetched)
                 .andThen(done ->
                         sent.future().onSuccess(request -> request.connection().close()))
                 .compose(
-                        page -> isFollowed(page) ? follow(hop, page.location(), details) : evaluate(hop, details, page),
+                        page -> isFollowed(page) ? follow(hop, page, details) : evaluate(hop, details, page),
                         cause -> Future.succeededFuture(
                                 lost(hop, details, cause, sent.future().succeeded())));
+    }
+
+    /** Of the configured headers, another server gets only the name of the client. */
+    private Map<String, String> headers(Hop hop) {
+        Map<String, String> sent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        sent.putAll(hop.onServer() ? headers : Map.of(USER_AGENT, headers.get(USER_AGENT)));
+        String cookies = hop.cookies().header(hop.url());
+        if (!cookies.isEmpty()) {
+            sent.merge("Cookie", cookies, (configured, set) -> configured + "; " + set);
+        }
+        return sent;
     }
 
     private boolean isFollowed(Page page) {
         return settings.followRedirects() && Redirects.STATUSES.contains(page.status()) && page.location() != null;
     }
 
-    private Future<ProbeResult> follow(Hop from, String location, Map<String, Object> details) {
-        Hop next = Redirects.resolve(from.url(), location).map(from::to).orElse(null);
+    private Future<ProbeResult> follow(Hop from, Page page, Map<String, Object> details) {
+        from.cookies().take(from.url(), page.cookies());
+        Hop next = Redirects.resolve(from.url(), page.location()).map(from::to).orElse(null);
         if (next == null || next.redirects() > Redirects.MOST) {
             String error = next == null
                     ? named(from) + " redirects to something that is no http:// or https:// address"

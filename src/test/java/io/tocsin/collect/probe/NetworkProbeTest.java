@@ -70,6 +70,13 @@ class NetworkProbeTest {
                         .setStatusCode(307)
                         .putHeader("Location", "?session=SECRET")
                         .end();
+            case "/agent" -> request.response().end("agent " + request.getHeader("User-Agent"));
+            case "/consent" ->
+                request.response()
+                        .setStatusCode("seen=1".equals(request.getHeader("Cookie")) ? 200 : 302)
+                        .putHeader("Set-Cookie", "seen=1; Path=/; HttpOnly")
+                        .putHeader("Location", "/consent")
+                        .end();
             case "/endless" -> {
                 var response = request.response().setChunked(true);
                 vertx.setPeriodic(1, id -> {
@@ -122,6 +129,47 @@ class NetworkProbeTest {
         assertThat(following(otherHost + "/to?http://127.0.0.1:" + port + "/login", LONG_TIMEOUT)
                         .details())
                 .containsEntry("status", 401);
+    }
+
+    @Test
+    void everyRequestNamesItsClientAlsoOnAnotherServer() throws Exception {
+        URI elsewhere = URI.create("http://127.0.0.1:" + port + "/to?http://localhost:" + port + "/agent");
+        var usual = new ProbeSettings.Http(elsewhere, 0, "^agent tocsin/.", Map.of(), null, true);
+        var own = new ProbeSettings.Http(
+                elsewhere, 0, "^agent shop$", Map.of("user-agent", Secret.of("shop")), null, true);
+
+        assertThat(http("/agent", 0, "^agent tocsin/.", LONG_TIMEOUT).error()).isNull();
+        assertThat(check(new HttpProbe(vertx, new Connector(vertx), usual, LONG_TIMEOUT))
+                        .error())
+                .isNull();
+        assertThat(check(new HttpProbe(vertx, new Connector(vertx), own, LONG_TIMEOUT))
+                        .error())
+                .isNull();
+    }
+
+    @Test
+    void siteThatRedirectsUntilItGetsItsCookieIsNoLoop() throws Exception {
+        assertThat(following("/consent", LONG_TIMEOUT).error()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a=1, http://www.shop.org/cart/x, a=1",
+        "a=1, http://www.shop.org/carts, ''",
+        "a=1; Path=/, https://www.shop.org, a=1",
+        "a=1; Path=/, http://login.www.shop.org/, ''",
+        "a=1; Path=/; Domain=.Shop.org, http://login.shop.org/, a=1",
+        "a=1; Path=/; Domain=shop.org, http://myshop.org/, ''",
+        "a=1; Path=/; Domain=other.org, http://other.org/, ''",
+        "a=1; Path=/; Domain=org, http://other.org/, ''",
+        "a=1; Path=/; Secure, http://www.shop.org/, ''",
+        "a=1; Path=/; Max-Age=0, http://www.shop.org/, ''",
+        ";=;, http://www.shop.org/cart/x, ''"
+    })
+    void cookieGoesOnlyWhereItBelongs(String set, URI to, String sent) {
+        CookieJar jar = new CookieJar();
+        jar.take(URI.create("https://www.shop.org/cart/new"), List.of(set));
+        assertThat(jar.header(to)).isEqualTo(sent);
     }
 
     @ParameterizedTest
