@@ -98,9 +98,27 @@ class ClientCommandsTest {
         ObjectNode consequence = cause.deepCopy().put("id", "dd").put("alert_type", "slow");
         consequence.putObject("suppression").put("kind", "consequence").put("id", "ab12cd34");
         alerts(pending.toString(), consequence.toString(), cause.toString());
-        Result result = cli.ask(api, "alerts", "--limit", "1");
+        Result result = cli.ask(api, "alerts", "--limit", "1", "--state", "pending,firing");
         assertThat(result.out()).contains("ab12cd34", "└ 1 consequence: slow").hasLineCount(3);
         assertThat(result.err()).contains("1 of 2 rows; --limit 2 shows all", "1 problem with 2 alerts, and 1 pending");
+    }
+
+    @Test
+    void pendingAlertIsCountedButNotListedAsAProblem() {
+        ObjectNode firing = ((ObjectNode) json(ALERT)).put("fired_at", "2026-01-02T03:00:00Z");
+        String pending = firing.deepCopy()
+                .put("id", "cc77")
+                .put("state", "pending")
+                .putNull("fired_at")
+                .toString();
+        alerts(pending, firing.toString());
+        alerts(pending);
+        Result both = cli.ask(api, "alerts");
+        assertThat(both.out()).contains("ab12cd34").doesNotContain("cc77");
+        assertThat(both.err()).contains("1 problem with 1 alert, and 1 pending");
+        assertThat(cli.ask(api, "alerts"))
+                .isEqualTo(new Result(1, "", "no problems, and 1 pending; --unfold lists each alert\n"));
+        assertThat(cli.ask(api, "alerts", "--unfold").out()).contains("cc77");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.Tokens;
 import io.tocsin.notify.AnswerPaths;
 import io.tocsin.notify.NamedAlerts;
+import io.tocsin.notify.NotificationText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -26,6 +28,8 @@ public final class AnswerLinks implements AnswerPaths {
 
     /** The id of the alert in a test message begins with this. */
     private static final String TEST = "test-";
+
+    private static final Set<String> NOTICES = Set.of(NotificationText.NOTICE_TYPE, NotificationText.REPORT_TYPE);
 
     @Limit("characters of the token in a link to respond to a notification")
     private static final int MAX_LENGTH = 512;
@@ -74,11 +78,14 @@ public final class AnswerLinks implements AnswerPaths {
         }
     }
 
-    /** The path of the link for a notification; empty if its alert is over, or there are no links. */
+    /** The path of the link for a notification; empty if its alert is over, if it is a notice, or if there are no links. */
     @Override
     public Optional<String> path(Notification notification) {
         String id = notification.alertId();
-        if (off() || !notification.alert().open() && !id.startsWith(TEST)) {
+        // the notice of a shift travels like a test message, but only a test is there to try the link
+        boolean test =
+                id.startsWith(TEST) && !NOTICES.contains(notification.alert().alertType());
+        if (off() || !notification.alert().open() && !test) {
             return Optional.empty();
         }
         long expires = now.get().plus(valid).getEpochSecond();

@@ -88,6 +88,11 @@ final class AlertFilter {
         return !selectedStates().isEmpty() && !selectedStates().contains("resolved");
     }
 
+    /** Whether {@code --state} is given. */
+    boolean namesStates() {
+        return !states.isEmpty();
+    }
+
     /** Whether any of the options is given. */
     boolean isSet() {
         return !states.isEmpty() || !severities.isEmpty() || cluster != null || node != null || type != null;

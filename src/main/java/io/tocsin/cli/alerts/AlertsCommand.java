@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
         description = {
             "List open problems, the most urgent first.",
             "A problem is an alert with its consequences. Exits with 1 if there are none.",
+            "Pending alerts are only counted, unless --state names them.",
             "With -q, -o json or --state resolved, lists each alert, newest first.",
             "With --since, lists the problems of a period, each with its consequences."
         },
@@ -54,7 +55,7 @@ public final class AlertsCommand extends RemoteCommand {
             description = "Maximum number of problems or alerts. Default: 200.")
     private int limit;
 
-    @Option(names = "--unfold", description = "Give each consequence and each change a row of its own.")
+    @Option(names = "--unfold", description = "Give each consequence, change and pending alert a row of its own.")
     private boolean unfold;
 
     @Override
@@ -82,12 +83,23 @@ public final class AlertsCommand extends RemoteCommand {
             reply.note("no alerts");
             return Exit.NEGATIVE;
         }
+        // a pending alert may well be over before it fires, so it is no problem yet
+        List<JsonNode> listed = unfold || filter.namesStates()
+                ? alerts
+                : alerts.stream()
+                        .filter(one -> !OpenProblem.isPending(one) || OpenProblem.isChange(one))
+                        .toList();
         List<OpenProblem> rows =
-                unfold ? alerts.stream().map(OpenProblem::alone).toList() : OpenProblem.fold(alerts);
+                unfold ? listed.stream().map(OpenProblem::alone).toList() : OpenProblem.fold(listed);
         long changes =
                 unfold ? 0 : alerts.stream().filter(OpenProblem::isChange).count();
+        long pending = alerts.stream()
+                .filter(one -> OpenProblem.isPending(one) && !OpenProblem.isChange(one))
+                .count();
+        String others = (changes == 0 ? "" : ", and " + Text.counted(changes, "change"))
+                + (pending == 0 ? "" : ", and " + pending + " pending") + "; --unfold lists each alert";
         if (rows.isEmpty()) {
-            reply.note("no problems, and " + Text.counted(changes, "change") + "; --unfold lists each alert");
+            reply.note("no problems" + others);
             return Exit.NEGATIVE;
         }
         print(rows.subList(0, Math.min(limit, rows.size())));
@@ -104,14 +116,11 @@ public final class AlertsCommand extends RemoteCommand {
                     Locale.ROOT, "%,d of %,d rows; --limit %d shows all", limit, rows.size(), rows.size()));
         }
         if (rows.size() < alerts.size()) {
-            long pending = rows.stream()
-                    .map(OpenProblem::alert)
-                    .filter(OpenProblem::isPending)
+            long problems = rows.stream()
+                    .filter(row -> !OpenProblem.isPending(row.alert()))
                     .count();
-            reply.note(Text.counted(rows.size() - pending, "problem") + " with "
-                    + Text.counted(alerts.size() - pending - changes, "alert")
-                    + (changes == 0 ? "" : ", and " + Text.counted(changes, "change"))
-                    + (pending == 0 ? "" : ", and " + pending + " pending") + "; --unfold lists each alert");
+            reply.note(Text.counted(problems, "problem") + " with "
+                    + Text.counted(alerts.size() - pending - changes, "alert") + others);
         }
         return 0;
     }

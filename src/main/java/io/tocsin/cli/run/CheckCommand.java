@@ -14,6 +14,7 @@ import io.tocsin.cli.rules.update.DefaultFiles;
 import io.tocsin.cli.rules.update.Installation;
 import io.tocsin.cli.rules.update.UpdatePlan;
 import io.tocsin.cli.run.check.CriticalAlertCheck;
+import io.tocsin.cli.run.check.NodeCheck;
 import io.tocsin.cli.run.check.ReferenceCheck;
 import io.tocsin.cli.run.check.RotaCheck;
 import io.tocsin.config.ConfigPlace;
@@ -70,7 +71,10 @@ public final class CheckCommand extends Subcommand {
     @Option(names = "--show", description = "Also print the effective configuration, with secrets as ***.")
     private boolean show;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "Data folder with the rotas in force. Default: data.")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Data folder with the rotas in force and the known nodes. Default: data.")
     private Path data;
 
     @Mixin
@@ -352,6 +356,9 @@ public final class CheckCommand extends Subcommand {
             checked = rules.check(folder, alone);
             List<RuleProblem> all = new ArrayList<>(checked.problems());
             all.addAll(new ReferenceCheck(checked.references(), loaded, configFile).found(folder));
+            if (loaded != null) {
+                all.addAll(NodeCheck.found(checked.references(), loaded.settings()));
+            }
             all.stream()
                     .map(each -> new RuleProblem(
                             folder.resolve(each.file()).normalize().toString(),
@@ -369,7 +376,9 @@ public final class CheckCommand extends Subcommand {
         void criticalAlert(Path folder) throws Exception {
             if (loaded != null
                     && errors() == 0
-                    && checked.references().stream().anyMatch(one -> one.kind() != ExternalReference.Kind.METRIC)) {
+                    && checked.references().stream()
+                            .anyMatch(one -> one.kind() != ExternalReference.Kind.METRIC
+                                    && one.kind() != ExternalReference.Kind.NODE)) {
                 String config = configFile == null ? "config" : configFile.toString();
                 found.addAll(new CriticalAlertCheck(loaded).found(folder, config, now));
             }

@@ -164,7 +164,7 @@ public final class RuleFiles {
         return drl;
     }
 
-    /** The receivers, runbooks, recovery actions and metrics that rules name. */
+    /** The receivers, runbooks, recovery actions, metrics and nodes that rules name. */
     public List<ExternalReference> references() {
         return Stream.of(
                         enabled().flatMap(rule -> ExternalReference.of(rule).stream()),
@@ -172,7 +172,8 @@ public final class RuleFiles {
                         limits().stream()
                                 .flatMap(group -> group.rows().stream())
                                 .map(ExternalReference::toMetric),
-                        routes.references().stream())
+                        routes.references().stream(),
+                        exceptions.references().stream())
                 .flatMap(references -> references)
                 .toList();
     }

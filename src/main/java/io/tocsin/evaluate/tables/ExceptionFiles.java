@@ -136,6 +136,15 @@ public final class ExceptionFiles {
         return problems;
     }
 
+    /** The nodes that rows select. */
+    public List<ExternalReference> references() {
+        return rows.stream()
+                .filter(row -> row.selector().cells().containsKey("node"))
+                .map(row -> new ExternalReference(
+                        ExternalReference.Kind.NODE, row.selector().cells().get("node"), row.file(), row.line(), 1))
+                .toList();
+    }
+
     /** The rows that can be read. */
     public ExceptionTable table() {
         return table;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The name of a receiver, a runbook, a recovery action or a metric in a rule. Whether it exists is known outside the rules only.
+ * The name of a receiver, a runbook, a recovery action, a metric or a node in a rule. Whether it exists is known outside the rules only.
  *
  * @param kind what is named
  * @param name the name; empty where a rule takes it from its facts
@@ -37,7 +37,9 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
         /** The hour of the day in {@code rules.zone}; it has no name. */
         HOUR,
         /** A metric that a pattern or a row asks for. */
-        METRIC
+        METRIC,
+        /** The node of a row of exceptions, perhaps with wildcards. */
+        NODE
     }
 
     /** The references of a rule, without actions that it tries only if they are configured. */

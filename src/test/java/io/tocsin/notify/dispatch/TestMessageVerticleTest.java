@@ -132,14 +132,14 @@ class TestMessageVerticleTest {
     }
 
     @Test
-    void noticeIsNotTitledAsATest() {
+    void noticeIsNotTitledAsATestAndAsksForNoAcknowledgement() {
         PlainText notice = new PlainText(PlainText.Purpose.NOTICE, "Your shift begins at 09:00.", null);
         ports.testMessages.caller().sendText("mail", notice).await();
         assertThat(smtp.messages())
                 .singleElement()
                 .asString()
                 .contains("Notice from Tocsin", "Your shift begins at 09:00.")
-                .doesNotContain("Test message");
+                .doesNotContain("Test message", "/answer/");
         assertThatThrownBy(() ->
                         ports.testMessages.caller().sendText("pages", notice).await())
                 .hasMessageContaining("pages gets no notices");

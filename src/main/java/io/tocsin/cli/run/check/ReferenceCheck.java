@@ -81,14 +81,18 @@ public final class ReferenceCheck {
 
     /**
      * The broken references, each at the first place that has it; a receiver at each row that names it. The unedited
-     * default routes may name receivers that do not exist. So may the unedited default escalation, until there are people or rotas.
+     * default routes may name receivers that do not exist. So may the unedited default escalation, until there are people or rotas;
+     * its manager is always optional, as a small team has none.
      */
     public List<RuleProblem> found(Path folder) {
         Map<String, List<ExternalReference>> missing = new LinkedHashMap<>();
         Set<String> receivers = loaded == null ? Set.of() : receivers(loaded);
         Set<String> optional = DefaultRoutes.uneditedIn(folder);
-        Set<String> unusedEscalations = hasPeopleOrRotas() ? Set.of() : DefaultRoutes.uneditedEscalationsIn(folder);
+        Set<String> defaultEscalations = DefaultRoutes.uneditedEscalationsIn(folder);
         for (ExternalReference reference : references) {
+            if (reference.kind() == Kind.NODE) {
+                continue;
+            }
             if (reference.kind() == Kind.HOUR) {
                 if (!otherZones.isEmpty()) {
                     missing.computeIfAbsent(Kind.HOUR + reference.file(), any -> new ArrayList<>())
@@ -120,7 +124,9 @@ public final class ReferenceCheck {
                     && !DefaultRoutes.names(reference, optional)
                     && !(DefaultRoutes.names(reference, DefaultRoute.NAMES)
                             && recipients(loaded).covers(reference.name()))
-                    && !(reference.kind() == Kind.ESCALATION && unusedEscalations.contains(reference.file()))
+                    && !(reference.kind() == Kind.ESCALATION
+                            && defaultEscalations.contains(reference.file())
+                            && (!hasPeopleOrRotas() || reference.name().equals("manager")))
                     && !accompaniesItsRota(reference)
                     && (reference.kind() != Kind.FALLBACK || rulesEscalateTo(reference.name()))) {
                 boolean ofRow = reference.kind() == Kind.ROW || reference.kind() == Kind.FALLBACK;
@@ -209,6 +215,7 @@ public final class ReferenceCheck {
                         "this row matches every critical alert, so none goes to "
                                 + String.join(" or ", onlyOnDefaultRoutes()),
                         "a receiver's key alerts applies only where no row matches, so name the receiver in this row");
+            case NODE -> throw new IllegalStateException("NodeCheck reports nodes");
             case HOUR -> otherZone(reference, more);
             case FALLBACK -> warning(reference, FallbackWarning.WHAT, FallbackWarning.HINT);
             case RECOVERY ->
@@ -256,7 +263,7 @@ public final class ReferenceCheck {
         Set<String> names = new TreeSet<>(receivers(loaded));
         Recipients recipients = recipients(loaded);
         List<String> named = references.stream()
-                .filter(reference -> reference.kind() != Kind.METRIC)
+                .filter(reference -> reference.kind() != Kind.METRIC && reference.kind() != Kind.NODE)
                 .flatMap(reference -> reference.kind() == Kind.ROUTE
                         ? Stream.concat(
                                 Stream.of(reference.name()), recipients.ofDefaultRule(reference.name()).stream())

@@ -85,9 +85,14 @@ class CriticalAlertCheckTest {
     @Test
     void whoeverHasPeopleLearnsWhichLevelsReachNobody() throws IOException {
         assertThat(warnings(SLACK + "oncall: {people: {ann: {receivers: [slack]}}}"))
-                .satisfiesExactly(
-                        line -> assertThat(line).contains("\"oncall\" is not a rota, person or receiver"),
-                        line -> assertThat(line).contains("\"manager\" is not a rota, person or receiver"));
+                .satisfiesExactly(line -> assertThat(line).contains("\"oncall\" is not a rota, person or receiver"));
+    }
+
+    @Test
+    void teamOfTwoNeedsNoManager() throws IOException {
+        assertThat(warnings(SLACK + "oncall: {people: {ann: {receivers: [slack]}, bob: {receivers: [slack]}},"
+                        + " rotas: {oncall: {people: [ann, bob]}}}"))
+                .isEmpty();
     }
 
     @Test
