@@ -58,3 +58,58 @@ cases:
       - {receiver: log, subject: "proxy squid:3128"}
       - {receiver: slack, subject: "proxy squid:3128"}
       - {receiver: pagerduty, subject: "proxy squid:3128"}
+- name: a probe that runs every 40 seconds and often fails notifies of no single failure
+  timeline:
+  - at: 8m
+    every:
+      from: 0s
+      until: 8m
+      step: 2m
+      send:
+      - {type: health_check, node: shop, check_name: page, result: pass, details: {component: site, last_error: status 500}}
+      - {type: component_health, node: shop, component: site, status: healthy, details: {check: page}}
+  - at: 8m
+    every:
+      from: 40s
+      until: 8m
+      step: 2m
+      send:
+      - {type: health_check, node: shop, check_name: page, result: fail, error: status 500, details: {component: site}}
+      - {type: component_health, node: shop, component: site, status: degraded, details: {check: page}}
+  - at: 8m
+    every:
+      from: 80s
+      until: 8m
+      step: 2m
+      send:
+      - {type: health_check, node: shop, check_name: page, result: fail, error: status 500, details: {component: site}}
+      - {type: component_health, node: shop, component: site, status: degraded, details: {check: page}}
+  - at: 8m1s
+    ack: {alert_type: component_unhealthy, by: ann}
+    expect: {escalations: []}
+  - at: 20m
+    every:
+      from: 10m
+      until: 20m
+      step: 2m
+      send:
+      - {type: health_check, node: shop, check_name: page, result: pass, details: {component: site, last_error: status 500}}
+      - {type: component_health, node: shop, component: site, status: healthy, details: {check: page}}
+  - at: 20m
+    every:
+      from: 8m40s
+      until: 20m
+      step: 2m
+      send:
+      - {type: health_check, node: shop, check_name: page, result: fail, error: status 500, details: {component: site}}
+      - {type: component_health, node: shop, component: site, status: degraded, details: {check: page}}
+  - at: 20m
+    every:
+      from: 9m20s
+      until: 20m
+      step: 2m
+      send:
+      - {type: health_check, node: shop, check_name: page, result: fail, error: status 500, details: {component: site}}
+      - {type: component_health, node: shop, component: site, status: degraded, details: {check: page}}
+    expect:
+      notifications: []

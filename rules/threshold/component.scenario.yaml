@@ -77,3 +77,83 @@ cases:
     send: {type: component_health, node: n1, component: store, status: healthy, ttl: 1h}
   - at: 10m
     expect: {alerts: [], notifications: []}
+- name: half of the checks fail after a good time, which pages within ten minutes and says why
+  timeline:
+  - at: 10m
+    every:
+      from: 0s
+      until: 10m
+      step: 10s
+      send:
+      - {type: health_check, node: shop, check_name: page, result: pass, details: {component: site, last_error: status 500}}
+      - {type: component_health, node: shop, component: site, status: healthy, details: {check: page}}
+  - at: 18m
+    every:
+      from: 10m10s
+      until: 18m
+      step: 20s
+      send:
+      - {type: health_check, node: shop, check_name: page, result: fail, error: status 500, details: {component: site}}
+      - {type: component_health, node: shop, component: site, status: degraded, details: {check: page}}
+  - at: 18m
+    every:
+      from: 10m20s
+      until: 18m
+      step: 20s
+      send:
+      - {type: health_check, node: shop, check_name: page, result: pass, details: {component: site, last_error: status 500}}
+      - {type: component_health, node: shop, component: site, status: healthy, details: {check: page}}
+    expect:
+      alerts: [{alert_type: component_unhealthy, subject: shop/site, state: firing, severity: critical, message: "site failed 20 of its last 60 checks: status 500"}]
+- name: every tenth check fails, which warns until that has ended
+  timeline:
+  - at: 15m
+    every:
+      from: 0s
+      until: 15m
+      step: 10s
+      send:
+      - {type: health_check, node: shop, check_name: page, result: pass, details: {component: site, last_error: status 500}}
+      - {type: component_health, node: shop, component: site, status: healthy, details: {check: page}}
+  - at: 15m
+    every:
+      from: 5s
+      until: 15m
+      step: 90s
+      send:
+      - {type: health_check, node: shop, check_name: page, result: fail, error: status 500, details: {component: site}}
+      - {type: component_health, node: shop, component: site, status: degraded, details: {check: page}}
+    expect:
+      alerts: [{alert_type: component_unhealthy, state: firing, severity: warning}]
+      recoveries: []
+  - at: 31m
+    every:
+      from: 15m10s
+      until: 31m
+      step: 10s
+      send:
+      - {type: health_check, node: shop, check_name: page, result: pass, details: {component: site, last_error: status 500}}
+      - {type: component_health, node: shop, component: site, status: healthy, details: {check: page}}
+    expect:
+      alerts: [{alert_type: component_unhealthy, state: resolved}]
+- name: one failure in a hundred does not fire
+  timeline:
+  - at: 70m
+    every:
+      from: 0s
+      until: 70m
+      step: 10s
+      send:
+      - {type: health_check, node: shop, check_name: page, result: pass, details: {component: site, last_error: status 500}}
+      - {type: component_health, node: shop, component: site, status: healthy, details: {check: page}}
+  - at: 70m
+    every:
+      from: 5s
+      until: 70m
+      step: 16m40s
+      send:
+      - {type: health_check, node: shop, check_name: page, result: fail, error: status 500, details: {component: site}}
+      - {type: component_health, node: shop, component: site, status: degraded, details: {check: page}}
+    expect:
+      alerts: []
+      notifications: []

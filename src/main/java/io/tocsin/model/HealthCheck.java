@@ -44,6 +44,9 @@ public record HealthCheck(
     /** The name in {@code details} under which a check names the host that it runs on, see {@link #observer}. */
     public static final String OBSERVER = "observer";
 
+    /** The name in {@code details} under which a probe names the component that it checks. */
+    public static final String COMPONENT = "component";
+
     /** The name in {@code details} under which a check says that a name did not resolve, see {@link #unresolved}. */
     public static final String UNRESOLVED = "name_unresolved";
 

@@ -216,6 +216,13 @@ public final class Rules {
         return error == null || !component.details().containsKey("check") ? "" : ": " + error;
     }
 
+    /** How a probe has been, for the end of a message: {@code " failed 20 of its last 60 checks: connection refused"}. */
+    public static String failedChecks(Window results, HealthCheck newest) {
+        String reason = given(newest.error(), text(newest.details(), "last_error"));
+        return " failed " + results.failures() + " of its last " + results.count() + " checks"
+                + (reason.isEmpty() ? "" : ": " + reason);
+    }
+
     /** Up to three names, and how many more there are: {@code n1 and n2}, {@code n1, n2, n3 and 4 more}. */
     public static String some(List<String> names) {
         int listed = Math.min(3, names.size() - 1);

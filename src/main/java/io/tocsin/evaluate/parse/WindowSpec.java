@@ -103,12 +103,15 @@ public record WindowSpec(boolean total, String metric, String where, String by, 
 
     /**
      * A label as {@link #where} and {@link #by} see it: {@code node}, {@code cluster}, {@code check} and {@code operation} are
-     * fields of the reading where it has no such label. Empty if it has none.
+     * fields of the reading where it has no such label, and {@code component} is that of a probe. Empty if it has none.
      */
     public static String label(Reading reading, String name) {
         String value = Rules.label(reading, name);
         if (value.isEmpty() && name.equals("check") && reading instanceof HealthCheck check) {
             return check.checkName();
+        }
+        if (value.isEmpty() && name.equals(HealthCheck.COMPONENT) && reading instanceof HealthCheck check) {
+            return check.details().get(HealthCheck.COMPONENT) instanceof String component ? component : "";
         }
         if (value.isEmpty() && name.equals("operation")) {
             return reading instanceof LatencyMetric latency
