@@ -16,6 +16,7 @@ import io.tocsin.bus.LogFamily;
 import io.tocsin.bus.TelemetryBatch;
 import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.part.CollectPart;
+import io.tocsin.collect.probe.ProbeHistory;
 import io.tocsin.collect.query.QueryVerticle;
 import io.tocsin.config.Kinds;
 import io.tocsin.config.Settings;
@@ -127,6 +128,7 @@ public final class Appliance implements AutoCloseable {
     private Deployments http;
     private ApiVerticle api;
     private Reports reports;
+    private ProbeHistory probeHistory;
     private NotifyPart notifiers;
     private RemovedReceivers removedReceivers;
     private MonitorPart monitor;
@@ -315,6 +317,7 @@ public final class Appliance implements AutoCloseable {
                 .map(ReceiverSettings::name)
                 .toList();
         reports = new Reports(vertx, store, onCall, this::timeZone, clock::instant);
+        probeHistory = new ProbeHistory(store.probes(), clock);
         api = new ApiVerticle(
                         settings.http(),
                         routes,
@@ -325,6 +328,7 @@ public final class Appliance implements AutoCloseable {
                 .answerTo(answerLinks, store.usedLinks())
                 .notes(store.notes())
                 .reports(reports)
+                .probes(probeHistory)
                 .timeZone(this::timeZone)
                 .link(() -> reconfiguration.inForce().link())
                 .runbooks(Runbooks.beside(settings.rules().path()))
@@ -426,6 +430,7 @@ public final class Appliance implements AutoCloseable {
                 store.documents(DocumentKind.CHECK_INS),
                 store.documents(DocumentKind.SCRAPE_JOBS),
                 store.documents(QueryVerticle.DOCUMENTS),
+                probeHistory,
                 OlderMembers.of(store, members.ownership()),
                 ports.targets(),
                 SeriesPlaces.of(places::acquire, places::release),

@@ -6,6 +6,7 @@ import io.tocsin.api.answer.DigestAnswers;
 import io.tocsin.api.answer.SingleUse;
 import io.tocsin.api.runbook.Runbooks;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.collect.probe.ProbeHistory;
 import io.tocsin.connect.ProxySettings;
 import io.tocsin.model.Life;
 import io.tocsin.model.Text;
@@ -54,6 +55,7 @@ public final class ApiVerticle extends VerticleBase {
     private RecordStore<UsedLink> usedLinks;
     private NoteStore notes;
     private Reports reports;
+    private ProbeHistory probes;
     private Runbooks runbooks = Runbooks.SHIPPED;
     private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
     private Supplier<String> link = () -> null;
@@ -102,6 +104,12 @@ public final class ApiVerticle extends VerticleBase {
     /** Serves past problems and reports from this source. */
     public ApiVerticle reports(Reports source) {
         reports = source;
+        return this;
+    }
+
+    /** Serves the history of probes from this source. */
+    public ApiVerticle probes(ProbeHistory source) {
+        probes = source;
         return this;
     }
 
@@ -244,6 +252,7 @@ public final class ApiVerticle extends VerticleBase {
                         sources)
                 .routes());
         routes.add(new NodeRoutes(ports.monitor().queries().caller()).routes());
+        routes.add(new ProbeRoutes(reads, probes).routes());
         routes.add(new ClusterRoutes(
                         ports.monitor().queries().caller(),
                         ports.monitor().members().caller(),

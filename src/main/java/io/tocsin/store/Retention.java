@@ -87,6 +87,8 @@ final class Retention {
                         .sum()
                 + sliced("message", expired("message", "id", "at", now.minus(keep.history())))
                 + sliced("duty", (c, most) -> DutyLog.deleteEnded(c, ended, most))
+                + probes("probe_recent", now)
+                + probes("probe_day", now)
                 + ruleSets(ended)
                 + sliced("series_state", SeriesStates::deleteRetired)
                 + counters();
@@ -95,6 +97,10 @@ final class Retention {
     /** See {@link Store#trimDiagnostics}. */
     int trimDiagnostics() {
         return sliced("diagnostic", Retention::excessDiagnostics);
+    }
+
+    private int probes(String table, Instant now) {
+        return sliced(table, (c, most) -> ProbeRows.deleteExpired(c, table, now, most));
     }
 
     private int records(RecordTable<?> table, Instant now) {

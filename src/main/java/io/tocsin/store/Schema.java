@@ -73,7 +73,8 @@ final class Schema {
             "V25__note.sql 1602328548",
             "V26__reports.sql 1556196904",
             "V27__rule_language.sql 665591629",
-            "V28__kept_alerts.sql -119545190");
+            "V28__kept_alerts.sql -119545190",
+            "V29__probe_history.sql 1058557077");
 
     /** The version of the newest script. */
     static final int VERSION = SCRIPTS.size();

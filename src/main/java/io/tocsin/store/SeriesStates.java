@@ -5,12 +5,9 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 
 /** Writes and reads the blocks in which the trends, windows and totals of each cluster are saved. */
 final class SeriesStates {
-    /** The last room on the disk of an SQLite file is left to alerts. */
-    private static final long RESERVE_BYTES = 32 << 20;
     /** Blocks that one query reads, so that none takes long. */
     private static final int PAGE = 100;
 
@@ -30,16 +27,11 @@ final class SeriesStates {
                 WHERE cluster IN (SELECT cluster FROM owner WHERE released = ?) LIMIT ?)""";
 
     private final WriteThread writer;
-    private final LongSupplier freeBytes;
+    private final DiskReserve reserve;
 
     SeriesStates(Database database, WriteThread writer) {
         this.writer = writer;
-        this.freeBytes = () -> database.openFile()
-                .map(file -> file.directory().toFile())
-                // some file systems do not tell their size
-                .filter(directory -> directory.getTotalSpace() > 0)
-                .map(directory -> directory.getUsableSpace())
-                .orElse(Long.MAX_VALUE);
+        this.reserve = new DiskReserve(database);
     }
 
     /** See {@link Store#saveState}. */
@@ -54,13 +46,7 @@ final class SeriesStates {
 
     private boolean write(Connection connection, String cluster, long epoch, Map<Integer, byte[]> blocks)
             throws SQLException {
-        long free = freeBytes.getAsLong();
-        if (free < RESERVE_BYTES) {
-            throw new StoreException(
-                    "the disk has " + (free >> 20) + " MB free, and the last " + (RESERVE_BYTES >> 20)
-                            + " MB are kept for alerts",
-                    null);
-        }
+        reserve.require();
         if (StatementBatch.update(connection, GroupWriter.FENCE, cluster, epoch) == 0) {
             return false;
         }

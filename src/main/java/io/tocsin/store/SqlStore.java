@@ -62,6 +62,7 @@ public final class SqlStore implements Store {
     private final AlertSummaries summaries;
     private final MessageLog messages;
     private final DutyLog duties;
+    private final ProbeRows probes;
     private final SqlAudit audit;
     private final NoteStore notes;
     private final RecordStore<Silence> silences;
@@ -142,6 +143,7 @@ public final class SqlStore implements Store {
         this.messages = new MessageLog(reader, writer);
         resources.push(messages);
         this.duties = new DutyLog(reader, writer);
+        this.probes = new ProbeRows(reader, writer, new DiskReserve(database));
         this.audit = new SqlAudit(reader, writer);
         this.notes = new SqlNotes(reader, writer);
         this.silences = new SqlRecords<>(RecordTable.SILENCES, reader, writer).restoredBy(rewinds);
@@ -236,6 +238,11 @@ public final class SqlStore implements Store {
     @Override
     public DutyLog duties() {
         return duties;
+    }
+
+    @Override
+    public ProbeRows probes() {
+        return probes;
     }
 
     @Override

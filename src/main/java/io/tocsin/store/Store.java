@@ -32,6 +32,9 @@ public interface Store extends AutoCloseable {
     /** Who has been on call; kept as long as the history. */
     DutyLog duties();
 
+    /** How the probes have been; kept for 30 days. */
+    ProbeRows probes();
+
     /** Actions of users and programs. */
     AuditLog audit();
 
@@ -171,7 +174,7 @@ public interface Store extends AutoCloseable {
      * Deletes what is past its {@linkplain RetentionSettings retention}: alerts with their transitions and notifications,
      * diagnostics, also those beyond the newest 100,000, and audit entries; silences and takeovers 30 days after their end;
      * used links 7 days after their expiry; notes whose alerts are gone; rule sets that no alert refers to;
-     * the saved state of retired clusters.
+     * the saved state of retired clusters; the history of probes after 30 days.
      * The number of lives of a key is never deleted.
      * Returns the number of deleted rows. Blocks.
      */

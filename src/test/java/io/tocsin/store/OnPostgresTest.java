@@ -42,6 +42,13 @@ class OnPostgresTest {
     }
 
     @Nested
+    class Probes extends StoredProbeHistoryTest {
+        Probes() {
+            backing = TestDatabase.POSTGRESQL;
+        }
+    }
+
+    @Nested
     class Reports extends StoredReportsTest {
         Reports() {
             backing = TestDatabase.POSTGRESQL;

@@ -51,6 +51,8 @@ final class Version7 {
             "ALTER TABLE alert DROP COLUMN labels",
             "DROP TABLE message",
             "DROP TABLE duty",
+            "DROP TABLE probe_recent",
+            "DROP TABLE probe_day",
             "DELETE FROM schema_history WHERE installed_rank > 7");
 
     private Version7() {}

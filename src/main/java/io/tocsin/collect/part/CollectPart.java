@@ -15,6 +15,7 @@ import io.tocsin.collect.host.HostVerticle;
 import io.tocsin.collect.http.TelemetryProtocol;
 import io.tocsin.collect.metrics.MetricsMapper;
 import io.tocsin.collect.probe.ComponentHealthState;
+import io.tocsin.collect.probe.ProbeHistory;
 import io.tocsin.collect.probe.ProbeKind;
 import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.collect.probe.ProbeVerticle;
@@ -80,6 +81,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     private ProxySettings proxies;
     private Connector connector;
     private Runnable stopRateLog = () -> {};
+    private Runnable stopHistory = () -> {};
     private Runnable stopOverloadCheck = () -> {};
 
     /**
@@ -89,6 +91,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
      * @param checkIns stores the state of each job that checks in
      * @param scrapeJobs stores the targets that each scrape job has found
      * @param queries stores what each query has reported and has yet to end
+     * @param history keeps the results of probes; it is closed with this part
      * @param older the members of earlier releases, beside which no query runs
      * @param targets where the API asks for the list of scrape targets
      * @param places bounds the series that the sources remember
@@ -99,6 +102,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             DocumentStore checkIns,
             DocumentStore scrapeJobs,
             DocumentStore queries,
+            ProbeHistory history,
             OlderMembers older,
             Port<StatusReport> targets,
             SeriesPlaces places,
@@ -233,6 +237,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             verticles.deploy(new HostVerticle(settings.host(), context));
         }
         started.complete();
+        stopHistory = clock.every(ProbeHistory.STORE_EVERY, services.history()::storeSoon);
         stopRateLog = clock.every(IntakeRateLog.EVERY, new IntakeRateLog(registry)::check);
         stopOverloadCheck = clock.every(
                 OVERLOAD_CHECK_EVERY,
@@ -255,7 +260,9 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     public void close() {
         stopRateLog.run();
         stopOverloadCheck.run();
+        stopHistory.run();
         verticles.close();
+        services.history().close();
     }
 
     private void startQueries(CollectSettings settings) throws StartFailure {
@@ -287,12 +294,13 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
     private void applyProbes(List<ProbeSettings> configured, Future<?> mayBegin) throws StartFailure {
         Map<String, ProbeVerticle> former = new HashMap<>(probes);
         components.configure(configured);
+        services.history().configure(configured);
         for (ProbeSettings probe : configured) {
             ProbeKind<ProbeSettings.Target> kind = ProbeKind.of(probe, kinds.probes());
             Object madeOf = kind.usesProxies() ? List.of(probe, proxies) : probe;
             verticles.keep("probe " + probe.name(), madeOf, () -> {
                 probes.put(probe.name(), new ProbeVerticle(probe, kind, components, probeTimes, context, connector));
-                return probes.get(probe.name()).beginningAfter(mayBegin);
+                return probes.get(probe.name()).keepingIn(services.history()).beginningAfter(mayBegin);
             });
         }
         former.forEach((name, verticle) -> {

@@ -6,6 +6,7 @@ import io.tocsin.collect.PollLoop;
 import io.tocsin.collect.SourceReporter;
 import io.tocsin.collect.Stagger;
 import io.tocsin.connect.Connector;
+import io.tocsin.model.CheckResult;
 import io.tocsin.model.ComponentHealth;
 import io.tocsin.model.Head;
 import io.tocsin.model.HealthCheck;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ProbeVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(ProbeVerticle.class);
+
+    /** For so long a pass still tells the reason of the last failure, which an alert about occasional failures quotes. */
+    private static final Duration ERROR_REPEATED_FOR = Duration.ofHours(1);
 
     private final ProbeSettings settings;
     private final ProbeKind<ProbeSettings.Target> kind;
@@ -48,6 +53,13 @@ public final class ProbeVerticle extends VerticleBase {
     private boolean stopped;
     private PollLoop pollLoop;
     private SourceReporter reporter;
+
+    private BiConsumer<HealthCheck, Duration> history = (check, covered) -> {};
+
+    /** When the last check ended, and the last one that failed; null before there was one. */
+    private Instant checkedAt;
+
+    private HealthCheck failed;
 
     /** The metric of the last certificate; null until the cluster knows that the other one is gone. */
     private String certificateMetric;
@@ -97,6 +109,12 @@ public final class ProbeVerticle extends VerticleBase {
     /** Holds the first check back until a future is complete. Call it before the verticle is deployed. */
     public ProbeVerticle beginningAfter(Future<?> awaited) {
         mayBegin = awaited;
+        return this;
+    }
+
+    /** Adds its results to a history. Call it before the verticle is deployed. */
+    public ProbeVerticle keepingIn(ProbeHistory kept) {
+        history = kept::add;
         return this;
     }
 
@@ -192,9 +210,27 @@ public final class ProbeVerticle extends VerticleBase {
         long from = System.nanoTime();
         return probe.check()
                 // stopping breaks off a check, which is no failure of its component
-                .map(answer -> stopped ? List.<Telemetry>of() : findings(answer, millisSince(from)))
+                .map(answer -> stopped ? List.<Telemetry>of() : remembered(findings(answer, millisSince(from))))
                 // a probe that cannot run knows nothing about its component
                 .onFailure(cause -> components.forget(settings));
+    }
+
+    private List<Telemetry> remembered(List<Telemetry> found) {
+        for (Telemetry one : found) {
+            if (one instanceof HealthCheck check) {
+                history.accept(check, covered(check));
+                checkedAt = check.receivedAt();
+                failed = check.result() == CheckResult.PASS ? failed : check;
+            }
+        }
+        return found;
+    }
+
+    /** The time since the last check, unless a turn was missed, as when the machine was suspended. A slow check misses none. */
+    private Duration covered(HealthCheck check) {
+        Duration since = checkedAt == null ? Duration.ZERO : Duration.between(checkedAt, check.receivedAt());
+        Duration longest = settings.every().multipliedBy(3).dividedBy(2).plusMillis(Math.round(check.durationMs()));
+        return since.isNegative() || since.compareTo(longest) > 0 ? Duration.ZERO : since;
     }
 
     private List<Telemetry> findings(ProbeResult answer, double tookMs) {
@@ -208,7 +244,13 @@ public final class ProbeVerticle extends VerticleBase {
         Map<String, Object> details = new LinkedHashMap<>(answer.details());
         if (kind.connectsToNode()) {
             details.put(HealthCheck.OBSERVER, collector.node());
-            details.put("component", settings.component());
+        }
+        details.put(HealthCheck.COMPONENT, settings.component());
+        if (answer.result() == CheckResult.PASS
+                && failed != null
+                && failed.error() != null
+                && failed.receivedAt().plus(ERROR_REPEATED_FOR).isAfter(now)) {
+            details.put("last_error", failed.error());
         }
         if (answer.certificate() != null) {
             details.putAll(CertificateReadings.details(answer.certificate()));

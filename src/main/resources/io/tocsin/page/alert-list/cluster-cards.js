@@ -13,10 +13,15 @@ const MAX_CARDS = 8;
 const MAX_BAR_CELLS = 24;
 const RANKS = { unhealthy: 0, degraded: 1, healthy: 3 };
 
+/** Whether the site has clusters of its own. Every site has "default" for its nodes and "tocsin" for Tocsin, which tell it nothing. */
+export function hasOwnClusters() {
+  return [...live.clusters.values()].some(({ cluster, quorum }) => quorum || !['default', 'tocsin'].includes(cluster));
+}
+
 /** The cards of the least healthy clusters, and a link to the others. */
 export function clusterCards() {
+  if (!hasOwnClusters()) return nothing;
   const clusters = clustersByHealth();
-  if (!clusters.length) return live.complete ? nothing : html`<div class="cards" aria-hidden="true"><span class="card placeholder"></span></div>`;
   const muted = mutedClusters();
   const rest = clusters.slice(MAX_CARDS);
   return html`<nav class="cards" aria-label="Clusters">${clusters.slice(0, MAX_CARDS).map((cluster) => card(cluster, muted.get(cluster.cluster)))}

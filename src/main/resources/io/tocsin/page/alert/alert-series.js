@@ -3,9 +3,11 @@
  * @module
  */
 import { isExternal } from './alert-text.js';
+import { capitalize, humanize } from '../format.js';
 import { cachedGet } from '../query-cache.js';
 
 const REFRESH_MS = 15_000;
+const TITLE_ENDINGS = { throughput: ' throughput', latency: ' latency', resource_usage: ' usage', health_check: ' check' };
 
 /** The response with all series of the alert's node or cluster in the last hour; none for an alert of another system. */
 export function seriesAround(alert) {
@@ -50,4 +52,14 @@ export function limitsFor(alert, series) {
 
 function ruleNames(alert) {
   return new Set(alert.rules.map((rule) => rule.name));
+}
+
+/** The title of a series: "Append latency", "Memory usage". */
+export function seriesTitle(series) {
+  return capitalize(humanize(seriesSubject(series)).replace(/^exesdb\b/, 'ExESDB') + (TITLE_ENDINGS[series.type] ?? ''));
+}
+
+/** What a series measures: "append", "memory". */
+export function seriesSubject({ type, key }) {
+  return key.operation ?? key.resource_type ?? key.check_name ?? key.metric_name ?? key.name ?? type;
 }

@@ -10,7 +10,7 @@ const DASHES = [[], [8, 3], [3, 3], [9, 3, 2, 3], [1, 3], [14, 4]];
 const COLOUR_COUNT = 6;
 /** Distances between the ticks of an axis: whole numbers, and seconds. */
 const WHOLE_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
-const TIME_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 360, 720, 1440].map((one) => one * 60);
+const TIME_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 360, 720, 1440, 2880, 7200, 14_400].map((one) => one * 60);
 /** A chart whose data is the same is redrawn this often, to move with the time. */
 const REDRAW_MS = 5_000;
 
@@ -21,7 +21,7 @@ export function lineStyle(n) {
 
 /**
  * `.data` is `{lines: [{name, points: [[ms, value]], strong}], limits: [{limit, severity}], events: [{at, text}], unit,
- * from, to, height, stepped, whole, min, max}`. The last values are in the element's label, for screen readers.
+ * from, to, height, stepped, whole, gaps, min, max}`. With `gaps`, a null value breaks the line. The last values are in the element's label, for screen readers.
  */
 class TimeChart extends HTMLElement {
   #data = null;
@@ -93,7 +93,7 @@ class TimeChart extends HTMLElement {
         y: { range: (_, low, high) => this.#range(low, high) },
       },
       axes: [
-        { ...axis, size: 26, space: 70, incrs: TIME_STEPS, values: (_, ticks) => ticks.map(shortTime) },
+        { ...axis, size: 26, space: 70, incrs: TIME_STEPS, values: (_, ticks) => ticks.map(ticks[1] - ticks[0] > 80_000 ? shortDate : shortTime) },
         { ...axis, size: 56, space: 34, ...(this.#data.whole ? { incrs: WHOLE_STEPS } : {}), values: (_, ticks) => ticks.map(shortNumber) },
       ],
       series: [{}, ...this.#data.lines.map((line, i) => ({
@@ -101,8 +101,8 @@ class TimeChart extends HTMLElement {
         stroke: colour(`--line-${lineStyle(i).colour}`),
         dash: lineStyle(i).dash,
         width: line.strong ? 2.5 : 1.75,
-        points: { show: false },
-        spanGaps: true,
+        points: { show: !!this.#data.gaps, size: 4 },
+        spanGaps: !this.#data.gaps,
         paths,
       }))],
       hooks: {
@@ -201,6 +201,10 @@ function shortNumber(value) {
 
 function shortTime(s) {
   return new Date(s * 1000).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });
+}
+
+function shortDate(s) {
+  return new Date(s * 1000).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' });
 }
 
 /** The data as uPlot needs it: the times of all lines in seconds, and a row of values for each line. */

@@ -3,9 +3,11 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { capitalize, formatDuration, formatNumber, formatTime, humanize, inLocalTime, pluralize } from '../format.js';
+import { capitalize, formatDuration, formatTime, humanize, inLocalTime, pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { incompleteNotice, moreButton, notice, shownRows } from './inventory.js';
+import { live } from '../live-state.js';
+import { historyLine, loadHistory, took } from './probe-history.js';
 import { cachedGet } from '../query-cache.js';
 import { linkTo } from '../router.js';
 import { serverNow } from '../server-clock.js';
@@ -19,13 +21,14 @@ const HEALTH = ['unhealthy', 'degraded', 'unknown', 'pending', 'healthy'];
 const JOB_HEALTH = { missed: 'unhealthy', failed: 'unhealthy', slow: 'degraded', due: 'pending', running: 'pending', ok: 'healthy' };
 const QUERY_HEALTH = { failed: 'unhealthy', server_failed: 'unhealthy', not_running: 'degraded', never_matched: 'degraded', empty: 'healthy', ok: 'healthy' };
 const PROBE_STATES = { pass: 'up', fail: 'down' };
+const PASSING_STATES = { __proto__: null, component_unhealthy: 'often_fails', page_slow: 'slow' };
 const names = new Intl.Collator('en', { numeric: true });
 
 /** The kinds of checks, with their texts. */
 export const KINDS = [['probe', 'Probes'], ['scrape', 'Scrape targets'], ['query', 'Queries'], ['job', 'Jobs']];
 
-/** The checks as last computed, and the answers that they were computed from. */
-let computed = { answers: [], checks: [] };
+/** The checks as last computed, and the answers and the version of the live state that they were computed from. */
+let computed = { answers: [], version: null, checks: [] };
 
 /**
  * The checks of all kinds in one form, the worst first.
@@ -40,10 +43,11 @@ export function loadChecks(only) {
   ];
   const answers = sources.map(([, response]) => response.data);
   const [probes, targets, jobs] = answers;
-  if (answers.some((answer, i) => answer !== computed.answers[i])) {
-    const checks = [probes?.checks.map(ofProbe), targets?.targets.map(ofTarget), targets?.queries?.map(ofQuery), jobs?.checkins.map(ofJob)]
+  if (computed.version !== live.version || answers.some((answer, i) => answer !== computed.answers[i])) {
+    const alerts = alertsOfProbes();
+    const checks = [probes?.checks.map((probe) => withAlert(ofProbe(probe), alerts)), targets?.targets.map(ofTarget), targets?.queries?.map(ofQuery), jobs?.checkins.map(ofJob)]
       .flatMap((some) => some ?? []).sort(worstFirst);
-    computed = { answers, checks };
+    computed = { answers, version: live.version, checks };
   }
   return {
     checks: only ? computed.checks.filter(({ cluster, node }) => cluster === only.cluster && node === only.node) : computed.checks,
@@ -62,6 +66,20 @@ function ofProbe({ name, cluster, node, labels, target, result, fresh, error, du
     kind: 'probe', name, cluster, node, labels, target, health, ms, at, expires, problem: error,
     state: fresh || result !== 'pass' ? PROBE_STATES[result] ?? result : 'silent',
   };
+}
+
+/** The open alerts that a probe may have although its last run has passed, by its cluster, node and name. */
+function alertsOfProbes() {
+  const alerts = [...live.alerts.values()].filter((alert) => alert.fired_at && alert.alert_type in PASSING_STATES && alert.context?.check);
+  return new Map(alerts.sort((a, b) => (a.severity === 'critical') - (b.severity === 'critical'))
+    .map((alert) => [`${alert.cluster}\n${alert.node}\n${alert.context.check}`, alert]));
+}
+
+/** A page that fails two requests in three is not called up because its last run has passed. */
+function withAlert(check, alerts) {
+  const alert = alerts.get(`${check.cluster}\n${check.node}\n${check.name}`);
+  if (!alert || check.state !== 'up') return check;
+  return { ...check, state: PASSING_STATES[alert.alert_type], health: alert.severity === 'critical' ? 'unhealthy' : 'degraded', problem: alert.message };
 }
 
 function ofTarget({ job, cluster, node, target, up, error, problem, duration_ms: ms, last_scrape: at, watched, switched_off: off, unwatched }) {
@@ -88,21 +106,28 @@ function worstFirst(a, b) {
     || names.compare(a.name, b.name) || names.compare(a.node ?? '', b.node ?? '');
 }
 
-/** The table; `withNodes` adds the column of nodes. */
-export function checkTable(checks, withNodes) {
-  return html`<table class="inventory check-table responsive" aria-label="Checks">
-    <thead><tr><th>Check</th><th>State</th>${withNodes ? html`<th>Node</th>` : nothing}<th>Kind</th><th class="right">Response time</th><th class="right">Certificate</th><th class="right">Last run</th></tr></thead>
-    <tbody>${shownRows(checks).map((check) => row(check, withNodes))}</tbody></table>${moreButton(checks, 'check')}`;
+/** The state of a check, with an icon. */
+export function checkState({ health, state }) {
+  return iconLabel(health, state === 'ok' ? 'OK' : capitalize(humanize(state)));
 }
 
-function row(check, withNodes) {
+/** The table; `withNodes` adds the column of nodes, and the history of the checks in `shownAbove` is left out. */
+export function checkTable(checks, withNodes, shownAbove = []) {
+  const history = loadHistory(shownRows(checks).filter((check) => !shownAbove.includes(check)), false);
+  return html`${history.error ? notice(`The history of probes is missing: ${history.error.message}.`) : nothing}<table class="inventory check-table responsive" aria-label="Checks">
+    <thead><tr><th>Check</th><th>State</th>${withNodes ? html`<th>Node</th>` : nothing}<th>Kind</th><th class="right">Response time</th><th class="right">Certificate</th><th class="right">Last run</th></tr></thead>
+    <tbody>${shownRows(checks).map((check) => row(check, withNodes, !shownAbove.includes(check) && history.of(check)))}</tbody></table>${moreButton(checks, 'check')}`;
+}
+
+function row(check, withNodes, history) {
   const { name, cluster, node, target, due, problem, output, ms, at } = check;
   const cell = (label, value) => html`<td class="right nowrap ${value ? '' : 'muted'}" data-label=${label}>${value || '–'}</td>`;
   return html`<tr><td class="title"><b>${name}</b> <span class="small">${target}${due ? `, due ${formatTime(due, serverNow())}` : ''}</span>
+      ${history ? historyLine(history) : nothing}
       ${problem ? html`<div class="small">${inLocalTime(problem)}</div>` : nothing}
       ${coverage(check, !withNodes)}${unwatchedPrograms(check)}
       ${output ? html`<details><summary class="small">Output</summary><pre>${output}</pre></details>` : nothing}</td>
-    <td>${iconLabel(check.health, check.state === 'ok' ? 'OK' : capitalize(humanize(check.state)))}</td>
+    <td>${checkState(check)}</td>
     ${withNodes ? html`<td class=${node ? 'node-cell' : 'muted'}>${node ? html`<a href=${linkTo('node', node, { cluster })}><bdi>${node}</bdi></a>` : '–'}</td>` : nothing}
     <td>${capitalize(check.kind)}</td>
     ${cell('took', ms != null && took(ms))}${cell('certificate', check.expires && certificate(check))}
@@ -125,11 +150,6 @@ function coverage({ watched, off }, listed) {
 function unwatchedPrograms({ unwatched = [], target }) {
   return unwatched.map(({ program, setup }) => html`<div class="small unwatched"><b>${program} runs here, and nothing watches it:</b>
     ${setup ? html`<code>${setup}</code>, then ` : nothing}<code>./tocsin add ${target.replace(/:\d+$/, '')}</code></div>`);
-}
-
-function took(ms) {
-  if (ms < 1000) return ms < 1 ? '< 1 ms' : `${Math.round(ms)} ms`;
-  return ms < 10_000 ? `${formatNumber(Math.round(ms / 100) / 10)} s` : formatDuration(ms);
 }
 
 function certificate(check) {

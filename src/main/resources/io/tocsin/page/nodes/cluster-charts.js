@@ -3,7 +3,8 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { capitalize, formatNumber, humanize, pluralize } from '../format.js';
+import { seriesSubject, seriesTitle } from '../alert/alert-series.js';
+import { formatNumber, pluralize } from '../format.js';
 import { live } from '../live-state.js';
 import { cachedGet } from '../query-cache.js';
 import { serverNow } from '../server-clock.js';
@@ -20,7 +21,6 @@ const TYPES = ['throughput', 'latency', 'resource_usage', 'metric'];
 /** The metrics that say most about their cluster, in the order of their charts. */
 const LEADING = ['exesdb_quorum', 'exesdb_leader', 'exesdb_events_per_second', 'exesdb_commits_per_second', 'exesdb_commit_ms',
   'exesdb_gateway_read_ms', 'exesdb_subscriptions', 'exesdb_subscription_waiting'];
-const TITLE_ENDINGS = { throughput: ' throughput', latency: ' latency', resource_usage: ' usage', health_check: ' check' };
 
 /** The charts of each response, as the page renders every second. */
 const computed = new WeakMap();
@@ -39,8 +39,9 @@ export function chartStart(firstPoint) {
  * @param {string} node empty for all nodes
  * @param {string} percentile of latency; the charts of a single node have all percentiles
  * @param {string[]} types of series, each fetched by itself so that many metrics do not crowd out the others; '' for all
+ * @param {boolean} optional whether nothing is said if there are no charts
  */
-export function clusterCharts(cluster, node, percentile = 'p99', types = ['']) {
+export function clusterCharts(cluster, node, percentile = 'p99', types = [''], optional = false) {
   const responses = types.map((type) => {
     const query = new URLSearchParams({ cluster, since: '1h', limit: 1000, ...(node && { node }), ...(type && { type }) });
     return cachedGet(`/api/v1/series?${query}`, REFRESH_MS);
@@ -54,25 +55,16 @@ export function clusterCharts(cluster, node, percentile = 'p99', types = ['']) {
     }
     return computed.get(data).charts;
   });
-  if (!charts.length) return html`<p class="muted panel pad">No readings in the last hour.</p>`;
+  if (!charts.length) return optional ? nothing : html`<p class="muted panel pad">No readings in the last hour.</p>`;
   const from = chartStart(Math.min(...charts.flatMap(({ lines }) => lines.map((line) => line.points[0][0]))));
   return html`<div class="charts">${charts.slice(0, MAX_CHARTS).map((each) => chart(each, from))}</div>
     ${charts.length > MAX_CHARTS ? html`<p class="small">${pluralize(charts.length - MAX_CHARTS, 'more chart')} ${node ? 'not shown' : 'not shown. Open a node to see its own'}.</p>` : nothing}`;
 }
 
-/** The title of a series: "Append latency", "Memory usage". */
-export function seriesTitle(series) {
-  return capitalize(humanize(subject(series)).replace(/^exesdb\b/, 'ExESDB') + (TITLE_ENDINGS[series.type] ?? ''));
-}
-
-function subject({ type, key }) {
-  return key.operation ?? key.resource_type ?? key.check_name ?? key.metric_name ?? key.name ?? type;
-}
-
 /** Lower comes first: a series with an open alert, the leading metrics, a series that rules read, and then the rest. */
 function importance(series, fired) {
   if (series.alert_keys?.some((key) => fired.has(key))) return -1;
-  const place = LEADING.indexOf(subject(series));
+  const place = LEADING.indexOf(seriesSubject(series));
   return place >= 0 ? place : LEADING.length + (series.read_by_rules === false ? 1 : 0);
 }
 
@@ -88,7 +80,7 @@ export function chartsOf(allSeries, node, percentile, fired) {
   for (const series of allSeries) {
     if (!TYPES.includes(series.type) || !series.points.length) continue;
     if (series.type === 'latency' && !node && series.key.percentile !== percentile) continue;
-    const key = `${TYPES.indexOf(series.type)} ${subject(series)}`;
+    const key = `${TYPES.indexOf(series.type)} ${seriesSubject(series)}`;
     if (!charts.has(key)) charts.set(key, { key, title: seriesTitle(series), type: series.type, unit: series.unit, lines: [], limits: new Map() });
     const { lines, limits } = charts.get(key);
     lines.push(series);

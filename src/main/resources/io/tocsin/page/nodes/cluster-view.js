@@ -10,7 +10,7 @@ import { formatCount, formatTime, pluralize } from '../format.js';
 import { iconLabel, toneClass } from '../icons.js';
 import { searchField } from './inventory.js';
 import { live } from '../live-state.js';
-import { alertingText, nodeTable } from './node-table.js';
+import { nodeTable, stateCounts } from './node-table.js';
 import { foldProblems } from '../alert-list/problems.js';
 import { cachedGet } from '../query-cache.js';
 import { linkTo, navigate, route } from '../router.js';
@@ -59,7 +59,7 @@ function clusterDetails() {
       <p class="breadcrumbs"><a href="#/cluster">Clusters</a></p>
       <div class="title-line"><h1>${cluster.cluster}</h1>${iconLabel(cluster.status ?? 'unknown')}</div>
       <dl class="properties">
-        ${property('Nodes', html`<b>${cluster.healthy_nodes ?? '–'}</b> of ${cluster.total_nodes ?? '–'} healthy${alertingText(nodes.data?.nodes ?? [], route.id)}`)}
+        ${property('Nodes', nodes.data?.nodes.length ? stateCounts(nodes.data.nodes, route.id) : `${cluster.healthy_nodes ?? '–'} of ${cluster.total_nodes ?? '–'} healthy`)}
         ${property('Quorum', quorum(cluster, reportsQuorum))}
         ${small ? leaders(readings('component_health')) : nothing}
         ${property('Open alerts', html`<a href=${linkTo('now', '', { q: exactSearch('cluster', cluster.cluster) })}>${countOpenProblems(cluster.cluster)}</a>`)}

@@ -4,7 +4,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { SEVERITIES } from '../alert-list/alert-filter.js';
-import { capitalize, formatCount, formatDuration, pluralize } from '../format.js';
+import { formatCount, formatDuration, pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { labelChips, matchesSearch, moreButton, shownRows } from './inventory.js';
 import { live } from '../live-state.js';
@@ -37,19 +37,24 @@ let computed = { nodes: null, key: '', rows: [] };
 /** The open alerts by node, and the version of the live state that they were counted in. */
 let counted = { version: null, alerts: null };
 
-/** The state of a node as `{word, text}`; the word names its icon. One with an open warning or critical alert is never called healthy. */
+/**
+ * The state of a node as `{word, text}`; the word names its icon. There are three texts: "Down" if an alert says so, "Problem" for
+ * anything else that is wrong, and "Healthy".
+ */
 export function stateOf(node) {
-  if (alertsOf(node).down && node.status !== 'healthy') return { word: 'unhealthy', text: 'Down' };
-  if (node.silent) return { word: 'unhealthy', text: 'No data' };
-  const severity = SEVERITIES[alertsOf(node).severity];
-  const word = node.status ?? 'unknown';
-  return word === 'healthy' && ['critical', 'warning'].includes(severity) ? { word: severity, text: 'Alerting' } : { word, text: capitalize(word) };
+  const { down, severity } = alertsOf(node);
+  if (down && node.status !== 'healthy') return { word: 'unhealthy', text: 'Down' };
+  if (SEVERITIES[severity] === 'critical') return { word: 'critical', text: 'Problem' };
+  const wrong = SEVERITIES[severity] === 'warning' || node.silent || (node.status ? node.status !== 'healthy' : !node.last_seen);
+  return wrong ? { word: 'warning', text: 'Problem' } : { word: 'healthy', text: 'Healthy' };
 }
 
-/** What follows the number of healthy nodes, which includes those that are alerting: ", 2 of them alerting"; empty if none is. */
-export function alertingText(nodes, cluster) {
-  const count = nodes.filter((node) => stateOf({ cluster, ...node }).text === 'Alerting').length;
-  return count ? `, ${formatCount(count)} of them alerting` : '';
+/** How many nodes are in each state: "29 of 34 nodes healthy, 1 with a problem, 4 down". */
+export function stateCounts(nodes, cluster) {
+  const states = nodes.map((node) => stateOf({ cluster, ...node }).text);
+  const count = (text) => states.filter((state) => state === text).length;
+  const more = (text, words) => (count(text) ? `, ${formatCount(count(text))} ${words}` : '');
+  return `${formatCount(count('Healthy'))} of ${pluralize(nodes.length, 'node')} healthy${more('Problem', 'with a problem')}${more('Down', 'down')}`;
 }
 
 /** The state of a node, with an icon. */
@@ -130,6 +135,10 @@ function rowOf(node, several) {
   return { ...node, count, severity, rank, peak: Math.max(cpu ?? -1, memory ?? -1, disk ?? -1), namesCluster: several || node.cluster === 'tocsin' };
 }
 
+function missingData({ last_seen: lastSeen }) {
+  return lastSeen ? `no data for ${formatDuration(serverNow() - Date.parse(lastSeen))}` : 'no data yet';
+}
+
 function row(node) {
   const { usage = {} } = node;
   const link = linkTo('node', node.node, { cluster: node.cluster });
@@ -138,7 +147,7 @@ function row(node) {
   return html`<tr>
     <td class="title"><a href=${link}><bdi>${node.node}</bdi></a>${node.namesCluster ? html` <span class="small">in ${node.cluster}</span>` : nothing}${silencedFlag(node)}
       ${troubled.length ? html`<div class="small">${troubled.slice(0, 3).map(({ component, status }) => `${component} is ${status}`).join(', ')}${troubled.length > 3 ? ', …' : ''}</div>` : nothing}</td>
-    <td class="nowrap">${nodeState(node)}${node.silent && node.last_seen ? html` <span class="small">${formatDuration(serverNow() - Date.parse(node.last_seen))}</span>` : nothing}</td>
+    <td class="nowrap">${nodeState(node)}${node.silent || !node.last_seen ? html` <span class="small">${missingData(node)}</span>` : nothing}</td>
     ${figure('CPU', usage.cpu_percent)}${figure('Memory', usage.memory_percent)}${figure('Disk', usage.disk_percent, usage.disk)}
     <td class="label-cell">${labelChips(node.labels, (q) => updateQuery({ q }))}</td>
     <td class=${node.count ? 'alert-cell' : 'muted'}>${node.count ? iconLabel(SEVERITIES[node.severity], pluralize(node.count, 'problem')) : nothing}</td></tr>`;

@@ -6,13 +6,15 @@ import { html, nothing } from '../lib/lit-html.js';
 import { isChange } from '../alert-list/alert-filter.js';
 import { rowText } from '../alert/alert-text.js';
 import { canRespond, post } from '../api.js';
-import { checkTable, loadChecks } from './check-table.js';
+import { checkState, checkTable, loadChecks } from './check-table.js';
+import { hasOwnClusters } from '../alert-list/cluster-cards.js';
 import { clusterCharts } from './cluster-charts.js';
 import { capitalize, formatDuration, formatTime } from '../format.js';
 import { iconLabel, toneClass } from '../icons.js';
 import { incompleteNotice, labelChips } from './inventory.js';
 import { live } from '../live-state.js';
 import { nodeState, silencedFlag, stateOf, usageBar } from './node-table.js';
+import { historyPanel, loadHistory } from './probe-history.js';
 import { cachedGet, invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
 import { linkTo, navigate, route, updateQuery } from '../router.js';
@@ -24,6 +26,8 @@ import { userName } from '../user-name.js';
 const REFRESH_MS = 10_000;
 const SHOWN_ALERTS = 20;
 const SHOWN_CHANGES = 5;
+/** So many probes have a panel. The others have a strip in the table, whose link opens theirs. */
+const SHOWN_PROBES = 3;
 /** Past changes and past problems come in one response. */
 const LOADED_ALERTS = 100;
 
@@ -39,12 +43,17 @@ export function view() {
   const node = response.data?.nodes[0];
   const metrics = route.query.has('metrics');
   const { checks, notices } = loadChecks(which);
+  const probes = checks.filter(({ kind }) => kind === 'probe').sort((a, b) => a.name.localeCompare(b.name));
+  const detailed = [...new Set([...probes.filter((probe) => probe.name === route.query.get('probe')), ...probes])].slice(0, SHOWN_PROBES);
+  const history = loadHistory(detailed, true);
+  // a site that is only probed has no machine to show
+  const probedOnly = checks.some(history.of) && probes.length === checks.length && !hasUsage(node);
   return html`<div class="stack">
     <header class="panel pad view-header ${toneClass(node && stateOf(node).word)}">
-      <p class="breadcrumbs"><a href="#/nodes">Nodes</a> › <a href=${linkTo('cluster', cluster)}><bdi>${cluster}</bdi></a></p>
+      <p class="breadcrumbs"><a href="#/nodes">Nodes</a>${hasOwnClusters() ? html` › <a href=${linkTo('cluster', cluster)}><bdi>${cluster}</bdi></a>` : nothing}</p>
       <div class="title-line"><h1><bdi>${name}</bdi></h1>${node ? [nodeState(node), silencedFlag(node)] : nothing}
         <span>${labelChips(node?.labels, (q) => navigate('nodes', '', { q }))}</span></div>
-      ${node ? properties(node) : unknown(response)}
+      ${node ? properties(node, probedOnly) : unknown(response)}
       <div class="node-actions">${canRespond() ? html`<button class="button" data-act="plan-silence"
           @click=${() => navigate('silences', '', live.clusters.size === 1 ? { node: name } : which)}>Silence…</button>` : nothing}
         ${node && canRespond() ? html`<button class="button" data-act="forget" @click=${() => forget(which)}>Forget…</button>` : nothing}</div>
@@ -52,8 +61,9 @@ export function view() {
     </header>
     ${openAlerts(which)}
     ${changes(which)}
-    ${clusterCharts(cluster, name, undefined, ['resource_usage', 'throughput', 'latency'])}
-    <section class="panel pad"><h2>Checks</h2>${notices}${checks.length ? checkTable(checks, false) : html`<p class="muted">Nothing checks this node.</p>`}</section>
+    ${detailed.map((probe) => (history.of(probe) ? historyPanel(history.of(probe), checkState(probe)) : nothing))}
+    ${clusterCharts(cluster, name, undefined, ['resource_usage', 'throughput', 'latency'], probedOnly)}
+    <section class="panel pad"><h2>Checks</h2>${notices}${checks.length ? checkTable(checks, false, history.error ? [] : detailed) : html`<p class="muted">Nothing checks this node.</p>`}</section>
     ${components(node?.components ?? [])}
     ${pastAlerts(which)}
     <p><button class="button" aria-expanded=${metrics} @click=${() => updateQuery({ metrics: metrics ? '' : 'yes' })}>Other metrics</button></p>
@@ -67,10 +77,14 @@ function unknown(response) {
     : html`<p class="muted">This node sends no readings, or it was forgotten.</p>`;
 }
 
-function properties({ usage = {}, last_seen: lastSeen }) {
+function hasUsage(node) {
+  return Object.values(node?.usage ?? {}).some((value) => value != null);
+}
+
+function properties({ usage = {}, last_seen: lastSeen }, probedOnly) {
   return html`<dl class="properties">
-    ${property('CPU', usageBar(usage.cpu_percent))}${property('Memory', usageBar(usage.memory_percent))}
-    ${property('Fullest disk', usageBar(usage.disk_percent, usage.disk))}
+    ${probedOnly ? nothing : html`${property('CPU', usageBar(usage.cpu_percent))}${property('Memory', usageBar(usage.memory_percent))}
+    ${property('Fullest disk', usageBar(usage.disk_percent, usage.disk))}`}
     ${property('Last heard', lastSeen ? `${formatDuration(serverNow() - Date.parse(lastSeen))} ago` : 'never')}</dl>`;
 }
 
@@ -113,9 +127,9 @@ function alertList(alerts, note) {
     ${alerts.length > SHOWN_ALERTS ? html`<p class="small">Only the first ${SHOWN_ALERTS} are shown.</p>` : nothing}`;
 }
 
-/** Tocsin's own collectors are listed only while they have a problem. */
+/** Tocsin's own collectors are listed only while they have a problem. What a probe says of a component is among the checks. */
 function components(all) {
-  const shown = all.filter(({ component, status }) => status !== 'healthy' || !component.startsWith('collector:'));
+  const shown = all.filter(({ component, status, detail }) => (status !== 'healthy' || !component.startsWith('collector:')) && !detail?.startsWith('check '));
   return shown.length ? html`<section class="panel pad"><h2>Components</h2><ul class="node-alerts">${shown.map(({ component, status, fresh, detail, last_seen: at }) => html`<li>
     ${iconLabel(status)}<span>${component} ${status === 'healthy' ? nothing : html`<span class="small">${detail}</span>`}</span>
     <span class="small">${fresh ? '' : `last heard ${formatTime(at, serverNow())}`}</span></li>`)}</ul></section>` : nothing;

@@ -4,6 +4,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { capitalize, formatCount } from '../format.js';
+import { iconLabel } from '../icons.js';
 import { cachedGet } from '../query-cache.js';
 
 /**
@@ -27,9 +28,27 @@ const REFRESH_MS = 60_000;
  */
 export function exceptionsOf({ raises = [] }, rows = []) {
   return rows.filter((row) => {
-    const types = new RegExp(`^${(row.alert ?? '*').replace(/[^\w*?]/g, '\\$&').replaceAll('?', '.').replace(/\*+/g, '.*')}$`);
+    const types = wildcards(row.alert ?? '*');
     return raises.some(({ alert_type: type, severity }) => types.test(type) && (!row.severity || !severity || row.severity === severity));
   });
+}
+
+/** @param {string} cell with * and ? */
+function wildcards(cell) {
+  return new RegExp(`^${cell.replace(/[^\w*?]/g, '\\$&').replaceAll('?', '.').replace(/\*+/g, '.*')}$`);
+}
+
+/**
+ * A warning if a row names a node that no cluster has, as after a slip in its name.
+ * @param {ExceptionRow} row
+ */
+function unknownNode({ node }) {
+  if (!node) return nothing;
+  /** @type {?{nodes: {node: string}[], unavailable_clusters: string[], omitted: number}} */
+  const all = cachedGet('/api/v1/nodes', REFRESH_MS).data;
+  const named = wildcards(node);
+  const missing = all && !all.unavailable_clusters.length && !all.omitted && !all.nodes.some((one) => named.test(one.node));
+  return missing ? html` ${iconLabel('warning', 'no such node')}` : nothing;
 }
 
 /**
@@ -43,7 +62,7 @@ export function exceptionTable(rows) {
     <div class="scroll" tabindex="0" role="region" aria-label="Rows of exceptions"><table class="responsive">
     <thead><tr><th>Row</th>${COLUMNS.map((name) => html`<th>${capitalize(name)}</th>`)}</tr></thead>
     <tbody>${rows.slice(0, MOST_ROWS).map((row) => html`<tr><td class="title">${row.file}:${row.line}</td>
-      ${COLUMNS.map((name) => html`<td data-label=${name in row ? name : nothing}>${row[name]}</td>`)}</tr>`)}</tbody></table></div>
+      ${COLUMNS.map((name) => html`<td data-label=${name in row ? name : nothing}>${row[name]}${name === 'node' ? unknownNode(row) : nothing}</td>`)}</tr>`)}</tbody></table></div>
     ${rows.length > MOST_ROWS ? html`<p class="small">Search the rules to find one of the other ${formatCount(rows.length - MOST_ROWS)} rows.</p>` : nothing}</section>`;
 }
 

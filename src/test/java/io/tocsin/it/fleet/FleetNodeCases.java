@@ -35,8 +35,8 @@ class FleetNodeCases extends FleetCases {
             assertThat(rows).containsText(new String[] {"db-primary-01", "web-1", "web-2", "app-1", "web-3"});
             assertThat(rows.first()).containsText(Pattern.compile("db-primary-01[\\s\\S]*Down[\\s\\S]*1 problem"));
             assertThat(rows.first()).not().containsText("%");
-            assertThat(rows.nth(4)).containsText(Pattern.compile("Alerting[\\s\\S]*1 problem"));
-            assertThat(page.locator(".title-line")).containsText("30 of 34 nodes healthy, 1 of them alerting");
+            assertThat(rows.nth(4)).containsText(Pattern.compile("Problem[\\s\\S]*1 problem"));
+            assertThat(page.locator(".title-line")).containsText("29 of 34 nodes healthy, 1 with a problem, 4 down");
             FleetBrowser.inspect(tab, "nodes");
 
             page.locator("thead [data-sort=disk]").press("Enter");
@@ -119,6 +119,9 @@ class FleetNodeCases extends FleetCases {
             assertThat(shop).containsText("Up");
             assertThat(shop.locator("[data-label=certificate]"))
                     .hasText(String.format(Locale.ROOT, "%,d days left", days));
+            assertThat(shop.locator(".probe-shares")).containsText("100 % in 24 h");
+            shop.locator(".probe-strip").press("ArrowLeft");
+            assertThat(shop.locator(".probe-selection")).containsText("passed in");
             FleetBrowser.inspect(tab, "checks");
             page.locator("select[name=kind]").selectOption("job");
             assertThat(rows).containsText(new String[] {"backup-db", "sitemap"});
@@ -135,10 +138,37 @@ class FleetNodeCases extends FleetCases {
     }
 
     @Test
+    void probedSiteShowsHowItHasBeen() {
+        try (Browser.Tab tab = open("node/shop.example.org")) {
+            Locator panel = tab.page().locator(".probe-panel");
+            assertThat(panel.locator(".properties"))
+                    .containsText(Pattern.compile("100 %\\s+0 of \\d+ failed, .* unknown"));
+            assertThat(panel.locator("time-chart canvas")).isVisible();
+            panel.getByText("30 days", new Locator.GetByTextOptions().setExact(true))
+                    .click();
+            assertThat(panel.locator("rect")).hasCount(30);
+            panel.locator("rect").first().click();
+            assertThat(panel.locator(".probe-selection")).containsText("unknown, as Tocsin did not look");
+            FleetBrowser.inspect(tab, "site");
+        }
+    }
+
+    @Test
+    void smallSiteHasNoTilesOfClusters() {
+        try (Browser.Tab tab = open("cluster")) {
+            assertThat(tab.page().locator("tbody")).containsText("default");
+            tab.page().locator(".brand").click();
+            assertThat(tab.page().locator(".alert-row").first()).isVisible();
+            assertThat(tab.page().locator(".card")).hasCount(0);
+        }
+    }
+
+    @Test
     void clusterOfThirtyServersHasNoChartOfAllOfThem() {
         try (Browser.Tab tab = open("cluster/default")) {
             assertThat(tab.page().locator(ROWS).first()).containsText("db-primary-01");
-            assertThat(tab.page().locator(".properties")).containsText("30 of 34 healthy, 1 of them alerting");
+            assertThat(tab.page().locator(".properties"))
+                    .containsText("29 of 34 nodes healthy, 1 with a problem, 4 down");
             assertThat(tab.page().locator(".changes")).isVisible();
             assertThat(tab.page().locator(".legend")).hasCount(0);
             FleetBrowser.inspect(tab, "cluster");
