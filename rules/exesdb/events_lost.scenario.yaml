@@ -60,8 +60,103 @@ cases:
     exesdb_commit_index{node=es4, store=orders}: _x3 8x20
     exesdb_commit_index{node=es5, store=orders}: _x3 8x20
   timeline:
+  - at: 16s
+    expect: {alerts: [{alert_type: exesdb_events_lost, state: pending}], notifications: []}
   - at: 36s
     expect: {alerts: [{alert_type: exesdb_events_lost, state: firing}, {alert_type: node_silent, node: es1}]}
+- name: a cluster that was stopped for a weekend pages when it is back, although Tocsin has restarted
+  interval: 1h
+  series:
+    exesdb_streams{node=es1, store=orders}: 3x1 _x62 0x1
+    exesdb_commit_index{node=es1, store=orders}: 230x1 _x62 8x1
+  timeline:
+  - at: 40h
+    restart: true
+  - at: 63h
+    expect: {alerts: [{alert_type: node_silent, state: resolved}]}
+  - at: 64h1s
+    expect: {alerts: [{alert_type: exesdb_events_lost, state: pending}], notifications: []}
+  - at: 64h21s
+    expect: {alerts: [{alert_type: exesdb_events_lost, state: firing, severity: critical}]}
+- name: so does one that is back under other names, whereas a store that has kept its events does not
+  interval: 1h
+  series:
+    exesdb_streams{node=es1, store=orders}: 3x1
+    exesdb_commit_index{node=es1, store=orders}: 230x1
+    exesdb_streams{node=es4, store=orders}: _x64 0x1
+    exesdb_commit_index{node=es4, store=orders}: _x64 8x1
+    exesdb_streams{node=es1, store=users}: 3x1 _x62 3x1
+    exesdb_commit_index{node=es1, store=users}: 90x1 _x62 91x1
+  timeline:
+  - at: 63h
+    expect: {alerts: [{alert_type: node_silent, state: resolved}]}
+  - at: 64h21s
+    expect: {alerts: [{alert_type: exesdb_events_lost, subject: orders, state: firing, severity: critical}]}
+- name: the alert outlasts its node, which was transient
+  interval: 1h
+  series:
+    exesdb_streams{node=es1, store=orders}: 3 0
+    exesdb_commit_index{node=es1, store=orders}: 230 8
+  timeline:
+  - at: 61m
+    ack: {alert_type: exesdb_events_lost, by: ann, for: 7d}
+    expect: {alerts: [{alert_type: exesdb_events_lost, state: acknowledged}]}
+  - at: 62m
+    send: {type: node_gone, node: es1}
+  - at: 20h
+    expect: {alerts: []}
+- name: the alert outlasts a cluster that is switched off, but only for a day
+  interval: 1h
+  series:
+    exesdb_streams{node=es1, store=orders}: 3 0
+    exesdb_commit_index{node=es1, store=orders}: 230 8
+  timeline:
+  - at: 61m
+    ack: {alert_type: exesdb_events_lost, by: ann, for: 7d}
+    expect: {alerts: [{alert_type: exesdb_events_lost, state: acknowledged}]}
+  - at: 24h
+    expect: {alerts: [{alert_type: node_silent}]}
+  - at: 26h
+    expect: {alerts: [{alert_type: exesdb_events_lost, state: resolved}, {alert_type: node_silent, state: resolved}]}
+- name: a transient node returns empty after it was forgotten
+  interval: 10s
+  series:
+    exesdb_streams{node=es1, store=orders}: 3x1 _x3 0x9
+    exesdb_commit_index{node=es1, store=orders}: 230x1 _x3 8x9
+  timeline:
+  - at: 25s
+    send: {type: node_gone, node: es1}
+  - at: 75s
+    expect: {alerts: [{alert_type: exesdb_events_lost, state: firing}]}
+- name: the pending alert keeps the former index over a reload and a restart
+  interval: 5s
+  series:
+    exesdb_streams{node=es1, store=orders}: 3x2 0x20
+    exesdb_commit_index{node=es1, store=orders}: 230x2 8+1x20
+  timeline:
+  - at: 21s
+    routes: |
+      labels,receivers
+      team=db,log
+  - at: 26s
+    restart: true
+  - at: 41s
+    expect:
+      alerts:
+      - alert_type: exesdb_events_lost
+        state: firing
+        message: 'the store orders has lost events: it has begun anew on all its members, after 230 commits'
+- name: Tocsin restarts while one member returns empty
+  interval: 5s
+  series:
+    exesdb_streams{node=es1, store=orders}: 3x30
+    exesdb_commit_index{node=es1, store=orders}: 230x2 8x9 230x17
+    exesdb_commit_index{node=es2, store=orders}: 230x30
+  timeline:
+  - at: 16s
+    restart: true
+  - at: 2m
+    expect: {notifications: []}
 - name: one member after the other returns empty and catches up slowly, a new one joins, and all streams are deleted
   interval: 5s
   series:

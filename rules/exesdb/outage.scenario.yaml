@@ -55,3 +55,25 @@ cases:
     - {type: cluster_health, status: degraded, quorum_status: available, ttl: 50s}
   - at: 45s
     expect: {alerts: [], notifications: []}
+- name: five of nine members that die together page as a lost quorum, and not also as nodes_down
+  interval: 10s
+  series:
+    exesdb_members{node=es1, store=orders}: 9x40
+    exesdb_members{node=es2, store=orders}: 9x40
+    exesdb_members{node=es3, store=orders}: 9x40
+    exesdb_members{node=es4, store=orders}: 9x40
+    exesdb_members{node=es5, store=orders}: 9x3
+    exesdb_members{node=es6, store=orders}: 9x3
+    exesdb_members{node=es7, store=orders}: 9x3
+    exesdb_members{node=es8, store=orders}: 9x3
+    exesdb_members{node=es9, store=orders}: 9x3
+  timeline:
+  - at: 4m
+    every: {from: 55s, until: 4m, step: 5s, send: {type: cluster_health, status: unhealthy, quorum_status: lost, total_nodes: 9, healthy_nodes: 4, unhealthy_nodes: [es5, es6, es7, es8, es9], ttl: 50s}}
+    expect:
+      delivered:
+      - {receiver: log, alert_type: quorum_lost}
+      - {receiver: slack, alert_type: quorum_lost}
+      - {receiver: pagerduty, alert_type: quorum_lost}
+      - {receiver: log, alert_type: nodes_silent, severity: warning}
+      - {receiver: slack, alert_type: nodes_silent, severity: warning}

@@ -47,3 +47,16 @@ cases:
   timeline:
   - at: 3m
     expect: {notifications: []}
+- name: a subscription that is dead for 100 seconds of every 120 is one page
+  interval: 10s
+  series:
+    exesdb_subscriptions{node=es1, store=orders, state=dead}: 1x9 0x1 1x9 0x1 1x9 0x1 1x9 0x1 1x9 0x1 0x20
+    exesdb_subscription_state{node=es1, store=orders, subscription=audit}: 1x9 0x1 1x9 0x1 1x9 0x1 1x9 0x1 1x9 0x1 0x20
+  timeline:
+  - at: 7m
+    expect:
+      alerts: [{alert_type: exesdb_subscription_dead, state: firing, message: 'subscriptions of the store orders keep dying, at present audit'}]
+  - at: 10m
+    expect: {alerts: []}
+  - at: 11m
+    expect: {alerts: [{alert_type: exesdb_subscription_dead, state: resolved}]}

@@ -18,6 +18,7 @@ defmodule TocsinForwarder do
   | `:grace_ms` | how long reads may fail, or the quorum be missing, before that is reported | 20,000 |
   | `:memory_bytes` | memory that the BEAM may use | that of the container or machine |
   | `:host` | whether to report the host's CPU and memory, and the disks of the data folders | `true` |
+  | `:most_records` | records of subscriptions that a poll may read; a store with more raises a warning instead | 5,000 |
   | `:most` | messages that wait while Tocsin is away; beyond it the oldest are dropped and counted in the log | 10,000 |
 
   Polls and requests run in processes of their own, so the store never waits for the network, and a store that hangs delays no
@@ -340,6 +341,7 @@ defmodule TocsinForwarder.Poller do
       timeout_ms: option(options, :timeout_ms, 2_000, 1..5_000),
       grace_ms: option(options, :grace_ms, 20_000, 0..3_600_000),
       memory_bytes: option(options, :memory_bytes, nil, 1..(2 ** 60)),
+      most_records: option(options, :most_records, 5_000, 1..1_000_000),
       client_timeout_ms: @client_timeout_ms,
       stores: Map.new(stores, &{&1, @new_store}),
       host: if(options[:host] != false, do: Host.new()),
@@ -701,8 +703,9 @@ defmodule TocsinForwarder.Subscriptions do
   @no_subscriber 2
   # All subscriptions are counted, but only so many get series of their own, those with trouble first.
   @most_named 100
-  # The records are read in the store's own process, and ExESDB adds one for each stream whose events a subscriber acknowledges.
-  @most_records 5_000
+  # Why the subscriptions of a store are not watched.
+  @too_many 1
+  @unreadable 2
   # A subscription is still reported for this long after its trouble, even if it was removed, which ends an alert about it.
   @remembered_ms 60_000
   @emitter_timeout_ms 200
@@ -716,18 +719,25 @@ defmodule TocsinForwarder.Subscriptions do
         recent = Map.filter(before || %{}, fn {_, at} -> now - at < @remembered_ms end)
         all = recent |> Map.new(fn {name, _} -> {name, {@alive, 0}} end) |> Map.merge(found || %{})
         named = all |> Enum.sort_by(&urgency(&1, recent)) |> Enum.take(@most_named)
-        messages = counts(found, store.id) ++ Enum.flat_map(named, &series(&1, store.id))
+        watched = if found, do: [unwatched(0, store.id, poller)], else: []
+        messages = watched ++ counts(found, store.id) ++ Enum.flat_map(named, &series(&1, store.id))
         memory = for {name, figures} <- named, trouble?(figures), into: recent, do: {name, now}
         {Enum.map(messages, &%{&1 | ttl: Poller.leader_ttl(poller)}), [], memory}
 
       {:too_many, records} ->
-        text = "#{store.id} has #{records} records of subscriptions, and Tocsin watches them only up to #{@most_records}"
-        {[], [{{:subscriptions, store.id}, text}], before}
+        text = "#{store.id} has #{records} records of subscriptions, and Tocsin watches them only up to most_records: #{poller.most_records}"
+        {[unwatched(@too_many, store.id, poller)], [{{:subscriptions, store.id}, text}], before}
+
+      {:missing, _} = answer ->
+        {[unwatched(@unreadable, store.id, poller)], missing([answer]), before}
 
       failure ->
-        {[], missing([failure]), before}
+        text = "the subscriptions of #{store.id} cannot be read for Tocsin: #{inspect(failure, limit: 5)}"
+        {[unwatched(@unreadable, store.id, poller)], [{{:unreadable, store.id}, text}], before}
     end
   end
+
+  defp unwatched(reason, id, poller), do: %{metric(:exesdb_subscriptions_unwatched, reason, %{store: id}) | ttl: Poller.leader_ttl(poller)}
 
   defp trouble?({state, waiting}), do: state != @alive or (waiting != nil and behind?(waiting))
 
@@ -744,13 +754,14 @@ defmodule TocsinForwarder.Subscriptions do
   defp series({name, {state, waiting}}, id),
     do: metrics([exesdb_subscription_state: state, exesdb_subscription_waiting: waiting], %{store: id, subscription: name})
 
-  # The state and the waiting events of each subscription by its name; nil on a follower, and for reckon_db.
+  # The state and the waiting events of each subscription by its name; nil on a follower, and for reckon_db. The records are read in
+  # the store's own process, and ExESDB adds one for each stream whose events a subscriber acknowledges, so their number has a limit.
   defp subscriptions(%{id: id} = store, %{timeout_ms: timeout} = poller) do
     options = %{favor: :low_latency, timeout: timeout, props_to_return: [:payload]}
 
     with true <- (store.leader == node() and Process.whereis(:"exesdb_system_#{id}") != nil) || {:ok, nil},
          count when is_integer(count) <- Writes.children(id, "/:subscriptions", poller),
-         true <- count <= @most_records || {:too_many, count},
+         true <- count <= poller.most_records || {:too_many, count},
          {:ok, found} <- call(:khepri_adv, :get_many, [id, "/:subscriptions/*", options], timeout),
          records = for({_, %{data: %{type: _, selector: _, subscription_name: _, subscriber: _} = record}} <- found, do: record),
          groups when is_map(groups) <- call(__MODULE__, :processes, [id, records], timeout) do

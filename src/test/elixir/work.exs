@@ -159,6 +159,18 @@ defmodule WorkTest do
     assert {100, %{"y" => 302, "z" => 0}} = {map_size(waiting), waiting}
   end
 
+  test "subscriptions with too many records, or that cannot be read, are reported as not watched" do
+    records = &[subscriptions: List.duplicate(subscription("mail", self()), &1)]
+    follower = [consistent_query: {:ok, false, {:orders, :es2}}]
+    polls = polls([records.(2), records.(3), [subscriptions: :hangs], follower], host: false, most_records: 2)
+    assert figures(polls, :exesdb_subscriptions_unwatched) == [0, 1, 2, nil]
+
+    assert Enum.flat_map(polls, & &1.problems) == [
+             "orders has 3 records of subscriptions, and Tocsin watches them only up to most_records: 2",
+             "the subscriptions of orders cannot be read for Tocsin: {:error, :timeout}"
+           ]
+  end
+
   test "a fault that lasts gets snapshots at growing intervals, with the longest mailbox but not its messages" do
     Process.register(process(66_000), :stuck_worker)
     polls = polls(List.duplicate(log(357, 353, 353), 40))
