@@ -53,8 +53,11 @@ public final class AlphaFilter {
 
     private static final SeriesField NO_FIELD = new SeriesField("", reading -> Reading.class);
 
-    private static final Pattern EQUALITY =
-            Pattern.compile("(\\w+) *== *(?:\"[^\"\\\\]*\"|[A-Z]\\w*(?:\\.[A-Z]\\w*)+)");
+    private static final String LITERAL = "\\s*+(?:\"[^\"\\\\]*\"|[A-Z]\\w*(?:\\.[A-Z]\\w*)+)\\s*+";
+
+    /** Matches {@code name == "a"}, {@code name in ("a", "b")} and {@code name.endsWith("_up")}. */
+    private static final Pattern WITH_LITERALS = Pattern.compile(
+            "(\\w++)(?:\\s*+==%1$s|\\s++in\\s*+\\(%1$s(?:,%1$s)*+\\)|\\.endsWith\\(%1$s\\))".formatted(LITERAL));
 
     /** Values remembered for a type. Beyond it they are looked up anew, so that ever new names do not fill the heap. */
     private static final int MAX_VALUES = 100_000;
@@ -76,7 +79,7 @@ public final class AlphaFilter {
     private final List<ObjectTypeNode> types;
 
     private final Map<Class<?>, Map<Object, AlphaTests>> tests = new ConcurrentHashMap<>();
-    private final Map<AlphaNode, Optional<String>> equalityFields = new ConcurrentHashMap<>();
+    private final Map<AlphaNode, Optional<String>> comparedFields = new ConcurrentHashMap<>();
 
     /** A filter for all sessions of a rule base, whose rules must not change any more. */
     public AlphaFilter(KieBase rules) {
@@ -219,8 +222,8 @@ public final class AlphaFilter {
             if (!(sink instanceof AlphaNode alpha)) {
                 return false;
             }
-            boolean ofSeries = equalityFields
-                    .computeIfAbsent(alpha, AlphaFilter::equalityField)
+            boolean ofSeries = comparedFields
+                    .computeIfAbsent(alpha, AlphaFilter::comparedField)
                     .equals(Optional.of(field.name));
             if (!ofSeries) {
                 nodes.add(alpha);
@@ -232,13 +235,13 @@ public final class AlphaFilter {
         return true;
     }
 
-    /** The field that a constraint compares with a string or a constant; empty if it does anything else. */
-    private static Optional<String> equalityField(AlphaNode alpha) {
+    /** The field that a constraint compares with strings or constants; empty if it does anything else. */
+    private static Optional<String> comparedField(AlphaNode alpha) {
         if (!(alpha.getConstraint() instanceof LambdaConstraint lambda) || lambda.getPredicateInformation() == null) {
             return Optional.empty();
         }
-        Matcher equality =
-                EQUALITY.matcher(String.valueOf(lambda.getPredicateInformation().getStringConstraint()));
-        return equality.matches() ? Optional.of(equality.group(1)) : Optional.empty();
+        Matcher comparison = WITH_LITERALS.matcher(
+                String.valueOf(lambda.getPredicateInformation().getStringConstraint()));
+        return comparison.matches() ? Optional.of(comparison.group(1)) : Optional.empty();
     }
 }

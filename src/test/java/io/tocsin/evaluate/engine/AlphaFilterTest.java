@@ -52,6 +52,21 @@ class AlphaFilterTest {
                 insertLogical(Finding.of("queue_long", $m).warning("long").value($m.value()));
             end
 
+            rule "one of several names"
+            when
+                $m : Metric(name in ("queue",
+                    "limit"), value > 80)
+            then
+                insertLogical(Finding.of("very_high", $m).warning("high").value($m.value()));
+            end
+
+            rule "the ending of a name"
+            when
+                $m : Metric(name.endsWith("it"), value < 20)
+            then
+                insertLogical(Finding.of("low", $m).warning("low").value($m.value()));
+            end
+
             rule "two figures compared"
             when
                 $m : Metric(name == "queue", $v : value)
