@@ -6,6 +6,7 @@ import io.tocsin.evaluate.parse.RuleAttributes;
 import io.tocsin.evaluate.parse.RuleProblem;
 import io.tocsin.evaluate.rules.RuleShape;
 import io.tocsin.model.RuleInfo;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,14 +50,22 @@ final class ThresholdOnlyChange {
                 .filter(RuleAttributes::isDisabled)
                 .map(rule -> stem(rule.ref().file()))
                 .collect(Collectors.toSet());
-        shapesBefore = byStem(before, RuleShape::of);
-        shapes = byStem(after, rule -> RuleShape.of(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
-        Map<String, List<String>> numbersBefore = byStem(before, ThresholdOnlyChange::withNumbers);
-        changedNumbers = byStem(after, ThresholdOnlyChange::withNumbers).entrySet().stream()
+        Function<RuleInfo, String> shape = oncePerRule(RuleShape::of);
+        Function<RuleInfo, String> numbers = oncePerRule(ThresholdOnlyChange::withNumbers);
+        shapesBefore = byStem(before, shape);
+        shapes = byStem(after, rule -> shape.apply(rule) + (isEnabledAgain(rule, before) ? " enabled" : ""));
+        Map<String, List<String>> numbersBefore = byStem(before, numbers);
+        changedNumbers = byStem(after, numbers).entrySet().stream()
                 .filter(file -> !file.getValue().equals(numbersBefore.get(file.getKey())))
                 .map(Map.Entry::getKey)
                 .filter(this::sameShape)
                 .collect(Collectors.toSet());
+    }
+
+    /** Most rules are the same before and after an edit, and need not be read twice. */
+    private static Function<RuleInfo, String> oncePerRule(Function<RuleInfo, String> text) {
+        Map<RuleInfo, String> known = new HashMap<>();
+        return rule -> known.computeIfAbsent(rule, text);
     }
 
     private static List<String> exceptions(RuleSet rules) {

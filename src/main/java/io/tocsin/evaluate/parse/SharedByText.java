@@ -1,5 +1,6 @@
 package io.tocsin.evaluate.parse;
 
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
@@ -20,6 +21,15 @@ public final class SharedByText<T> {
                 .filter(entry -> entry.getValue().equals(texts))
                 .map(Map.Entry::getKey)
                 .findAny();
+    }
+
+    /** Returns what has the most files in common with these texts, among all that is still in use. */
+    public synchronized Optional<T> nearest(Map<String, String> texts) {
+        return inUse.entrySet().stream()
+                .max(Comparator.comparingLong(entry -> entry.getValue().entrySet().stream()
+                        .filter(texts.entrySet()::contains)
+                        .count()))
+                .map(Map.Entry::getKey);
     }
 
     /** Offers what was made of these texts to others, and returns it. */

@@ -27,31 +27,44 @@ import java.util.TreeMap;
 
 /**
  * The DRL files of a folder, parsed and checked by themselves. Nothing here depends on a table or changes later, so the edit of a
- * table keeps them.
+ * table keeps them. The edit of one DRL file keeps the others, unless that file has a function.
  */
 public final class DrlFiles {
     private static final SharedByText<DrlFiles> SHARED = new SharedByText<>();
 
     private final RuleFunctions functions;
+    private final Map<String, CheckedFile> checked = new TreeMap<>();
     private final Map<String, RuleFile> files = new TreeMap<>();
     private final List<RaisedAlert> raised = new ArrayList<>();
     private final List<RuleProblem> errors = new ArrayList<>();
     private final List<RuleProblem> reviewProblems = new ArrayList<>();
 
-    private DrlFiles(Map<String, String> texts) {
+    /** @param former other files, of which those with the same text are taken over; null if there are none */
+    private DrlFiles(Map<String, String> texts, DrlFiles former) {
+        Map<String, CheckedFile> known = former == null ? Map.of() : former.checked;
         List<DrlText> drl = new ArrayList<>();
-        texts.forEach((name, text) -> drl.add(new DrlText(name, RuleFolder.normal(text))));
+        texts.forEach((name, text) -> {
+            String normal = RuleFolder.normal(text);
+            DrlText before = known.containsKey(name) ? known.get(name).written : null;
+            drl.add(before != null && before.text().equals(normal) ? before : new DrlText(name, normal));
+        });
         functions = new RuleFunctions(drl);
         functions.all().forEach(this::add);
-        drl.forEach(
-                text -> add(RuleFile.parse(text, functions), !text.functions().isEmpty()));
+        // any rule may call a function, so the edit of a file that has one concerns all files
+        boolean sameFunctions = former != null && former.functions.all().equals(functions.all());
+        for (DrlText text : drl) {
+            CheckedFile before = sameFunctions ? known.get(text.file()) : null;
+            add(before != null && before.written == text ? before : new CheckedFile(text, functions));
+        }
     }
 
     /** The DRL files among some texts by file name; they are not parsed again while others use the same. */
     static DrlFiles among(Map<String, String> texts) {
         Map<String, String> drl = new TreeMap<>(texts);
         drl.keySet().removeIf(RuleFolder::isTable);
-        return SHARED.find(drl).orElseGet(() -> SHARED.add(drl, new DrlFiles(drl)));
+        return SHARED.find(drl)
+                .orElseGet(() ->
+                        SHARED.add(drl, new DrlFiles(drl, SHARED.nearest(drl).orElse(null))));
     }
 
     private void add(RuleFunction function) {
@@ -63,49 +76,12 @@ public final class DrlFiles {
         }
     }
 
-    private void add(RuleFile file, boolean hasFunctions) {
-        files.put(file.name(), file);
-        errors.addAll(file.problems());
-        if (RuleFolder.isDraft(file.text().text())) {
-            reviewProblems.add(RuleProblem.error(
-                            file.name(),
-                            1,
-                            1,
-                            "the file is a draft, which running members ignore",
-                            "set its numbers, then delete this line")
-                    .asWarning());
-        }
-        boolean empty = !hasFunctions && file.text().text().isBlank();
-        if (empty) {
-            errors.add(RuleProblem.error(
-                    file.name(), 1, 1, "the file is empty", "if its rules are not wanted, delete it and its scenario"));
-        } else if (!hasFunctions
-                && file.text().rules().isEmpty()
-                && file.problems().isEmpty()) {
-            reviewProblems.add(RuleProblem.error(
-                            file.name(), 1, 1, "contains no rule", "delete it and its scenario, or write a rule")
-                    .asWarning());
-        }
-        if (file.tree() != null
-                && file.header() != null
-                && !file.text().code().toString().isBlank()) {
-            errors.addAll(HeaderCheck.problems(file));
-        }
-        LimitMarks marks = new LimitMarks(file, functions);
-        errors.addAll(marks.problems());
-        for (RuleOutline rule : file.rules()) {
-            if (!RuleAttributes.isDisabled(rule.info())) {
-                raised.addAll(RaisedAlert.of(rule, marks));
-            }
-            RuleLint.problems(rule).forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
-            reviewProblems.addAll(CommentCheck.problems(rule));
-            reviewProblems.addAll(SurpriseCheck.warnings(rule));
-            reviewProblems.addAll(PatternCheck.warnings(rule));
-            reviewProblems.addAll(SelectionCheck.warnings(rule));
-            AggregateCheck.problems(rule)
-                    .forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
-            ShownLimit.of(rule).forEach(limit -> reviewProblems.add(limit.problem()));
-        }
+    private void add(CheckedFile one) {
+        checked.put(one.file.name(), one);
+        files.put(one.file.name(), one.file);
+        raised.addAll(one.raised);
+        errors.addAll(one.errors);
+        reviewProblems.addAll(one.reviewProblems);
     }
 
     Map<String, RuleFile> byName() {
@@ -127,5 +103,68 @@ public final class DrlFiles {
 
     List<RuleProblem> reviewProblems() {
         return reviewProblems;
+    }
+
+    /** One file, parsed and checked. The result depends only on its text and on the functions of all files. */
+    private static final class CheckedFile {
+        private final DrlText written;
+        private final RuleFile file;
+        private final List<RaisedAlert> raised = new ArrayList<>();
+        private final List<RuleProblem> errors = new ArrayList<>();
+        private final List<RuleProblem> reviewProblems = new ArrayList<>();
+
+        CheckedFile(DrlText written, RuleFunctions functions) {
+            this.written = written;
+            this.file = RuleFile.parse(written, functions);
+            check(!written.functions().isEmpty(), functions);
+        }
+
+        private void check(boolean hasFunctions, RuleFunctions functions) {
+            errors.addAll(file.problems());
+            if (RuleFolder.isDraft(file.text().text())) {
+                reviewProblems.add(RuleProblem.error(
+                                file.name(),
+                                1,
+                                1,
+                                "the file is a draft, which running members ignore",
+                                "set its numbers, then delete this line")
+                        .asWarning());
+            }
+            boolean empty = !hasFunctions && file.text().text().isBlank();
+            if (empty) {
+                errors.add(RuleProblem.error(
+                        file.name(),
+                        1,
+                        1,
+                        "the file is empty",
+                        "if its rules are not wanted, delete it and its scenario"));
+            } else if (!hasFunctions
+                    && file.text().rules().isEmpty()
+                    && file.problems().isEmpty()) {
+                reviewProblems.add(RuleProblem.error(
+                                file.name(), 1, 1, "contains no rule", "delete it and its scenario, or write a rule")
+                        .asWarning());
+            }
+            if (file.tree() != null
+                    && file.header() != null
+                    && !file.text().code().toString().isBlank()) {
+                errors.addAll(HeaderCheck.problems(file));
+            }
+            LimitMarks marks = new LimitMarks(file, functions);
+            errors.addAll(marks.problems());
+            for (RuleOutline rule : file.rules()) {
+                if (!RuleAttributes.isDisabled(rule.info())) {
+                    raised.addAll(RaisedAlert.of(rule, marks));
+                }
+                RuleLint.problems(rule).forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
+                reviewProblems.addAll(CommentCheck.problems(rule));
+                reviewProblems.addAll(SurpriseCheck.warnings(rule));
+                reviewProblems.addAll(PatternCheck.warnings(rule));
+                reviewProblems.addAll(SelectionCheck.warnings(rule));
+                AggregateCheck.problems(rule)
+                        .forEach(problem -> (problem.warning() ? reviewProblems : errors).add(problem));
+                ShownLimit.of(rule).forEach(limit -> reviewProblems.add(limit.problem()));
+            }
+        }
     }
 }
