@@ -35,3 +35,11 @@ cases:
   - {at: 2m, expect: {alerts: []}}
   - {at: 5m, expect: {alerts: [{alert_type: service_restarted, node: n1, state: firing, message: shop restarted}]}}
   - {at: 16m, expect: {alerts: [{alert_type: service_restarted, state: resolved}]}}
+- name: a container has restarted, but not one that is new
+  series:
+    container_started_seconds{node=n1, name=shop, id=a}: 1700000000x2 1767582150x20
+    container_started_seconds{node=n1, name=job, id=b}: _x3 1767582150x20
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: service_restarted, state: firing, message: container shop restarted}]}}
+  - {at: 22m, expect: {alerts: [{alert_type: service_restarted, state: resolved}]}}

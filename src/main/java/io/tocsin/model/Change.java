@@ -30,6 +30,7 @@ public record Change(String alertId, String alertType, String node, Instant at, 
     public static final int LONGEST = 200;
 
     private static final Set<String> REBOOTS = Set.of("linux_rebooted", "windows_rebooted");
+    private static final Set<String> RESTARTS = Set.of("service_restarted", "unit_restarted");
 
     /** Whether a symptom has the mark. An exception may have made a problem of it all the same; see {@link Alert#change}. */
     public static boolean isMarked(Symptom symptom) {
@@ -54,6 +55,11 @@ public record Change(String alertId, String alertType, String node, Instant at, 
     /** Whether an alert type is one of the default rules for a reboot. */
     public static boolean isReboot(String alertType) {
         return REBOOTS.contains(alertType);
+    }
+
+    /** Whether it is the restart of a service. These come by the dozen with a reboot or a deploy, and say less than those. */
+    public boolean isRestart() {
+        return RESTARTS.contains(alertType);
     }
 
     /**

@@ -22,8 +22,6 @@ public final class ChangesBefore {
     @Limit("changes that an alert names")
     private static final int NAMED = 3;
 
-    private static final String SERVICE_RESTARTED = "service_restarted";
-
     /** A service that starts within this time of a reboot has done so because of it. */
     private static final Duration BOOTING = Duration.ofMinutes(5);
 
@@ -65,8 +63,8 @@ public final class ChangesBefore {
     }
 
     /**
-     * The changes to name for some nodes: the latest three that more than half of them share. For several nodes, the message of each
-     * says how many: {@code deployed shop 1.4 on 11 of 12 servers}.
+     * The changes to name for some nodes: the latest three that more than half of them share, with restarts only in the places
+     * that others leave. For several nodes, the message of each says how many: {@code deployed shop 1.4 on 11 of 12 servers}.
      *
      * @param ofNodes the changes of each node, also of those that have none
      */
@@ -77,12 +75,13 @@ public final class ChangesBefore {
                     .forEach(one -> alike.computeIfAbsent(one.message(), any -> new ArrayList<>())
                             .add(one));
         }
-        List<Change> shared = alike.values().stream()
+        return alike.values().stream()
                 .filter(same -> same.size() * 2 > ofNodes.size())
                 .map(same -> ofNodes.size() == 1 ? same.get(0) : shared(same, ofNodes.size()))
+                .sorted(Comparator.comparing(Change::isRestart).thenComparing(OLDEST_FIRST.reversed()))
+                .limit(NAMED)
                 .sorted(OLDEST_FIRST)
                 .toList();
-        return shared.subList(Math.max(0, shared.size() - NAMED), shared.size());
     }
 
     /** The latest change with each message, without the restarts that a reboot has brought, which would take all three places. */
@@ -93,7 +92,7 @@ public final class ChangesBefore {
             if (Change.isReboot(one.alertType())) {
                 bootedBy = one.at().plus(BOOTING);
             }
-            if (!one.alertType().equals(SERVICE_RESTARTED) || one.at().isAfter(bootedBy)) {
+            if (!one.isRestart() || one.at().isAfter(bootedBy)) {
                 latest.put(one.message(), one);
             }
         }

@@ -61,7 +61,8 @@ final class RecentChanges {
         changes.add(change);
         changes.sort(Comparator.comparing(Change::at));
         if (changes.size() > MOST_OF_NODE) {
-            changes.remove(0);
+            changes.remove(
+                    changes.stream().filter(Change::isRestart).findFirst().orElse(changes.get(0)));
         }
         byNode.remove(change.node());
         byNode.put(change.node(), changes);

@@ -164,6 +164,25 @@ class ChangesTest {
     }
 
     @Test
+    void restartsOfManyServicesDoNotDisplaceTheirDeploy() {
+        report(0, "deployed", "db-1");
+        for (int i = 0; i < 30; i++) {
+            for (int second : List.of(10, 20)) {
+                Map<String, String> labels = Map.of("name", "c" + i);
+                fixture.put(
+                        i * 20 + second,
+                        new Metric(
+                                head("db-1", i * 20 + second).labelled(labels), "container_started_seconds", second));
+            }
+        }
+        fixture.put(700, metric("db-1", "errors", 700, 5));
+
+        assertThat(line("errors"))
+                .startsWith("Before this: deployed at 00:00 UTC, container c28 restarted at")
+                .endsWith("container c29 restarted");
+    }
+
+    @Test
     void changeCountsForHalfAnHourAndNotAfterTheAlert() {
         report(0, "too old", "db-1");
         report(2, "just in time", "db-1");
