@@ -11,6 +11,7 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.ChatContract;
 import io.tocsin.fake.FakeChat;
+import io.tocsin.fake.FakeOpsgenie;
 import io.tocsin.fake.FakePagerDuty;
 import io.tocsin.fake.FakeSlack;
 import io.tocsin.fake.Fault;
@@ -64,6 +65,10 @@ class StormResponseTest {
 
     /** Starts with these rows of {@code labels,receivers,group_by,group_wait,escalate}. */
     private void start(String rows) throws Exception {
+        start(rows, Map.of());
+    }
+
+    private void start(String rows, Map<String, String> sets) throws Exception {
         Files.writeString(
                 Files.createDirectories(folder.resolve("rules/threshold")).resolve("component.drl"), RULES);
         Files.writeString(
@@ -82,7 +87,7 @@ class StormResponseTest {
                   phone: {type: webhook, preset: ntfy, url: "%s"}
                 """.formatted(
                 "s".repeat(32), pagerDuty.url(), "k".repeat(32), slack.api(), SignedRequest.SECRET, phone.url()));
-        startMember(Map.of());
+        startMember(sets);
     }
 
     private void startMember(Map<String, String> sets) throws Exception {
@@ -182,6 +187,56 @@ class StormResponseTest {
                 .singleElement()
                 .returns(FakePagerDuty.State.RESOLVED, FakePagerDuty.Incident::state)
                 .returns(1, FakePagerDuty.Incident::opened));
+    }
+
+    @Test
+    void stormInOneIncidentIsOnePageAtOpsgenie() throws Exception {
+        FakeOpsgenie opsgenie = new FakeOpsgenie(vertx, clock::instant);
+        start(
+                "alertname=~.+,genie,,30s,never",
+                Map.of(
+                        "receivers.genie.type",
+                        "webhook",
+                        "receivers.genie.preset",
+                        "opsgenie",
+                        "receivers.genie.url",
+                        opsgenie.url(),
+                        "receivers.genie.fields.api_key",
+                        FakeOpsgenie.KEY));
+        Instant began = clock.instant();
+        disks("s", STORM, "unhealthy", "prod");
+        eventually(() -> assertThat(http.metric("tocsin_notifications_total{outcome=\"sent\",receiver=\"genie\""))
+                .isEqualTo(STORM));
+        assertThat(opsgenie.pages).containsExactly("P1");
+        assertThat(clock.instant()).isBefore(began.plusSeconds(60));
+
+        disks("s", STORM, "healthy", "prod");
+        eventually(() -> assertThat(opsgenie.open).isEmpty());
+    }
+
+    @Test
+    void pressOfAnAffectedTeamAcknowledgesAllCausesForThatTeamOnly() throws Exception {
+        Files.writeString(Files.createDirectories(folder.resolve("rules/cause")).resolve("disk.drl"), """
+                package rules;
+                import io.tocsin.model.*;
+                rule "a shop needs its disk" @notify_affected
+                when $cause : Alert(alertType == "disk", $n : node) $a : Alert(alertType == "shop", node == "shop-" + $n)
+                then insertLogical(new Consequence($a.id(), $cause.id())); end
+                """);
+        start("alertname=disk,pagerduty,,30s,never\nalertname=shop,phone,,30s,never");
+        disks("s", 40, "unhealthy", "prod");
+        List<JsonObject> shops = IntStream.range(0, 40)
+                .mapToObj(i -> reading("shop-s" + i, "shop", "unhealthy"))
+                .toList();
+        http.post("/api/v1/telemetry", "application/json", new JsonArray(shops).encode());
+
+        assertThat(http.post(actionOfPhone(), FORM, "answer=ack").body()).contains("phone has acknowledged 40 alerts.");
+        assertThat(nodesOf("firing")).hasSize(40);
+        assertThat(http.alerts("&alert_type=disk"))
+                .allMatch(alert -> alert.getJsonObject("incident")
+                                .getJsonArray("team_acks")
+                                .size()
+                        == 1);
     }
 
     @Test
