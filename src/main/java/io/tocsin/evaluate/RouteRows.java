@@ -1,5 +1,6 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.routes.OutageRouting;
 import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.routes.RowHours;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Applies the tables of routes to the open alerts of a session: when an alert changes, and when hours begin or end on which the
@@ -20,6 +22,7 @@ import java.util.Map;
  */
 final class RouteRows {
     private final Conclusions conclusions;
+    private final Function<String, List<Map<String, String>>> labelsOfNode;
     private ZoneId zone;
 
     /** The hours that were asked for since {@link #reapply}. */
@@ -32,7 +35,12 @@ final class RouteRows {
 
     private record HoursState(boolean inside, Instant until) {}
 
-    RouteRows(RouteTable table, Conclusions conclusions, ZoneId zone) {
+    RouteRows(
+            RouteTable table,
+            Conclusions conclusions,
+            Function<String, List<Map<String, String>>> labelsOfNode,
+            ZoneId zone) {
+        this.labelsOfNode = labelsOfNode;
         this.table = table;
         this.conclusions = conclusions;
         this.zone = zone;
@@ -57,17 +65,31 @@ final class RouteRows {
         if (table.rows().isEmpty()) {
             return;
         }
-        List<RowTarget> targets = alert.open() && alert.state() != AlertState.PENDING ? targets(alert, now) : List.of();
-        List<Alert> sets = targets.isEmpty() ? List.of() : alert.perLabelSet();
-        RowRouting routing = sets.size() > 1
+        RowRouting routing = alert.open() && alert.state() != AlertState.PENDING ? routing(alert, now) : null;
+        if (conclusions.alerts().route(alert.id(), routing) && routing != null) {
+            routing.targets().forEach(target -> conclusions.countFiring(target.rule(), now));
+        }
+    }
+
+    /** Null if the alert is routed as if there were no table. */
+    private RowRouting routing(Alert alert, long now) {
+        RowRouting ofOutage = OutageRouting.concerns(alert)
+                ? OutageRouting.of(alert, table, labelsOfNode, asked -> include(asked, Instant.ofEpochMilli(now)))
+                : null;
+        if (ofOutage != null) {
+            return ofOutage;
+        }
+        List<RowTarget> targets = targets(alert, now);
+        if (targets.isEmpty()) {
+            return null;
+        }
+        List<Alert> sets = alert.perLabelSet();
+        return sets.size() > 1
                 ? new RowRouting(
                         alert,
                         targets,
                         sets.stream().map(one -> targets(one, now)).toList())
                 : new RowRouting(alert, targets);
-        if (conclusions.alerts().route(alert.id(), targets.isEmpty() ? null : routing)) {
-            targets.forEach(target -> conclusions.countFiring(target.rule(), now));
-        }
     }
 
     private List<RowTarget> targets(Alert alert, long now) {

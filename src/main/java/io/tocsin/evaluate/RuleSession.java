@@ -88,7 +88,8 @@ public final class RuleSession implements AutoCloseable {
         this.facts = new SessionFacts(settings, conclusions, evidence);
         this.lookup = new FactLookup(facts, conclusions, new WindowEvidence(facts.windows(), this::rules));
         this.counted = new CountedEvidence(facts, lookup.windows(), this::rules, now);
-        this.routeRows = new RouteRows(rules.routes(), conclusions, settings.zone());
+        this.routeRows = new RouteRows(
+                rules.routes(), conclusions, node -> sources().labels().of(node), settings.zone());
         quarantined = Set.copyOf(excluded);
         open(now);
         facts.sources().labels().use(rules.routes());

@@ -6,6 +6,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Life;
+import io.tocsin.model.Outage;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
 import io.tocsin.model.Source;
@@ -81,7 +82,36 @@ final class SilencedNodes {
     /** What silences an alert, itself or through all of its nodes; null if nothing does. */
     Suppression find(Alert alert, SilenceIndex silences, Instant now) {
         Suppression own = silences.find(alert, now);
+        if (own != null && alert.node() == null && alert.alertType().equals(Outage.ALERT_TYPE)) {
+            own = forEachServer(alert, own, silences, now);
+        }
         return own != null || alert.node() != null || isLostQuorum(alert) ? own : ofAllNodes(alert, silences, now);
+    }
+
+    /**
+     * The silence of an outage, if it would also match with the name and the labels of each server; otherwise null. A silence on
+     * {@code node!~db-.*} matches an alert without a node, but is not meant for five databases.
+     */
+    private Suppression forEachServer(Alert outage, Suppression matching, SilenceIndex silences, Instant now) {
+        Suppression first = matching;
+        for (String node : outage.namedNodes()) {
+            for (Map<String, String> set : labelSetsOf(node)) {
+                Map<String, String> labels = new HashMap<>(set);
+                labels.put("node", node);
+                labels.keySet().removeAll(outage.labels().keySet());
+                Suppression one = findWith(labels, outage, silences, now);
+                if (one == null) {
+                    return null;
+                }
+                first = one.until().isBefore(first.until()) ? one : first;
+            }
+        }
+        return first;
+    }
+
+    private List<Map<String, String>> labelSetsOf(String node) {
+        List<Map<String, String>> known = session.sources().labels().of(node);
+        return known == null || known.isEmpty() ? List.of(Map.of()) : known;
     }
 
     /**
@@ -217,10 +247,8 @@ final class SilencedNodes {
             return null;
         }
         AlertKey key = new AlertKey(cluster, "node_failure", Source.name(node, null));
-        List<Map<String, String>> known = session.sources().labels().of(node);
-        List<Map<String, String>> sets = known == null || known.isEmpty() ? List.of(Map.of()) : known;
         return silences.find(
-                sets.stream()
+                labelSetsOf(node).stream()
                         .map(set -> replacing(replaced, failure(key, node, set)))
                         .toList(),
                 now);

@@ -149,6 +149,10 @@ final class Manual {
                     named(alert, commonLabels(alert.type().equals("quorum_lost") ? scope(alert) : nodes, at), at);
             Set<Route> routes = routes(alert, labelSets, at);
             possible.addAll(routes);
+            if (alert.type().equals(OUTAGE) && haveRows(nodes, alert, at)) {
+                // it may be left to the teams of its servers
+                routes.clear();
+            }
             routes.retainAll(sure == null ? routes : sure);
             sure = routes;
             boolean announced = nodes.stream().allMatch(node -> isSilenced(node, at));
@@ -156,6 +160,14 @@ final class Manual {
             possiblySilenced |= announced && !alert.type().equals("quorum_lost") || areSilenced(labelSets, at);
         }
         return new Standing(sure == null ? Set.of() : sure, possible, sure != null && silenced, possiblySilenced);
+    }
+
+    /** Whether the loss of each of some servers of an outage has a row. */
+    private boolean haveRows(List<String> nodes, History outage, int at) {
+        String type = outage.isCritical(at) ? "node_failure" : "node_silent";
+        return nodes.stream()
+                .flatMap(node -> named(type, node, outage.at(at).severity().wire(), labelsOf(node, at)).stream())
+                .noneMatch(labels -> rows(labels, at).isEmpty());
     }
 
     /** The sets of nodes that an alert about several of them may have had so far. */

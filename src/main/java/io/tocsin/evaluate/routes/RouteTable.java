@@ -114,17 +114,27 @@ public final class RouteTable {
      * @param zone that of hours without one of their own
      */
     public List<RouteRow> applyingTo(Map<String, String> labels, Severity severity, Instant at, ZoneId zone) {
-        return applyingTo(
-                name -> switch (name) {
-                    case "cluster", "__cluster__" -> labels.getOrDefault("cluster", Head.DEFAULT_CLUSTER);
-                    case "__node__" -> labels.getOrDefault("node", "");
-                    case "__type__" -> labels.getOrDefault("alertname", "");
-                    case "severity" -> labels.getOrDefault(name, severity.wire());
-                    default -> labels.getOrDefault(name, labels.getOrDefault(SentLabels.plain(name), ""));
-                },
-                severity,
-                hours -> hours.include(at, zone),
-                row -> true);
+        return applyingTo(labels, severity, hours -> hours.include(at, zone));
+    }
+
+    /** The same with another way to tell whether hours include the present. */
+    List<RouteRow> applyingTo(Map<String, String> labels, Severity severity, Predicate<RowHours> inHours) {
+        return applyingTo(asRowsSee(labels, severity), severity, inHours, row -> true);
+    }
+
+    /** Whether the matchers and severities of a row fit an alert that is given by its labels. */
+    static boolean fits(RouteRow row, Map<String, String> labels, Severity severity) {
+        return matches(row, asRowsSee(labels, severity), severity);
+    }
+
+    private static UnaryOperator<String> asRowsSee(Map<String, String> labels, Severity severity) {
+        return name -> switch (name) {
+            case "cluster", "__cluster__" -> labels.getOrDefault("cluster", Head.DEFAULT_CLUSTER);
+            case "__node__" -> labels.getOrDefault("node", "");
+            case "__type__" -> labels.getOrDefault("alertname", "");
+            case "severity" -> labels.getOrDefault(name, severity.wire());
+            default -> labels.getOrDefault(name, labels.getOrDefault(SentLabels.plain(name), ""));
+        };
     }
 
     /** The names that the rows of {@link #applyingTo(Map, Severity, Instant, ZoneId)} route to, in their order. */

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * What the rows that apply to an alert conclude about it, and which conclusions of the shipped rules they replace.
  *
  * @param alert the alert, in the revision that the rows were applied to
- * @param targets of these rows, at least one
+ * @param targets of these rows; at least one, except for an {@linkplain OutageRouting outage} that is left to its teams
  * @param sets the same for each label set of the alert; a set that no row applies to is routed as if there were no table
  */
 public record RowRouting(Alert alert, List<RowTarget> targets, List<List<RowTarget>> sets) {

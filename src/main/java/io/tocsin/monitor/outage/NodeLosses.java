@@ -19,6 +19,7 @@ import io.tocsin.model.Standing;
 import io.tocsin.model.Suppression;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
@@ -93,7 +94,8 @@ final class NodeLosses {
             return null;
         }
         return alertsOf(node)
-                .filter(life -> failedChecks(life).anyMatch(check -> hasMissedTwoRounds(source, check, now)))
+                .filter(life -> failedChecks(life)
+                        .anyMatch(check -> hasMissedTwoRounds(source, check, now) && !hasOutlived(source, life, check)))
                 .min(Life.OLDEST_FIRST)
                 .map(life -> new Loss(node, source.lastSeen(), life, true))
                 .orElse(null);
@@ -129,6 +131,21 @@ final class NodeLosses {
         return !source.lastSeen()
                 .plus(Rules.patience(check).multipliedBy(2).dividedBy(3))
                 .isAfter(now);
+    }
+
+    /** A node that reports every minute is alive between its reports, although a firewall has kept a probe from it for hours. */
+    private static boolean hasOutlived(Source source, Life failed, HealthCheck check) {
+        return source.lastSeen()
+                .isAfter(failed.alert().since().plus(Rules.patience(check).dividedBy(3)));
+    }
+
+    /** Whether all who would be notified of a loss would also be notified of another one, and by the same rows. */
+    boolean isRoutedLike(Loss loss, Loss other) {
+        AlertConclusions concluded = session.concluded();
+        String id = loss.life().alert().id();
+        String otherId = other.life().alert().id();
+        return concluded.rows(id).equals(concluded.rows(otherId))
+                && concluded.routes(otherId).containsAll(concluded.routes(id));
     }
 
     /** Whether a loss would notify somebody if there were no outage, by its own message or by that of a place or a router. */
@@ -217,6 +234,11 @@ final class NodeLosses {
         Set<String> seen = new HashSet<>(Set.of(own.id()));
         Deque<Alert> causes = new ArrayDeque<>();
         Deque<String> next = new ArrayDeque<>(seen);
+        for (Alert router : loss.suspected() ? failedRouters(own) : List.<Alert>of()) {
+            seen.add(router.id());
+            causes.add(router);
+            next.add(router.id());
+        }
         while (!next.isEmpty()) {
             String id = next.poll();
             session.concluded().causes(id).stream()
@@ -235,6 +257,30 @@ final class NodeLosses {
                     });
         }
         return List.copyOf(causes);
+    }
+
+    /**
+     * The failures of the nodes that a suspected one is behind, also through a chain. No rule links them before it has failed too, and a
+     * router that is probed fails 20 seconds before the servers that are scraped through it.
+     */
+    private List<Alert> failedRouters(Alert failedCheck) {
+        List<Alert> failures = new ArrayList<>();
+        Set<String> passed = new HashSet<>(Set.of(failedCheck.node()));
+        String router = routerOf(failedCheck.node());
+        for (; router != null && passed.add(router); router = routerOf(router)) {
+            alertsOf(router)
+                    .filter(life -> life.alert().alertType().equals(FAILURE) && isPresent(life))
+                    .map(Life::alert)
+                    .filter(failure -> Rules.beganTogether(failure.since(), failedCheck.since()))
+                    .forEach(failures::add);
+        }
+        return failures;
+    }
+
+    /** Null if the node has no label {@code behind}. */
+    private String routerOf(String node) {
+        List<Map<String, String>> sets = session.sources().labels().of(node);
+        return sets == null || sets.isEmpty() ? null : sets.get(0).get("behind");
     }
 
     /**

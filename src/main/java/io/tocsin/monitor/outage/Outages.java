@@ -135,9 +135,7 @@ public final class Outages {
         outage.severity = AppliedExceptions.ruleSeverity(alert);
         outage.cause = causeOf(alert);
         outage.servers.addAll(alert.namedNodes());
-        if (alert.symptom().context().get("returned") instanceof List<?> returned) {
-            returned.forEach(node -> outage.servers.add(String.valueOf(node)));
-        }
+        outage.servers.addAll(Outage.returnedOf(alert));
         Set<String> down = new TreeSet<>(alert.namedNodes());
         for (Life life : alerts.values()) {
             Alert other = life.alert();
@@ -319,7 +317,7 @@ public final class Outages {
             return;
         }
         TrackedOutage outage = current.values().stream()
-                .filter(one -> one.admits(loss.lastHeard()))
+                .filter(one -> one.admits(loss.lastHeard()) && !isAcknowledgedByOthers(one, loss, now))
                 .findFirst()
                 .orElse(null);
         if (outage != null) {
@@ -335,6 +333,16 @@ public final class Outages {
                 begin(together, now);
             }
         }
+    }
+
+    /** If Ann has acknowledged the loss of five databases, the web servers that die a minute later still page their own team. */
+    private boolean isAcknowledgedByOthers(TrackedOutage outage, Loss loss, Instant now) {
+        Life life = alertOf(outage);
+        return life != null
+                && life.alert().acknowledged()
+                && outage.down.stream()
+                        .map(node -> losses.of(node, now))
+                        .noneMatch(other -> other != null && losses.isRoutedLike(loss, other));
     }
 
     /** Losses that people know already begin no outage, for example after the rules were updated. */
@@ -468,6 +476,7 @@ public final class Outages {
                 down.add(loss);
             }
         }
+        outage.followReturns(now);
         outage.wasOngoing = outage.isOngoing();
         if (!outage.wasOngoing && alertOf(outage) == null) {
             release(outage, outage.down);

@@ -21,6 +21,9 @@ final class TrackedOutage {
     /** They are lost within a minute, and each may have been last heard up to half a minute before it died. */
     static final Duration TOGETHER = Duration.ofSeconds(90);
 
+    /** Once half of its servers are back and no further one has followed for so long, the rest are a problem of their own. */
+    private static final Duration RETURNS_ARE_OVER = Duration.ofMinutes(5);
+
     final String name;
     final SortedSet<String> servers = new TreeSet<>();
     final SortedSet<String> down = new TreeSet<>();
@@ -54,6 +57,14 @@ final class TrackedOutage {
     /** Whether the last review found it ongoing. */
     boolean wasOngoing;
 
+    /** How many servers the last review found down, and since when that has been so. */
+    private int foundDown;
+
+    private Instant foundDownSince;
+
+    /** Whether it has ended although five or more of its servers stay down. */
+    private boolean leavesRest;
+
     Instant reviewedAt = Instant.MIN;
 
     /** When it is reviewed next; null if only a change of its servers or its alert calls for that. */
@@ -70,7 +81,21 @@ final class TrackedOutage {
 
     /** An outage of five does not end with the first server that is back, as the other four would then be four messages. */
     boolean isOngoing() {
-        return returnExpectedUntil != null || down.size() >= FEWEST || down.size() * 2 > servers.size();
+        return returnExpectedUntil != null
+                || !leavesRest && (down.size() >= FEWEST || down.size() * 2 > servers.size());
+    }
+
+    /** Ends it if, say, 280 of 300 servers are back. Nobody would otherwise be told of the 20, as it is acknowledged by then. */
+    void followReturns(Instant now) {
+        if (foundDownSince == null || foundDown != down.size()) {
+            foundDown = down.size();
+            foundDownSince = now;
+        }
+        if (returnExpectedUntil == null && isOngoing() && foundDown * 2 <= servers.size()) {
+            Instant end = foundDownSince.plus(RETURNS_ARE_OVER);
+            leavesRest = !end.isAfter(now);
+            reviewBy(leavesRest ? null : end);
+        }
     }
 
     /**
@@ -108,6 +133,8 @@ final class TrackedOutage {
     void expectReturn(Instant until) {
         times.clear();
         milderSince = null;
+        leavesRest = false;
+        foundDownSince = null;
         returnExpectedUntil = until;
     }
 

@@ -270,9 +270,12 @@ class OutagesTest {
         site.add(5, 40, SCRAPED, any -> "team=web");
         die(servers(1, 9), 120);
         comeBack(servers(1, 9));
-        for (String receiver : List.of("db-chat", "db-pager", "web-chat", "slack")) {
+        for (String receiver : List.of("db-chat", "db-pager", "web-chat")) {
             assertThat(site.messages(receiver)).as(receiver).containsExactly(FIRED, RESOLVED);
         }
+        assertThat(site.messages("slack"))
+                .as("no server has the default routing")
+                .isEmpty();
     }
 
     @Test
@@ -445,6 +448,64 @@ class OutagesTest {
         if (watched != REPORTING) {
             assertThat(site.messages("slack").get(0)).isEqualTo("fired node_failure router-1");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SCRAPED", "PROBED"})
+    void routerThatFailsFirstIsThePageToo(Watched watched) {
+        site.add("router-1", watched, 0, "");
+        site.add("switch-1", SCRAPED, 14, "behind=router-1");
+        site.add(1, 40, SCRAPED, number -> number <= 14 ? "behind=switch-1" : "");
+        site.run(150);
+        site.kill(List.of("router-1", "switch-1"));
+        site.kill(servers(1, 14));
+        site.run(120);
+        assertThat(site.messages("pagerduty")).containsExactly("fired node_failure router-1");
+    }
+
+    @Test
+    void livingServersThatAProbeCannotReachMakeNoOutageOfAnotherOnesDeath() {
+        site.add(1, 40, PROBED, any -> "");
+        site.restart();
+        site.kill(servers(1, 5));
+        for (int minute = 0; minute < 7; minute++) {
+            site.send(servers(1, 5), "threads", 1, Duration.ofMinutes(3));
+            site.run(10);
+            site.kill(minute == 4 ? servers(20, 20) : List.of());
+            site.run(50);
+        }
+        assertThat(site.messages("pagerduty"))
+                .contains("fired node_failure s020")
+                .doesNotContain(FIRED);
+    }
+
+    @Test
+    void silenceOnAllOtherServersDoesNotHideAnOutage() {
+        site.add(1, 40, SCRAPED, any -> "");
+        site.restart();
+        site.silence(3600, "node!~s00.");
+        die(servers(1, 6), 120);
+        assertThat(site.messages("pagerduty")).containsExactly(FIRED);
+
+        site.silence(3600, "alertname=nodes_down");
+        assertThat(onlyProblem().suppression()).isNotNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void manyThatStayDownAreNotifiedFiveMinutesAfterTheOthersReturn(Watched watched) {
+        site.add(1, 40, watched, any -> "");
+        die(servers(1, 18), 90);
+        site.acknowledge(onlyProblem());
+        site.run(60);
+        site.clearMessages();
+        site.revive(servers(1, 12));
+        site.run(290);
+        assertThat(site.messages("slack")).isEmpty();
+        site.run(200);
+        assertThat(site.messages("slack")).containsExactlyInAnyOrder(RESOLVED, FIRED);
+        assertThat(site.incidents("pagerduty")).hasSize(watched == REPORTING ? 0 : 2);
+        assertThat(onlyProblem().message()).startsWith("6 of 40 servers went down at 00:02 UTC: s013");
     }
 
     @Test

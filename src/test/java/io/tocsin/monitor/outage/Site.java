@@ -28,13 +28,19 @@ import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.simulate.ClusterSimulator;
 import io.tocsin.monitor.simulate.Delivery;
 import io.tocsin.monitor.simulate.SimulatedOutbox;
+import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.OnCallSettings.Contact;
+import io.tocsin.oncall.OnCallSettings.Layer;
+import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.SilenceIndex;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,13 +93,34 @@ final class Site implements AutoCloseable {
     Topology topology;
     List<TransientNodeSettings> transientNodes = List.of();
     int second;
+    private final String table;
 
     Site(RuleSet rules) {
+        this(rules, TABLE);
+    }
+
+    /** With another routing table. Ann is on the rota {@code db}, Bob on {@code web} and Cem on {@code oncall}, each with a phone. */
+    Site(RuleSet rules, String table) {
+        this.table = table;
         simulator = new ClusterSimulator(withTable(rules));
     }
 
-    private static RuleSet withTable(RuleSet rules) {
-        return rules.withRouteTables(new RouteFiles(Map.of("routing/teams.csv", TABLE)));
+    private RuleSet withTable(RuleSet rules) {
+        return rules.withRouteTables(new RouteFiles(Map.of("routing/teams.csv", table)));
+    }
+
+    private static Recipients recipients() {
+        Set<String> receivers = new HashSet<>(Set.of("log", "slack", "pagerduty", "db-chat", "db-pager", "web-chat"));
+        Map<String, List<Contact>> people = new HashMap<>();
+        Map<String, Rota> rotas = new HashMap<>();
+        Map.of("db", "ann", "web", "bob", "oncall", "cem").forEach((rota, person) -> {
+            receivers.add(person + "-phone");
+            people.put(person, List.of(new Contact(person + "-phone", Duration.ZERO)));
+            Layer always = new Layer(
+                    List.of(person), LocalDateTime.of(2025, 1, 6, 9, 0), Duration.ofDays(7), false, List.of());
+            rotas.put(rota, new Rota(rota, ZoneOffset.UTC, List.of(always)));
+        });
+        return new Recipients(receivers, new OnCallSettings(Map.of(), people, rotas), List.of());
     }
 
     /** The names from {@code s001} on, both ends included. */
@@ -140,11 +167,10 @@ final class Site implements AutoCloseable {
                 new SeriesLimit(1_000_000),
                 ZoneOffset.UTC,
                 transientNodes);
-        Recipients recipients = new Recipients(Set.of("log", "slack", "pagerduty", "db-chat", "db-pager", "web-chat"));
         simulator.open(
                 new MonitorSettings(
                         session,
-                        recipients,
+                        recipients(),
                         TelemetrySettings.TIMING_WINDOW,
                         Map.of(),
                         SilenceIndex.of(silences),
@@ -219,8 +245,28 @@ final class Site implements AutoCloseable {
         commit();
     }
 
+    /** By somebody who is on no rota, and so for everybody. */
     void acknowledge(Alert alert) {
-        simulator.monitor().execute(new Command.Acknowledge(alert.id(), "ann", null, null, null), at(second));
+        execute(new Command.Acknowledge(alert.id(), "dora", null, null, null));
+    }
+
+    void deploy(String message, List<String> names) {
+        execute(new Command.ReportChange("default", names, message, "ci"));
+    }
+
+    void execute(Command command) {
+        simulator.monitor().execute(command, at(second));
+        commit();
+    }
+
+    /** Has some servers report a metric once, with a time to live. */
+    void send(List<String> names, String metric, double value, Duration ttl) {
+        List<Telemetry> batch = new ArrayList<>();
+        for (String name : names) {
+            Head head = Head.of("default", name, at(second), ttl).describedBy(servers.get(name).labels);
+            batch.add(new Metric(head, metric, value));
+        }
+        simulator.monitor().put(batch, at(second));
         commit();
     }
 
@@ -253,6 +299,15 @@ final class Site implements AutoCloseable {
     private static String text(Notification one) {
         String node = one.alert().node();
         return one.change().wire() + " " + one.alert().alertType() + (node == null ? "" : " " + node);
+    }
+
+    /** All that people have got, also escalations. */
+    List<Delivery> allDeliveries() {
+        return delivered.stream()
+                .filter(one ->
+                        !one.continues() && !one.notification().receiver().equals("log"))
+                .filter(one -> one.notification().reason() != Reason.CONSEQUENCES)
+                .toList();
     }
 
     /** The keys of the incidents that a pager has got. */
