@@ -29,8 +29,11 @@ metric:
     value: container_health_state
     except: [name=""]
 
-  # by id, as a job that gets a new container of the same name for each run has not restarted
+  # by id, as a job that gets a new container of the same name for each run has not restarted. Before version 0.57 the time is that
+  # of the creation, and only a label counts the restarts. So the two lowest bits of its last digit are added, which makes the value change.
   container_started_seconds:
     labels: {name: name, id: id}
-    value: container_start_time_seconds
+    value: >-
+      container_start_time_seconds + count(container_start_time_seconds{container_label_restartcount=~".*[13579]"})?
+      + 2 * count(container_start_time_seconds{container_label_restartcount=~".*[2367]"})?
     except: [name=""]

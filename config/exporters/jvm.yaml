@@ -16,6 +16,15 @@ metric:
       jvm_memory_max_bytes{area="heap", id!~"(ZGC|Shenandoah) Young Gen.*"}? + jvm_memory_bytes_max{area="heap"}?
       + jvm_memory_limit_bytes{jvm_memory_type="heap", jvm_memory_pool_name!~"(ZGC|Shenandoah) Young Gen.*"}?
 
+  # Without -XX:MaxMetaspaceSize, the maximum is -1 and there is no reading.
+  jvm_metaspace_percent:
+    used: >-
+      jvm_memory_used_bytes{id="Metaspace"}? + jvm_memory_pool_used_bytes{pool="Metaspace"}? + jvm_memory_pool_bytes_used{pool="Metaspace"}?
+      + jvm_memory_used_bytes{jvm_memory_pool_name="Metaspace"}?
+    total: >-
+      jvm_memory_max_bytes{id="Metaspace"}? + jvm_memory_pool_max_bytes{pool="Metaspace"}? + jvm_memory_pool_bytes_max{pool="Metaspace"}?
+      + jvm_memory_limit_bytes{jvm_memory_pool_name="Metaspace"}?
+
   # The share of its time for which collections stop the application. Cycles run beside it.
   jvm_gc_pause_ratio:
     value: max(jvm_gc_pause_seconds_sum?, jvm_gc_collection_seconds_sum{gc!~".*(Cycles|Concurrent).*|ZGC"}?)

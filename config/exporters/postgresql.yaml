@@ -57,6 +57,11 @@ metric:
   pg_archiver_net_failures_per_second:
     value: pg_stat_archiver_failed_count - pg_stat_archiver_archived_count?
 
+  # The size of pg_wal as a multiple of what the settings let it keep. Before PostgreSQL 13, wal_keep_segments counts files of 16 MiB.
+  pg_wal_size_ratio:
+    value: pg_wal_size_bytes
+    per: pg_settings_max_wal_size_bytes + pg_settings_wal_keep_size_bytes? + 16777216 * pg_settings_wal_keep_segments?
+
   # This stays the same while the server runs. After a crash it is often back before the next scrape, but has reset its statistics.
   pg_run_marker:
     value: pg_up + pg_stat_bgwriter_stats_reset_total? + pg_postmaster_start_time_seconds?

@@ -60,3 +60,10 @@ cases:
     node_systemd_unit_state{node=n1, name=php8.2-fpm.service, state=failed}: 1x5
   timeline:
   - {at: 4m, expect: {alerts: [{alert_type: phpfpm_down, not_told: null}, {alert_type: unit_failed, suppression: {kind: consequence}}]}}
+- name: it hides its unit that keeps restarting
+  series:
+    redis_up{node=n1}: 0x9
+    node_systemd_unit_state{node=n1, name=redis-server.service, state=activating, type=notify}: 1x9
+    systemd_services_starting{node=n1}: 1x9
+  timeline:
+  - {at: 9m, expect: {alerts: [{alert_type: redis_down, not_told: null}, {alert_type: unit_restarting, suppression: {kind: consequence}}]}}

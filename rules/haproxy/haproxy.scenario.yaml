@@ -28,6 +28,12 @@ cases:
   - {at: 7m, expect: {alerts: []}}
   - {at: 9m, expect: {alerts: [{alert_type: haproxy_connections, state: firing, severity: warning}]}}
   - {at: 12m, expect: {alerts: [{alert_type: haproxy_connections, state: resolved}]}}
+- name: it pages if it stays there
+  series:
+    haproxy_frontend_connections_percent{node=n1, proxy=web}: 100x12
+  timeline:
+  - {at: 9m, expect: {alerts: [{alert_type: haproxy_connections, state: firing, severity: warning}]}}
+  - {at: 11m, expect: {alerts: [{alert_type: haproxy_connections, state: firing, severity: critical}]}}
 - name: a long queue warns
   series:
     haproxy_backend_current_queue{node=n1, proxy=shop}: 3x6 40x6 0x2

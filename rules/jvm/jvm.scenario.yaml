@@ -49,3 +49,10 @@ cases:
   - {at: 9m, expect: {alerts: []}}
   - {at: 13m, expect: {alerts: [{alert_type: jvm_pool_exhausted, state: firing, severity: warning}]}}
   - {at: 18m, expect: {alerts: [{alert_type: jvm_pool_exhausted, state: resolved}]}}
+- name: a full Metaspace warns
+  series:
+    jvm_metaspace_percent{node=n1}: 90x6 99x6 50x2
+  timeline:
+  - {at: 11m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: jvm_metaspace_full, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: jvm_metaspace_full, state: resolved}]}}

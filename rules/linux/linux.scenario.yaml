@@ -79,12 +79,12 @@ cases:
   series:
     link_changes_per_second{node=n1, device=eth0}: 0x2 0.1x9 0x8
   timeline:
-  - {at: 8m, expect: {alerts: []}}
-  - {at: 10m, expect: {alerts: [{alert_type: linux_link_flapping, state: firing, severity: warning}]}}
+  - {at: 12m, expect: {alerts: []}}
+  - {at: 14m, expect: {alerts: [{alert_type: linux_link_flapping, state: firing, severity: warning}]}}
   - {at: 20m, expect: {alerts: [{alert_type: linux_link_flapping, state: resolved}]}}
 - name: a switch restarts once
   series:
-    link_changes_per_second{node=n1, device=eth0}: 0x2 0.1 0x12
+    link_changes_per_second{node=n1, device=eth0}: 0x2 0.1x2 0x10
   timeline:
   - {at: 15m, expect: {notifications: []}}
 - name: linux_zfs_pool is critical while node_zfs_zpool_state is 1

@@ -68,3 +68,10 @@ cases:
     mysql_uptime_seconds{node=n1}: 9000 10 70 130 10+60x12
   timeline:
   - {at: 16m, expect: {alerts: []}}
+- name: flow control pages if it stops nearly all writes
+  series:
+    mysql_global_status_wsrep_flow_control_paused_ns{node=n1}: 0+20000000000x9 240000000000+60000000000x8 720000000000x5
+  timeline:
+  - {at: 12m, expect: {alerts: []}}
+  - {at: 18m, expect: {alerts: [{alert_type: mysql_galera_paused, state: firing, severity: critical}]}}
+  - {at: 24m, expect: {alerts: [{alert_type: mysql_galera_paused, state: resolved}]}}

@@ -22,3 +22,8 @@ cases:
       - {alert_type: postfix_deferred, node: n2, state: resolved}
       - {alert_type: postfix_queue_stuck, node: n3, state: resolved}
       - {alert_type: postfix_refusing, node: n4, state: resolved}
+- name: a lookup table that fails for three minutes raises nothing
+  series:
+    postfix_smtpd_messages_rejected_total{node=n1, code=451}: 0x2 20+20x3 80x15
+  timeline:
+  - {at: 22m, expect: {notifications: []}}

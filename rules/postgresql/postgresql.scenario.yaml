@@ -103,3 +103,10 @@ cases:
   - {at: 10m, expect: {alerts: []}}
   - {at: 13m, expect: {alerts: [{alert_type: postgresql_restarting, state: firing, severity: warning}]}}
   - {at: 45m, expect: {alerts: [{alert_type: postgresql_restarting, state: resolved}]}}
+- name: WAL that piles up warns, unless a checkpoint removes it
+  series:
+    pg_wal_size_ratio{node=n1}: 4x10 1 4x32 1x2
+  timeline:
+  - {at: 41m, expect: {alerts: []}}
+  - {at: 44m, expect: {alerts: [{alert_type: postgresql_wal_piling, state: firing, severity: warning}]}}
+  - {at: 47m, expect: {alerts: [{alert_type: postgresql_wal_piling, state: resolved}]}}

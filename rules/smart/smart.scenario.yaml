@@ -53,3 +53,16 @@ cases:
   timeline:
   - {at: 2m, expect: {alerts: []}}
   - {at: 5m, expect: {alerts: [{alert_type: smart_decaying, state: firing, severity: warning, value: 48}]}}
+- name: so is an old count of errors of an NVMe drive
+  series:
+    smartctl_device_media_errors{node=n1, device=nvme0}: 7x2 9x2
+  timeline:
+  - {at: 2m, expect: {alerts: []}}
+  - {at: 5m, expect: {alerts: [{alert_type: smart_decaying, state: firing, severity: warning, value: 2}]}}
+- name: the end of the rated endurance is a warning
+  series:
+    smartctl_device_percentage_used{node=n1, device=nvme0}: 99x6 100x6 0x2
+  timeline:
+  - {at: 11m, expect: {alerts: []}}
+  - {at: 13m, expect: {alerts: [{alert_type: smart_worn, state: firing, severity: warning}]}}
+  - {at: 16m, expect: {alerts: [{alert_type: smart_worn, state: resolved}]}}

@@ -4,8 +4,8 @@ cases:
   series:
     node_systemd_service_restart_total{node=n1, name=shop.service}: 0x2 5+5x9 50x10
   timeline:
-  - {at: 8m, expect: {alerts: []}}
-  - {at: 10m, expect: {alerts: [{alert_type: unit_restarting, state: firing, severity: warning, message: "shop.service keeps restarting"}]}}
+  - {at: 12m, expect: {alerts: []}}
+  - {at: 14m, expect: {alerts: [{alert_type: unit_restarting, state: firing, severity: warning, message: "shop.service keeps restarting"}]}}
   - {at: 22m, expect: {alerts: [{alert_type: unit_restarting, state: resolved}]}}
 - name: it is mostly seen between two starts
   series:
@@ -26,7 +26,7 @@ cases:
   - {at: 22m, expect: {alerts: [{alert_type: unit_restarting, state: resolved}]}}
 - name: a service restarts a few times at boot
   series:
-    node_systemd_service_restart_total{node=n1, name=shop.service}: 0x2 6x12
+    node_systemd_service_restart_total{node=n1, name=shop.service}: 0x2 6 12 18x10
     node_systemd_unit_state{node=n1, name=shop.service, state=activating, type=simple}: 0x1 1x1 0x11
     systemd_services_starting{node=n1}: 0x1 1x1 0x11
   timeline:

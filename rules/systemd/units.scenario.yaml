@@ -13,6 +13,7 @@ cases:
     node_systemd_unit_state{node=n1, name=certbot.service, state=failed}: 1x3
     node_systemd_unit_state{node=n1, name=fwupd-refresh.service, state=failed}: 1x3
     node_systemd_unit_state{node=n1, name=systemd-networkd-wait-online.service, state=failed}: 1x3
+    node_systemd_unit_state{node=n1, name="vsftpd@93-10.0.0.5:21-192.0.2.9:4023.service", state=failed}: 1x3
   timeline:
   - at: 3m
     expect:
@@ -20,3 +21,4 @@ cases:
       - {message: certbot.service has failed, severity: warning}
       - {message: fwupd-refresh.service has failed, severity: info}
       - {message: systemd-networkd-wait-online.service has failed, severity: info}
+      - {message: "vsftpd@93-10.0.0.5:21-192.0.2.9:4023.service has failed", severity: info}

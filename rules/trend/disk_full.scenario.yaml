@@ -114,3 +114,41 @@ cases:
   - at: 30m
     every: {from: 17m, to: 30m, step: 15s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 73, labels: {mount: data}}}
     expect: {notifications: []}
+- name: a dump every five minutes warns, and then pages
+  timeline:
+  - {at: 16m, every: {from: 0s, to: 16m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 72, labels: {mount: data}}}}
+  - {at: 21m, every: {from: 16m30s, to: 21m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 74, labels: {mount: data}}}}
+  - {at: 26m, every: {from: 21m30s, to: 26m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 76, labels: {mount: data}}}}
+  - at: 31m
+    every: {from: 26m30s, to: 31m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 78, labels: {mount: data}}}
+    expect: {notifications: []}
+  - at: 32m
+    every: {from: 31m30s, to: 32m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 80, labels: {mount: data}}}
+    expect: {alerts: [{alert_type: disk_full, subject: n1/data, state: firing, severity: warning}]}
+  - {at: 36m, every: {from: 32m30s, to: 36m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 80, labels: {mount: data}}}}
+  - at: 37m
+    every: {from: 36m30s, to: 37m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 82, labels: {mount: data}}}
+    expect: {alerts: [{alert_type: disk_full, subject: n1/data, state: firing, severity: critical}]}
+  - at: 52m
+    every: {from: 37m30s, to: 52m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 82, labels: {mount: data}}}
+    expect: {alerts: [{alert_type: disk_full, subject: n1/data, state: resolved}]}
+- name: two writes do not
+  timeline:
+  - {at: 16m, every: {from: 0s, to: 16m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 76, labels: {mount: data}}}}
+  - {at: 25m, every: {from: 16m30s, to: 25m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 80, labels: {mount: data}}}}
+  - at: 45m
+    every: {from: 25m30s, to: 45m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, labels: {mount: data}}}
+    expect: {notifications: []}
+- name: nor does a dump that replaces the one before
+  timeline:
+  - {at: 16m, every: {from: 0s, to: 16m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 76, labels: {mount: data}}}}
+  - {at: 19m, every: {from: 16m30s, to: 19m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, labels: {mount: data}}}}
+  - {at: 21m, every: {from: 19m30s, to: 21m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 76, labels: {mount: data}}}}
+  - {at: 24m, every: {from: 21m30s, to: 24m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, labels: {mount: data}}}}
+  - {at: 26m, every: {from: 24m30s, to: 26m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 76, labels: {mount: data}}}}
+  - {at: 29m, every: {from: 26m30s, to: 29m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, labels: {mount: data}}}}
+  - {at: 31m, every: {from: 29m30s, to: 31m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 76, labels: {mount: data}}}}
+  - {at: 34m, every: {from: 31m30s, to: 34m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 84, labels: {mount: data}}}}
+  - at: 36m
+    every: {from: 34m30s, to: 36m, step: 30s, send: {type: resource_usage, node: n1, resource_type: disk, usage_percent: 76, labels: {mount: data}}}
+    expect: {notifications: []}

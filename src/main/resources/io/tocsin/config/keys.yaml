@@ -572,7 +572,7 @@ configuration:
           setup: {about: what else gives it an exporter}
           replaces: {about: a program that is not named if a page fits both}
       counters: {list: true, about: counters whose names do not end with _total}
-      gauges: {list: true, about: "gauges whose names end with _count, _sum or _total"}
+      gauges: {list: true, about: "gauges that are declared as counters, or whose names end with _count, _sum or _total"}
       drop: {list: true, about: metrics that become no readings of their own}
       one_per_node: {list: true, about: metrics of an exporter that runs once on a node}
       buckets: {list: true, about: buckets of histograms that are kept as counters}

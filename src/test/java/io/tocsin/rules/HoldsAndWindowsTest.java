@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * One burst stays in a window for its whole period, so it fulfils any hold that is no longer: a write of two minutes would page
- * as a disk that keeps filling. A default alert with a hold therefore needs a shorter window, or a condition on the newest value.
- * An alert without a hold is about single events, such as a kill.
+ * as a disk that keeps filling. A hold that is only a minute longer is fulfilled by a burst of a minute. A default alert therefore
+ * needs a hold of one and a half windows, or a condition on the newest value. An alert without a hold is about single events,
+ * such as a kill.
  */
 class HoldsAndWindowsTest {
     private static final Duration OF_A_TREND = Duration.ofMinutes(5);
@@ -33,7 +34,7 @@ class HoldsAndWindowsTest {
                 .isNotEmpty()
                 .filteredOn(row -> ADDS_UP.matcher(row.figureName()).find())
                 .filteredOn(
-                        row -> row.hold().compareTo(Text.duration(row.window().over())) <= 0)
+                        row -> isTooShort(row.hold(), Text.duration(row.window().over())))
                 .extracting(row -> row.rule().place())
                 .isEmpty();
     }
@@ -61,7 +62,11 @@ class HoldsAndWindowsTest {
         return !periods.isEmpty()
                 && ADDS_UP.matcher(left).find()
                 && !NEWEST.matcher(left).find()
-                && durations(HOLD, rule).anyMatch(hold -> periods.stream().allMatch(one -> hold.compareTo(one) <= 0));
+                && durations(HOLD, rule).anyMatch(hold -> periods.stream().allMatch(one -> isTooShort(hold, one)));
+    }
+
+    private static boolean isTooShort(Duration hold, Duration period) {
+        return hold.multipliedBy(2).compareTo(period.multipliedBy(3)) < 0;
     }
 
     private static Stream<Duration> durations(Pattern pattern, String text) {

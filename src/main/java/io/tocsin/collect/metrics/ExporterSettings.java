@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param foreground histograms and summaries of operations that users wait for, so that their latency may page; {@code background} wins
  * @param ownNode metrics whose label {@code node} is the exporter's own, and names no node of Tocsin
  * @param ownCluster the same for the label {@code cluster}
- * @param gauges metrics that are gauges although their names end with {@code _count} or the like; for sources that do not declare types
+ * @param gauges metrics that are gauges although their names end with {@code _count} or the like, or they are declared as counters
  * @param programs how the exporter of each program is found
  */
 public record ExporterSettings(

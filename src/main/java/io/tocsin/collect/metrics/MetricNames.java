@@ -121,9 +121,13 @@ final class MetricNames {
         return known;
     }
 
-    /** The type to go by. Without a declared one, {@code pg_locks_count} would be taken for the count of a summary. */
+    /**
+     * The type to go by. Without a declared one, {@code pg_locks_count} would be taken for the count of a summary, and
+     * smartctl_exporter declares a set of flags as a counter.
+     */
     MetricType typeOf(String name, MetricType declared) {
-        return declared == MetricType.UNKNOWN && gauges.test(name) ? MetricType.GAUGE : declared;
+        boolean doubtful = declared == MetricType.UNKNOWN || declared == MetricType.COUNTER;
+        return doubtful && gauges.test(name) ? MetricType.GAUGE : declared;
     }
 
     /** Those of the labels {@code node} and {@code cluster} that the settings list as the exporter's own. */
