@@ -13,6 +13,9 @@ new=$folder/.$name-$$.jsa
 trap 'rm -f "$new"' EXIT
 trap 'exit 1' HUP TERM
 
+# if memory is too short for both, Linux is to end this Java rather than the Tocsin that runs beside it
+{ echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null || :
+
 # the bundled runtime comes without the archive of Java's own classes, on which the others build
 runtime=$(dirname "$jar")/../runtime
 if [ -d "$runtime" ] && [ ! -e "$runtime/lib/server/classes.jsa" ]; then

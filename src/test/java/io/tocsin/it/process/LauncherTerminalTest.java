@@ -164,6 +164,22 @@ class LauncherTerminalTest {
         assertThat(run().out()).contains(place + "/run.jsa");
     }
 
+    /** This Java writes into the archive how readily Linux would end it. */
+    @Test
+    void javaThatWritesAnArchiveIsEndedFirstWhenMemoryIsShort() throws IOException {
+        assumeTrue(Files.isWritable(Path.of("/proc/self/oom_score_adj")), "only Linux has this setting");
+        script(
+                folder.resolve("jdk/bin/java"),
+                "for word; do case $word in *AtExit=*) cat /proc/self/oom_score_adj >\"${word#*=}\";; esac; done");
+        String archiver =
+                PackagedJar.PROJECT.resolve("src/package/archive-classes.sh").toString();
+
+        PackagedJar.finish(
+                folder, Map.of(), List.of("sh", archiver, "jdk/bin/java", "target/tocsin.jar", "rules", "run", "."));
+
+        assertThat(folder.resolve("run.jsa")).hasContent("1000");
+    }
+
     @Test
     void tooOldJavaIsAFailureWithoutAStackTrace() throws IOException {
         Files.writeString(folder.resolve("jdk/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"11.0.2\"\n");
