@@ -112,6 +112,7 @@ public final class AddCommand extends EditCommand {
         refuseServices();
         Duration limit = limit();
         List<Address> addresses = addresses(words);
+        addresses.forEach(AddCommand::refuseUrlOfService);
         ConfigEdit edit = open();
         List<Outcome> outcomes = new SiteAddition(edit, new TreeMap<>(labels), limit)
                 .add(
@@ -141,6 +142,16 @@ public final class AddCommand extends EditCommand {
                         "a receiver for " + word + " needs more than a URL, see docs/notifications.md; add can connect "
                                 + String.join(", ", Service.words()) + ". If " + word + " is a host, name it last");
             }
+        }
+    }
+
+    /** The same for {@code add https://ntfy.sh/TOPIC}, where the name of the service was forgotten. */
+    private static void refuseUrlOfService(Address address) {
+        if (address instanceof Address.Page page) {
+            Service.at(page).ifPresent(service -> {
+                throw Exit.failure("the URL at " + page.host() + " is that of a receiver, so write ./tocsin add "
+                        + service.wire() + " URL. Nothing was changed");
+            });
         }
     }
 

@@ -256,6 +256,8 @@ class AddHostsTest {
             add web-1 slack https://nowhere/s3cret  | a receiver needs a command of its own
             add telegram https://nowhere/s3cret     | needs more than a URL
             add slak https://nowhere/s3cret         | did you mean slack?
+            add https://ntfy.sh/s3cret              | so write ./tocsin add ntfy URL
+            add https://hooks.slack.com/s3cret web-1 | so write ./tocsin add slack URL
             """)
     void badInputChangesNothing(String line, String message) throws IOException {
         Result result = site.run(line);

@@ -60,6 +60,23 @@ public enum Service implements Wire {
         return Stream.of(values()).map(Service::wire).toList();
     }
 
+    /** The service whose secret URL a page is, as far as its address shows that. A server of one's own can have any address. */
+    public static Optional<Service> at(Address.Page page) {
+        String address = page.host() + page.url().getRawPath();
+        return Stream.of(values()).filter(one -> one.hasAddress(address)).findFirst();
+    }
+
+    private boolean hasAddress(String address) {
+        return switch (this) {
+            case NTFY -> address.matches("ntfy\\.sh/[\\w-]+/?");
+            case SLACK -> address.matches("hooks\\.slack\\.com/.+");
+            case TEAMS -> address.matches("[^/]+\\.webhook\\.office\\.com/.+");
+            case DISCORD -> address.matches("discord(app)?\\.com/api/webhooks/.+");
+            case GOOGLE_CHAT -> address.startsWith("chat.googleapis.com/v1/spaces/");
+            case MATTERMOST, APPRISE, PAGERDUTY -> false;
+        };
+    }
+
     /** The service of a word in any case. */
     public static Optional<Service> named(String word) {
         return Stream.of(values())
