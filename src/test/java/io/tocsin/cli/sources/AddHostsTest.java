@@ -137,7 +137,7 @@ class AddHostsTest {
         String before = """
                 collect:
                   scrape:
-                    dmz: {targets: ["127.0.82.2:NODE"], scheme: https}  # db-1
+                    dmz: {targets: ["127.0.82.2:NODE"], scheme: https, labels: {node: db, cluster: shop}}  # db-1
                     servers:
                       targets: ["old-1:NODE"%s]
                       every: 30s
@@ -147,7 +147,8 @@ class AddHostsTest {
         assertThat(out(result)).contains("watched already: 127.0.82.2:NODE in job dmz");
         assertThat(site.config())
                 .isEqualTo(before.formatted(", \"web-1:NODE\"")
-                        + "    postgres:\n      targets:\n        - \"db-1:POSTGRES\"\n");
+                        + "    postgres-shop-db:\n      targets:\n        - \"db-1:POSTGRES\"\n"
+                        + "      labels: {cluster: shop, node: db}\n");
     }
 
     @Test

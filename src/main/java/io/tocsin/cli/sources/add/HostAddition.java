@@ -1,6 +1,7 @@
 package io.tocsin.cli.sources.add;
 
 import io.tocsin.cli.sources.add.Outcome.Result;
+import io.tocsin.collect.MappingSettings;
 import io.tocsin.collect.metrics.Program;
 import io.tocsin.collect.metrics.ProgramIndex;
 import io.tocsin.collect.scrape.ExporterSearch;
@@ -81,7 +82,8 @@ final class HostAddition {
                 .toList();
         List<SamplePage> fresh =
                 pages.stream().filter(page -> !hasPort(former, page.port())).toList();
-        fresh.forEach(page -> added.computeIfAbsent(job(host, page), any -> new LinkedHashSet<>())
+        Map<String, String> ofMachine = labelsOfMachine(host, pages, former);
+        fresh.forEach(page -> added.computeIfAbsent(job(host, page, ofMachine), any -> new LinkedHashSet<>())
                 .add(page.target()));
         List<String> notes = new ArrayList<>(otherPorts(host, found, pages, former));
         if (pages.isEmpty() && asked.isEmpty()) {
@@ -188,9 +190,33 @@ final class HostAddition {
         return targets.stream().anyMatch(one -> one.port() == port);
     }
 
+    /**
+     * The labels that put new targets on the node which the machine is already. If somebody has typed {@code 10.0.0.5:9100}, the
+     * database that {@code add db-1} finds would otherwise be on a second node, and the death of the machine would page twice.
+     */
+    private Map<String, String> labelsOfMachine(Address.Host host, List<SamplePage> pages, List<ListedTarget> former) {
+        ListedTarget machine = former.stream()
+                // the labels of a discovered target are not known here, and so neither is its node
+                .filter(one -> !one.labels().isEmpty())
+                .filter(one -> pages.stream().anyMatch(page -> page.isOfMachine() && page.port() == one.port()))
+                .findFirst()
+                .orElse(null);
+        if (machine == null || KnownTargets.isThisHost(host.host())) {
+            return Map.of();
+        }
+        MappingSettings mapping = settings.sources().mapping();
+        Map<String, String> same = new TreeMap<>(machine.labels());
+        same.keySet().retainAll(mapping.cluster());
+        if (!machine.node().equals(mapping.nodeOf(Map.of("instance", host.shown())))) {
+            mapping.node().stream().findFirst().ifPresent(label -> same.put(label, machine.node()));
+        }
+        return same;
+    }
+
     /** All loopback addresses are the node of this host by default, so {@code 127.0.0.2} and {@code 127.0.0.3} would hide each other. */
-    private Job job(Address.Host host, SamplePage page) {
+    private Job job(Address.Host host, SamplePage page, Map<String, String> ofMachine) {
         Map<String, String> all = new TreeMap<>(labels);
+        ofMachine.forEach(all::putIfAbsent);
         if (Loopback.isOrSubdomain(host.host()) && !KnownTargets.isThisHost(host.host())) {
             settings.sources().mapping().node().stream()
                     .findFirst()
