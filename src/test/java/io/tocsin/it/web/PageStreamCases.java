@@ -370,16 +370,21 @@ class PageStreamCases {
 
     @Test
     void clockIsRightBeforeTheBodyOfAResponseHasArrived() {
-        try (FakeAppliance tocsin = new FakeAppliance().start(0).answers("/api/v1/clusters", ctx -> new JsonArray());
+        try (FakeAppliance tocsin = new FakeAppliance()
+                        .start(0)
+                        .answers("/api/v1/clusters", ctx -> new JsonArray())
+                        .answers("/api/v1/receivers", ctx -> JsonObject.of("receivers", new JsonArray()));
                 Browser.Tab tab = Browser.open(tocsin.url())) {
             Page page = tab.page();
             assertThat(page).hasTitle("No open alerts · Tocsin");
+            // this needs the last response of the real server, which would set the clock back
+            assertThat(page.locator(".first-steps")).isVisible();
             page.evaluate("""
                     () => {
                       const headers = {Date: 'Fri, 01 Jan 2100 12:00:00 GMT'};
                       window.fetch = () => Promise.resolve(new Response(new ReadableStream(), {headers}));
                     }""");
-            page.getByText("Receivers").click();
+            page.getByText("Silences").click();
             assertThat(page.locator(".footer time")).hasAttribute("datetime", Pattern.compile("2100-01-01T12:.*"));
         }
     }
