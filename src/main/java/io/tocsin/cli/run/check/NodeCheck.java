@@ -70,11 +70,16 @@ public final class NodeCheck {
             if (job.labels().containsKey("node")) {
                 nodes.add(job.labels().get("node"));
             } else {
-                job.targets()
-                        .forEach(target -> nodes.add(target.replaceAll("^\\w+://([^/]*@)?|(:\\d+)?([/?].*)?$", "")));
+                job.targets().forEach(target -> nodes.add(hostOf(target)));
             }
         }
         return nodes;
+    }
+
+    /** The host of a target such as {@code web-1:9100} or {@code https://user@web-1/metrics}. */
+    private static String hostOf(String target) {
+        String authority = target.replaceFirst("^\\w++://", "").split("[/?]", 2)[0];
+        return authority.substring(authority.lastIndexOf('@') + 1).replaceFirst(":\\d++$", "");
     }
 
     /** A name without its domain, its punctuation and its capitals. An address stays as it is. */

@@ -100,7 +100,7 @@ public sealed interface Address {
             return new Host(word.toLowerCase(Locale.ROOT), 0);
         }
         String harmless = word.replaceFirst("(?s)^(\\w+://)?.*@", "$1…@").replaceFirst("(?s)\\?.*", "?…");
-        String allowed = word.matches("[\\p{XDigit}:.]+/\\d+|.*\\*.*")
+        String allowed = word.matches("[\\p{XDigit}:.]+/\\d+") || word.contains("*")
                 ? "name each host, as Tocsin scans no network"
                 : word.contains("@")
                         ? "write https://user:password@host/path, with %40 for an @ and %2F for a / in the password"
