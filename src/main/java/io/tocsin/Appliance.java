@@ -427,9 +427,10 @@ public final class Appliance implements AutoCloseable {
         SeriesLimit places = capacity.forCollectors();
         var services = new CollectPart.Services(
                 members.ownership(),
-                store.documents(DocumentKind.CHECK_INS),
-                store.documents(DocumentKind.SCRAPE_JOBS),
-                store.documents(QueryVerticle.DOCUMENTS),
+                new CollectPart.Documents(
+                        store.documents(DocumentKind.CHECK_INS),
+                        store.documents(DocumentKind.SCRAPE_JOBS),
+                        store.documents(QueryVerticle.DOCUMENTS)),
                 probeHistory,
                 OlderMembers.of(store, members.ownership()),
                 ports.targets(),

@@ -88,9 +88,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
      * What the sources use of the rest of the appliance.
      *
      * @param ownership says which member watches check-ins, evaluates a cluster and scrapes a target
-     * @param checkIns stores the state of each job that checks in
-     * @param scrapeJobs stores the targets that each scrape job has found
-     * @param queries stores what each query has reported and has yet to end
+     * @param documents where the sources keep what all members need
      * @param history keeps the results of probes; it is closed with this part
      * @param older the members of earlier releases, beside which no query runs
      * @param targets where the API asks for the list of scrape targets
@@ -99,14 +97,21 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
      */
     public record Services(
             Ownership ownership,
-            DocumentStore checkIns,
-            DocumentStore scrapeJobs,
-            DocumentStore queries,
+            Documents documents,
             ProbeHistory history,
             OlderMembers older,
             Port<StatusReport> targets,
             SeriesPlaces places,
             BiConsumer<String, String> problems) {}
+
+    /**
+     * The shared documents of the sources.
+     *
+     * @param checkIns stores the state of each job that checks in
+     * @param scrapeJobs stores the targets that each scrape job has found
+     * @param queries stores what each query has reported and has yet to end
+     */
+    public record Documents(DocumentStore checkIns, DocumentStore scrapeJobs, DocumentStore queries) {}
 
     /**
      * The kinds that the settings may use.
@@ -165,7 +170,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
 
     /** Adds the routes that take telemetry. */
     private void startIntake(CollectSettings settings) throws StartFailure {
-        DocumentStore checkIns = services.checkIns();
+        DocumentStore checkIns = services.documents().checkIns();
         checkInWatch = new CheckInVerticle(
                 settings.sources().checkIns(),
                 new CheckInVerticle.Documents(checkIns::update, checkIns::all),
@@ -205,7 +210,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
 
     /** Starts the sources that read the event bus, probe, scrape, query and sample this host. */
     private void startSources(CollectSettings settings) throws StartFailure {
-        DocumentStore scrapeJobs = services.scrapeJobs();
+        DocumentStore scrapeJobs = services.documents().scrapeJobs();
         if (settings.intake().bus().enabled()) {
             verticles.deploy(new BusIntakeVerticle(limits, context));
         }
@@ -278,7 +283,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                 limits.infoLabels(),
                 context,
                 connector,
-                services.queries(),
+                services.documents().queries(),
                 members);
         ownership.onChange(queries::recheck);
         verticles.deploy(queries);
