@@ -75,11 +75,16 @@ class LinksTest {
         assertThat(below(release.toString(), ".md")).hasSizeGreaterThan(40).allSatisfy(LinksTest::assertLinksWork);
     }
 
-    private static void assertLinksWork(Path page) {
-        LINK.matcher(prose(page))
+    /** The relative links of a page, as they are written. */
+    private static Stream<String> targets(Path page) {
+        return LINK.matcher(prose(page))
                 .results()
                 .map(link -> link.group(1) == null ? link.group(2) : link.group(1))
-                .filter(target -> !target.matches("\\w+:.*"))
+                .filter(target -> !target.matches("\\w+:.*"));
+    }
+
+    private static void assertLinksWork(Path page) {
+        targets(page)
                 .forEach(target ->
                         assertLeadsSomewhere(target, page, file -> file.isEmpty() ? page : page.resolveSibling(file)));
     }
@@ -143,14 +148,24 @@ class LinksTest {
     }
 
     @Test
-    void theIndexLeadsToEveryPage() {
+    void everyPageIsAtMostTwoLinksAwayFromTheIndex() {
         Path index = Path.of("docs/README.md");
-        String text = CodeBlocks.read(index);
-        assertThat(CodeBlocks.read(Path.of("README.md"))).contains("(" + index + ")");
+        assertThat(linkedPages(Path.of("README.md"))).contains(index);
+        Set<Path> reached = linkedPages(index)
+                .flatMap(overview -> Stream.concat(Stream.of(overview), linkedPages(overview)))
+                .collect(Collectors.toSet());
         assertThat(below("docs", ".md"))
                 .filteredOn(page -> !page.equals(index) && !page.startsWith("docs/runbooks"))
                 .hasSizeGreaterThan(20)
-                .allSatisfy(page ->
-                        assertThat(text).contains("(" + index.getParent().relativize(page) + ")"));
+                .filteredOn(page -> !reached.contains(page))
+                .as("pages that neither the index nor one of its overviews links to")
+                .isEmpty();
+    }
+
+    private static Stream<Path> linkedPages(Path page) {
+        return targets(page)
+                .map(target -> target.replaceFirst("#.*", ""))
+                .filter(file -> file.endsWith(".md"))
+                .map(file -> page.resolveSibling(file).normalize());
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Upgraders keep their rules folder: that of each release loads, and its scenarios fail only where its upgrade page says so. */
+/** Upgraders keep their rules folder: that of each release loads, and its scenarios fail only where the upgrade steps say so. */
 class ReleasedRulesTest {
     private static final List<String> RELEASES = List.of("0.1.0", "9947d939", "ccae0988", "a869089e", "bcbc7798");
 
@@ -59,12 +59,8 @@ class ReleasedRulesTest {
             }
         }
         assertThat(failed).containsExactlyInAnyOrderElementsOf(CORRECTED.getOrDefault(release, List.of()));
-        // the page of a release also applies to all earlier ones
-        StringBuilder steps = new StringBuilder();
-        for (String page : RELEASES.subList(RELEASES.indexOf(release), RELEASES.size())) {
-            steps.append(Files.readString(Path.of("docs/operations/upgrades/from-" + page + ".md"))
-                    .replaceAll("\\s+", " "));
-        }
+        String steps =
+                Files.readString(Path.of("docs/operations/upgrade-steps.md")).replaceAll("\\s+", " ");
         assertThat(failed).allSatisfy(one -> assertThat(steps).contains(one.split(": ", 2)));
     }
 

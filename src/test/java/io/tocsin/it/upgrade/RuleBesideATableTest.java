@@ -20,7 +20,7 @@ class RuleBesideATableTest {
 
     @Test
     void pagerDutyIsNotifiedOnceTheAnnotationIsSwitchedOff() throws IOException {
-        assertThat(PackagedJar.PROJECT.resolve("docs/operations/upgrades/from-ccae0988.md"))
+        assertThat(PackagedJar.PROJECT.resolve("docs/operations/upgrade-steps.md"))
                 .content()
                 .contains("write `@fallback(false)`");
         Path rules = Files.createDirectories(folder.resolve("rules"));
