@@ -46,7 +46,7 @@ class DefaultAlertsDocTest {
     void onlyARecordedDrillProvesAnAlertOnTheRealProgram() {
         RuleFiles rules = new RuleFiles(Map.of("shop/shop.csv", """
                 metric,node,direction,limit,clear,hold,severity,runbook
-                a,*,max,1,,,warning,none: x
+                a,*,max,1,,,warning,docs/runbooks/shop.md#a
                 a,*,max,2,,1m,critical,docs/runbooks/shop.md#a
                 time until b,*,min,14d,,,warning,none: x
                 c,*,equals,0,,,warning,none: x
@@ -56,10 +56,9 @@ class DefaultAlertsDocTest {
                 "# alert: a_high critical\n# alert: b_time_left_low warning\n# written: from its manual\n",
                 "# alert: c_equals warning\n");
         assertThat(new DefaultAlertsPage(rules, drills).markdown()).endsWith("""
-                | `a_high` | warning | `a` is above 1 | none | real program, as critical |
-                | [`a_high`](../runbooks/shop.md#a) | critical | `a` is above 2 | 1m | real program |
-                | `b_time_left_low` | warning | time until `b` is below 14 days | none | written page |
-                | `c_equals` | warning | `c` is 0 | none | no drill |
+                | [`a_high`](../runbooks/shop.md#a) | **warning:** `a` is above 1<br>**critical:** it is above 2 (1m) | real program, as critical |
+                | `b_time_left_low` | **warning:** time until `b` is below 14 days | written page |
+                | `c_equals` | **warning:** `c` is 0 | no drill |
                 """);
     }
 }

@@ -6,8 +6,10 @@ import io.tocsin.evaluate.tables.LimitRow;
 import io.tocsin.evaluate.tables.RaisedAlert;
 import io.tocsin.model.Text;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +28,7 @@ final class DefaultAlertsPage {
             its runbook. To change a limit, a hold or a severity, write an [exception](rules/exceptions.md). Alerts that Tocsin passes on
             from other systems, and those that it raises about itself without a rule, are not listed.
 
-            *Hold* is how long the condition must last. *Proved on* says how we know that the alert works:
+            A time in brackets is the hold, for which the condition must last. *Proved on* says how we know that the alert works:
 
             * **real program**: a drill broke the program itself. The build plays what its exporter said through the rules. For a fault
               of a machine, such as a broken disk, the real exporter read a copy of `/proc` and `/sys` in which we wrote the fault.
@@ -77,10 +79,13 @@ final class DefaultAlertsPage {
                 .collect(Collectors.groupingBy(
                         alert -> RuleFile.family(alert.rule().file()),
                         TreeMap::new,
-                        Collectors.mapping(this::line, Collectors.joining())))
-                .forEach((folder, lines) -> page.append("\n## rules/" + folder + "\n\n")
-                        .append("| Alert | Severity | Condition | Hold | Proved on |\n|---|---|---|---|---|\n")
-                        .append(lines));
+                        Collectors.groupingBy(this::name, LinkedHashMap::new, Collectors.toList())))
+                .forEach((folder, alerts) -> {
+                    page.append("\n## rules/" + folder
+                            + "\n\n| Alert | Severity and condition | Proved on |\n|---|---|---|\n");
+                    alerts.forEach((name, ways) ->
+                            page.append("| %s | %s | %s |\n".formatted(name, conditions(ways), proof(ways))));
+                });
         return page.toString();
     }
 
@@ -101,21 +106,36 @@ final class DefaultAlertsPage {
                                 other.severity() != null && other.severity().compareTo(alert.severity()) < 0);
     }
 
-    private String line(RaisedAlert alert) {
+    /** The type of an alert, as a link to its runbook. */
+    private String name(RaisedAlert alert) {
         LimitRow row = rows.get(alert.rule().name());
         String runbook = row == null ? runbook(alert) : row.runbook();
         String name = "`" + alert.alertType() + "`";
-        String severity = alert.severity() == null ? "varies" : alert.severity().wire();
-        String condition = row != null
-                ? condition(row)
-                : alert.rule().name() + (alert.limit() == null ? "" : " (limit " + Text.number(alert.limit()) + ")");
-        return "| %s | %s | %s | %s | %s |\n"
-                .formatted(
-                        runbook == null ? name : "[" + name + "](" + runbook.replaceFirst("^docs/", "../") + ")",
-                        severity,
-                        condition.replace("|", "\\|"),
-                        hold(alert.hold()),
-                        proof(alert.alertType(), severity));
+        return runbook == null ? name : "[" + name + "](" + runbook.replaceFirst("^docs/", "../") + ")";
+    }
+
+    /** A line for each severity. A figure that the condition before has named is "it", as in "critical: it is above 97". */
+    private String conditions(List<RaisedAlert> ways) {
+        Map<String, List<String>> bySeverity = new LinkedHashMap<>();
+        String named = null;
+        for (RaisedAlert alert : ways) {
+            LimitRow row = rows.get(alert.rule().name());
+            String figure = row == null ? null : figure(row);
+            String condition = row == null
+                    ? alert.rule().name() + (alert.limit() == null ? "" : ", limit " + Text.number(alert.limit()))
+                    : (figure.equals(named) ? "it" : figure) + comparison(row);
+            bySeverity
+                    .computeIfAbsent(severity(alert), severity -> new ArrayList<>())
+                    .add(condition.replace("|", "\\|") + hold(alert.hold()));
+            named = figure;
+        }
+        return bySeverity.entrySet().stream()
+                .map(line -> "**" + line.getKey() + ":** " + String.join("; or ", line.getValue()))
+                .collect(Collectors.joining("<br>"));
+    }
+
+    private static String severity(RaisedAlert alert) {
+        return alert.severity() == null ? "varies" : alert.severity().wire();
     }
 
     private String runbook(RaisedAlert alert) {
@@ -127,35 +147,46 @@ final class DefaultAlertsPage {
                 .orElse(null);
     }
 
-    private static String condition(LimitRow row) {
+    private static String figure(LimitRow row) {
         String figure = row.figureName();
-        String limit = row.unit().text(row.limit());
         return figure.substring(0, figure.length() - row.metric().length()) + "`" + row.metric() + "`"
                 + (row.labels().text().isEmpty() ? "" : " with `" + row.labels().text() + "`")
                 + (row.node().text().equals("*") ? "" : " on `" + row.node().text() + "`")
-                + (row.window() == null ? "" : " over " + row.window().over())
-                + switch (row.direction()) {
-                    case MAX -> " is above " + limit;
-                    case MIN -> " is below " + limit;
-                    case EQUALS -> " is " + limit;
-                    case ABSENT -> " does not arrive";
-                };
+                + (row.window() == null ? "" : " over " + row.window().over());
+    }
+
+    private static String comparison(LimitRow row) {
+        String limit = row.unit().text(row.limit());
+        return switch (row.direction()) {
+            case MAX -> " is above " + limit;
+            case MIN -> " is below " + limit;
+            case EQUALS -> " is " + limit;
+            case ABSENT -> " does not arrive";
+        };
     }
 
     private static String hold(Duration hold) {
-        return hold == null ? "varies" : hold.isZero() ? "none" : Text.duration(hold);
+        return hold == null ? " (varies)" : hold.isZero() ? "" : " (" + Text.duration(hold) + ")";
     }
 
-    /** A type that was proved only with another severity says so. */
-    private String proof(String type, String severity) {
+    /** A type that was proved with only some of its severities names those. */
+    private String proof(List<RaisedAlert> ways) {
+        String type = ways.get(0).alertType();
+        Set<String> severities = ways.stream().map(DefaultAlertsPage::severity).collect(Collectors.toSet());
         Set<String> real = recorded.getOrDefault(type, Set.of());
-        Set<String> onPage = written.getOrDefault(type, Set.of());
-        if (real.contains(severity) || onPage.contains(severity)) {
-            return real.contains(severity) ? "real program" : "written page";
-        }
+        Set<String> onPage = new TreeSet<>(written.getOrDefault(type, Set.of()));
+        onPage.removeAll(real);
+        List<String> proofs = new ArrayList<>();
         if (!real.isEmpty()) {
-            return "real program, as " + String.join(" and ", real);
+            proofs.add("real program" + asSome(real, severities));
         }
-        return onPage.isEmpty() ? "no drill" : "written page, as " + String.join(" and ", onPage);
+        if (!onPage.isEmpty() && !real.containsAll(severities)) {
+            proofs.add("written page" + asSome(onPage, severities));
+        }
+        return proofs.isEmpty() ? "no drill" : String.join("; ", proofs);
+    }
+
+    private static String asSome(Set<String> proved, Set<String> severities) {
+        return proved.containsAll(severities) ? "" : ", as " + String.join(" and ", proved);
     }
 }
