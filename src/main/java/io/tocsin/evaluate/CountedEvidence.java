@@ -123,7 +123,7 @@ public final class CountedEvidence {
     /** The fresh series of the same families that the rule would count if their values were bad. */
     private List<Series> successors(CountedSeries counted, String rule) {
         if (freshByKind == null) {
-            freshByKind = facts.series().all().stream()
+            freshByKind = facts.series().unpacked().stream()
                     .filter(one -> one.fresh)
                     .collect(Collectors.groupingBy(one -> one.reading.kind()));
         }
@@ -138,7 +138,7 @@ public final class CountedEvidence {
 
     /** Whether any series that came back before an instant has a trend that is yet to get warm. */
     private boolean anyTrendWarmsUp(long backBefore, Instant now) {
-        return facts.series().all().stream().anyMatch(one -> one.freshSince < backBefore && warmsUp(one, now));
+        return facts.series().unpacked().stream().anyMatch(one -> one.freshSince < backBefore && warmsUp(one, now));
     }
 
     private static boolean warmsUp(Series one, Instant now) {

@@ -56,26 +56,26 @@ public final class FactLookup {
 
     /** The newest reading of a series; null if there is none. */
     public Reading reading(String key) {
-        Series one = series(key);
-        return one == null ? null : one.newest();
+        return facts.series().reading(key);
     }
 
     /** Visits the newest reading of every series, in the order of their first appearance, except for the metrics that no rule reads. */
     public void eachRead(Consumer<Reading> visitor) {
-        for (Series one : facts.series().all()) {
+        for (Series one : facts.series().unpacked()) {
             if (!one.unread) {
                 visitor.accept(one.reading);
             }
         }
     }
 
-    /** Visits a reading of each series that {@link #eachRead} leaves out. Its value and times may be outdated, so this allocates nothing. */
+    /** Visits the newest reading of each series that {@link #eachRead} leaves out. Most of them are made for the visit. */
     public void eachUnread(Consumer<Reading> visitor) {
-        for (Series one : facts.series().all()) {
+        for (Series one : facts.series().unpacked()) {
             if (one.unread) {
                 visitor.accept(one.reading);
             }
         }
+        facts.series().packed().forEach(row -> visitor.accept(row.newest()));
     }
 
     /**
@@ -86,11 +86,7 @@ public final class FactLookup {
      * @param type null for any
      */
     public Stream<Reading> since(long round, String node, String type) {
-        return facts.series().all().stream()
-                .filter(one -> one.round >= round)
-                .filter(one -> node == null || node.equals(one.reading.node()))
-                .filter(one -> type == null || type.equals(one.reading.type()))
-                .map(Series::newest);
+        return facts.series().readings(round, node, type);
     }
 
     /** The newest reading of each series that a node reports. */
@@ -231,7 +227,7 @@ public final class FactLookup {
 
     /** The fresh results of the checks that have heard nothing from a node. */
     public List<Reading> hearingNothing(String node) {
-        return facts.sources().seriesOf(node).stream()
+        return facts.sources().unpackedOf(node).stream()
                 .filter(one -> one.fresh && one.evidence.compareTo(Series.Evidence.ANSWERS) <= 0)
                 .map(Series::newest)
                 .toList();

@@ -7,12 +7,11 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.ResourceUsage;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -75,8 +74,8 @@ final class LabelSources {
     static Map<String, Found> of(SourceState node) {
         Map<String, Found> found = new HashMap<>();
         Set<String> targets = new HashSet<>();
-        Map<String, List<Series>> others = new HashMap<>();
-        for (Series one = node.newestSeries; one != null; one = one.previousOfNode) {
+        Map<String, Inferred> others = new HashMap<>();
+        node.eachSeries(one -> {
             Reading reading = one.reading;
             if (declares(reading)) {
                 HealthCheck check = (HealthCheck) reading;
@@ -90,17 +89,45 @@ final class LabelSources {
             } else if (reading instanceof HealthCheck check && check.labels().isEmpty()) {
                 // a probe may have had labels before
                 found.putIfAbsent(CHECK + check.checkName(), new Found(null, true, one.wasFresh, one.lastReport));
-            } else if (one.wasFresh && !abstains(one)) {
-                others.computeIfAbsent(process(reading), any -> new ArrayList<>())
+            } else if (isOfInferred(one)) {
+                others.computeIfAbsent(process(reading), any -> new Inferred(reading))
                         .add(one);
             }
-        }
-        others.forEach((process, series) -> {
-            boolean givesNone = !process.isEmpty() && (targets.contains(process) || isRelayed(series));
-            long last = series.stream().mapToLong(one -> one.lastReport).max().orElseThrow();
-            found.put(SERIES + process, new Found(givesNone ? Map.of() : shared(series), false, true, last));
         });
+        Map<String, Inferred> giving = new HashMap<>(others);
+        giving.entrySet()
+                .removeIf(one -> !one.getKey().isEmpty()
+                        && (targets.contains(one.getKey()) || one.getValue().isRelayed()));
+        share(node, giving);
+        others.forEach((process, series) -> found.put(
+                SERIES + process,
+                new Found(giving.containsKey(process) ? series.labels() : Map.of(), false, true, series.lastReport)));
         return found;
+    }
+
+    private static boolean isOfInferred(Series one) {
+        boolean ofCheck = declares(one.reading)
+                || one.reading instanceof HealthCheck check && check.labels().isEmpty();
+        return !ofCheck && one.wasFresh && !abstains(one);
+    }
+
+    /** Finds the labels that the series of some sources share. The series are not kept, as most are copies of packed ones. */
+    private static void share(SourceState node, Map<String, Inferred> sources) {
+        if (sources.values().stream().anyMatch(source -> source.hasStale)) {
+            eachOf(node, sources, Inferred::noteKind);
+        }
+        if (!sources.isEmpty()) {
+            eachOf(node, sources, Inferred::share);
+        }
+    }
+
+    private static void eachOf(SourceState node, Map<String, Inferred> sources, BiConsumer<Inferred, Series> action) {
+        node.eachSeries(one -> {
+            Inferred source = isOfInferred(one) ? sources.get(process(one.reading)) : null;
+            if (source != null) {
+                action.accept(source, one);
+            }
+        });
     }
 
     /** Whether the name of a source is that of a health check. */
@@ -168,44 +195,60 @@ final class LabelSources {
         return job == null ? "" : " " + job + " " + labels.getOrDefault(INSTANCE, "");
     }
 
-    /** Whether series without a target on their node come from a Pushgateway, or from an exporter that runs elsewhere. */
-    private static boolean isRelayed(List<Series> series) {
-        boolean describesHost = false;
-        for (Series one : series) {
-            if (one.reading.head().infoLabels().contains(Head.RELAYED)
-                    || one.reading instanceof Metric metric && metric.name().equals(PUSHED)) {
-                return true;
-            }
-            describesHost |= one.reading instanceof ResourceUsage;
-        }
-        Reading any = series.get(0).reading;
-        Matcher address = HOST_AND_PORT.matcher(any.labels().getOrDefault(INSTANCE, ""));
-        return !describesHost && address.matches() && !NodeNames.areOne(address.group(1), any.node());
-    }
+    /** What is known of the series with one {@code job} and {@code instance}. */
+    private static final class Inferred {
+        private final Reading any;
+        private final Map<String, Long> lastOfKind = new HashMap<>();
+        private long lastReport = Long.MIN_VALUE;
+        private boolean passedOn;
+        private boolean describesHost;
+        private boolean hasLabels;
+        private boolean hasStale;
+        private Map<String, String> shared;
 
-    /** The labels that all series share, without series that others of their kind have replaced; null if none has labels. */
-    private static Map<String, String> shared(List<Series> series) {
-        if (series.stream().allMatch(one -> one.reading.labels().isEmpty())) {
-            return null;
+        private Inferred(Reading any) {
+            this.any = any;
         }
-        Map<String, Long> lastOfKind = new HashMap<>();
-        if (series.stream().anyMatch(one -> !one.fresh)) {
-            series.forEach(one -> lastOfKind.merge(one.reading.kind(), one.lastReport, Math::max));
+
+        void add(Series one) {
+            lastReport = Math.max(lastReport, one.lastReport);
+            passedOn |= one.reading.head().infoLabels().contains(Head.RELAYED)
+                    || one.reading instanceof Metric metric && metric.name().equals(PUSHED);
+            describesHost |= one.reading instanceof ResourceUsage;
+            hasLabels |= !one.reading.labels().isEmpty();
+            hasStale |= !one.fresh;
         }
-        Map<String, String> shared = null;
-        for (Series one : series) {
+
+        /** Whether series without a target on their node come from a Pushgateway, or from an exporter that runs elsewhere. */
+        boolean isRelayed() {
+            Matcher address = HOST_AND_PORT.matcher(any.labels().getOrDefault(INSTANCE, ""));
+            return passedOn || !describesHost && address.matches() && !NodeNames.areOne(address.group(1), any.node());
+        }
+
+        void noteKind(Series one) {
+            lastOfKind.merge(one.reading.kind(), one.lastReport, Math::max);
+        }
+
+        void share(Series one) {
             // the series of a node that dies turn stale one after the other, and none of them is replaced
             if (!one.fresh && lastOfKind.get(one.reading.kind()) > (one.lastReport + one.expiresAt) / 2) {
-                continue;
+                return;
             }
+            Map<String, String> labels = one.reading.labels();
             if (shared == null) {
-                shared = new HashMap<>(one.reading.labels());
+                shared = new HashMap<>(labels);
             } else {
-                Map<String, String> labels = one.reading.labels();
                 shared.entrySet().removeIf(label -> !label.getValue().equals(labels.get(label.getKey())));
             }
         }
-        return shared == null ? Map.of() : ofNode(shared);
+
+        /** The labels that all series share, without series that others of their kind have replaced; null if none has labels. */
+        Map<String, String> labels() {
+            if (!hasLabels) {
+                return null;
+            }
+            return shared == null ? Map.of() : ofNode(shared);
+        }
     }
 
     /** Those of some labels that can be labels of a node. */

@@ -38,7 +38,7 @@ public final class RelabelledSeries {
 
     /** Those of the target's last check; null if this session has none. */
     private Map<String, String> labelsOfCheck(TargetLabels target, String node) {
-        for (Series one : facts.sources().seriesOf(node)) {
+        for (Series one : facts.sources().unpackedOf(node)) {
             if (one.reading instanceof HealthCheck check
                     && check.checkName().equals(target.check())
                     && target.url().equals(check.details().get("url"))
@@ -94,8 +94,7 @@ public final class RelabelledSeries {
         elsewhere.forEach(fact -> known.add(LabelChange.seriesOf(fact)));
         for (Reading one : known) {
             if (one != null) {
-                Series series = facts.series().get(one.key());
-                Reading before = series == null ? one : series.newest();
+                Reading before = Objects.requireNonNullElse(facts.series().reading(one.key()), one);
                 Reading after = change.applyTo(before);
                 if (after != before) {
                     facts.relabel(before.key(), after);

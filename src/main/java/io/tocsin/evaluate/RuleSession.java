@@ -6,6 +6,7 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ClusterHealth;
 import io.tocsin.model.ExternalAlert;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.Rules;
 import io.tocsin.model.SeenSource;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.time.SessionPseudoClock;
 
@@ -129,6 +132,10 @@ public final class RuleSession implements AutoCloseable {
         if (facts.forgotten(reading.key()) || facts.renamed(reading.key())) {
             return PutResult.AGAIN;
         }
+        PutResult ofPacked = reading instanceof Metric metric ? facts.series().renewPacked(metric, round) : null;
+        if (ofPacked != null) {
+            return ofPacked == PutResult.TAKEN ? taken(reading) : ofPacked;
+        }
         Series series = facts.series().ofNextReading(reading.key());
         if (reading instanceof ExternalAlert alert && alert.ended()) {
             return end(series, alert);
@@ -158,9 +165,15 @@ public final class RuleSession implements AutoCloseable {
             facts.renew(series, reading);
         }
         series.round = round;
-        if (!series.unread) {
+        if (series.unread) {
+            facts.series().pack(series);
+        } else {
             addToWindowsAndTrend(series);
         }
+        return taken(reading);
+    }
+
+    private PutResult taken(Reading reading) {
         if (!evidence.isEmpty()) {
             evidence.reported(reading);
         }
@@ -288,11 +301,18 @@ public final class RuleSession implements AutoCloseable {
      * @return the newest reading of each series that they are without the label, to be put after {@link #endForgetting}
      */
     public Collection<Reading> forget(VaryingLabel label) {
-        List<Series> distinguished = facts.series().all().stream()
-                .filter(one -> one.reading.labels().containsKey(label.label())
-                        && !one.reading.head().infoLabels().contains(label.label())
-                        && label.covers(one.reading.node())
-                        && label.kind().equals(one.reading.kind()))
+        Stream<Reading> packed = facts.series()
+                .packed()
+                .filter(row -> row.page().labels(row.row()).containsKey(label.label()))
+                .map(UnreadSeries.Row::newest);
+        List<Series> distinguished = Stream.concat(
+                        facts.series().unpacked().stream().map(Series::newest), packed)
+                .filter(one -> one.labels().containsKey(label.label())
+                        && !one.head().infoLabels().contains(label.label())
+                        && label.covers(one.node())
+                        && label.kind().equals(one.kind()))
+                .map(one -> facts.series().get(one.key()))
+                .sorted(Comparator.comparingLong(Series::number))
                 .toList();
         facts.forget(distinguished);
         Map<String, Reading> newest = new LinkedHashMap<>();
@@ -647,7 +667,7 @@ public final class RuleSession implements AutoCloseable {
 
     /** The newest reading of every series, in the order of their first appearance. */
     public List<Reading> readings() {
-        return facts.series().all().stream().map(Series::newest).toList();
+        return facts.series().readings(0, null, null).toList();
     }
 
     /** The names of the nodes that have reported. */
@@ -661,7 +681,7 @@ public final class RuleSession implements AutoCloseable {
     /** The same, followed by the nodes that only results of queries name. Looks at every series. */
     public List<String> nodesWithReadings() {
         Set<String> nodes = new LinkedHashSet<>(nodes());
-        facts.series().all().stream().map(one -> one.reading).forEach(reading -> {
+        facts.series().unpacked().stream().map(one -> one.reading).forEach(reading -> {
             if (reading.head().isQueried() && reading.node() != null) {
                 nodes.add(reading.node());
             }

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
-/** What a session keeps of one series. */
-final class Series extends ReadingFact implements ExpiryWheel.Target {
+/** What a session keeps of one series, unless that is packed into a row of an {@link UnreadPage}. */
+final class Series extends ReadingFact implements ExpiryWheel.Target, SeriesMap.Listed {
     private static final long REMOVED = -1;
 
     /** What a reading says of its node. */
@@ -71,6 +71,12 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
     /** Changes only by {@link SeriesMap#rename}. */
     String key;
 
+    /** Its place in the order of appearance. */
+    long number;
+
+    /** Whether it only shows a packed series, so that a change would be lost; see {@link SeriesMap#unpack}. */
+    boolean isCopy;
+
     boolean fresh;
 
     /** Whether it has had a fresh reading in this session. */
@@ -113,16 +119,13 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
     /** Whether it had more than one reading, or may have had one before the session began. */
     boolean repeated;
 
-    /** The neighbours among the series of its node, newest first. */
+    /** The neighbours among the unpacked series of its node, newest first. */
     Series previousOfNode;
 
     Series nextOfNode;
 
     /** The series that reported after this one the last time. */
     Series successor;
-
-    /** What is newer than {@link #reading} in a series that is {@link #unread}; null if nothing is. */
-    private LatestSample latest;
 
     Series(String key) {
         this.key = key;
@@ -132,37 +135,26 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
     void use(ReadMetrics read) {
         unread = reading instanceof Metric metric && !read.contains(metric.name());
         ofTable = read.isOfTable(reading);
-        if (!unread) {
-            keep(newest());
-        }
     }
 
-    /** Its newest reading, also if no rule reads it. */
-    Reading newest() {
-        return latest == null ? reading : latest.toReading((Metric) reading);
+    @Override
+    public long number() {
+        return number;
+    }
+
+    @Override
+    public Reading newest() {
+        return reading;
     }
 
     /** Changes the head of its newest reading. */
     void changeHead(UnaryOperator<Head> change) {
-        Reading newest = newest();
-        keep(newest.with(change.apply(newest.head())));
-    }
-
-    private void keep(Reading newest) {
-        reading = newest;
-        latest = null;
+        reading = reading.with(change.apply(reading.head()));
     }
 
     void take(Reading newest, Duration defaultTtl) {
-        if (unread && LatestSample.canHold(newest.head(), reading.head())) {
-            if (latest == null) {
-                latest = new LatestSample();
-            }
-            latest.set((Metric) newest);
-        } else {
-            keep(newest);
-            evidence = Evidence.of(newest);
-        }
+        reading = newest;
+        evidence = Evidence.of(newest);
         Instant order = newest.head().order();
         orderSecond = order.getEpochSecond();
         orderNano = order.getNano();
@@ -188,7 +180,7 @@ final class Series extends ReadingFact implements ExpiryWheel.Target {
         round = REMOVED;
     }
 
-    /** Whether the session no longer has it. */
+    /** Whether the session no longer has this object: the series is gone, or was packed. */
     boolean isRemoved() {
         return round == REMOVED;
     }

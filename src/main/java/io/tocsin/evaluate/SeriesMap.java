@@ -1,35 +1,80 @@
 package io.tocsin.evaluate;
 
+import io.tocsin.evaluate.UnreadSeries.Row;
+import io.tocsin.evaluate.rules.ReadMetrics;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * The series of a session by key, in the order of their first appearance. Sources report their series in the same order again
- * and again, so the series that followed the last time is tried before the key is looked up: one object that is needed anyway,
- * instead of a search in a large table.
+ * The series of a session by key. Each is either a {@link Series} or, if no rule reads it, usually packed into a row of
+ * {@link UnreadSeries}. Readers get a copy of a packed series. To change one, {@link #unpack} it first.
+ *
+ * <p>Sources report their series in the same order again and again, so the series that followed the last time is tried before the key
+ * is looked up: one object that is needed anyway, instead of a search in a large table.
  */
 public final class SeriesMap {
+    private static final Comparator<Listed> FIRST_APPEARANCE = Comparator.comparingLong(Listed::number);
+
     private final Map<String, Series> series = new LinkedHashMap<>();
+    private final UnreadSeries packed;
+    private final ExpiryWheel expiries;
     private final List<String> removed = new ArrayList<>();
 
     /** Null while changes are not tracked. */
     private List<Series> changed;
 
     private Series last;
+    private long nextNumber;
 
-    Series get(String key) {
-        return series.get(key);
+    /** A series in either form. */
+    interface Listed {
+        /** Rises with the order in which the series of a session have appeared. */
+        long number();
+
+        /** Its newest reading. */
+        Reading newest();
     }
 
-    /** The series of a reading that comes in; null if there is none yet. */
+    SeriesMap(SessionSettings settings, ExpiryWheel expiries) {
+        this.packed = new UnreadSeries(settings, expiries);
+        this.expiries = expiries;
+    }
+
+    /** The series of a key, or a copy of it if it is packed; null if there is none. */
+    Series get(String key) {
+        Series one = series.get(key);
+        Row row = one == null ? packed.find(key) : null;
+        return row == null ? one : row.page().copy(row.row(), key);
+    }
+
+    /** The newest reading of a series; null if there is none. */
+    Reading reading(String key) {
+        Series one = series.get(key);
+        if (one != null) {
+            return one.reading;
+        }
+        Row row = packed.find(key);
+        return row == null ? null : row.page().reading(row.row(), key);
+    }
+
+    /** See {@link UnreadSeries#renew}. */
+    PutResult renewPacked(Metric metric, long round) {
+        return packed.renew(metric, round);
+    }
+
+    /** The series of a reading that comes in, unpacked; null if there is none yet. */
     Series ofNextReading(String key) {
         Series next = last == null ? null : last.successor;
         if (next == null || next.isRemoved() || !next.key.equals(key)) {
-            next = series.get(key);
+            next = unpack(get(key));
             if (last != null) {
                 last.successor = next;
             }
@@ -38,15 +83,80 @@ public final class SeriesMap {
         return next;
     }
 
+    /** Packs a series if it can be packed. The object is of no use then. */
+    void pack(Series one) {
+        if (packed.add(one)) {
+            one.node.unlink(one);
+            drop(one);
+        }
+    }
+
+    /** The series itself for a copy. Returns any other series, and null, as they are. */
+    Series unpack(Series one) {
+        return one == null || !one.isCopy ? one : unpackWithExpiry(packed.find(one.key), one.key);
+    }
+
+    private Series unpackWithExpiry(Row row, String key) {
+        long due = row.page().due(row.row());
+        Series one = unpack(row, key);
+        one.expiry = expiries.push(due, one);
+        return one;
+    }
+
+    private Series unpack(Row row, String key) {
+        Series one = row.page().copy(row.row(), key);
+        one.isCopy = false;
+        if (row.page().isChanged(row.row())) {
+            markChanged(one);
+        }
+        packed.remove(row, key);
+        series.put(key, one);
+        one.node.link(one);
+        return one;
+    }
+
+    /** Has the series of a page that are due expired one by one. Those that remain are packed again. */
+    void expire(UnreadPage page, long at, Consumer<Series> expire) {
+        packed.expire(page, at, row -> {
+            Series one = unpack(row, page.key(row.row()));
+            expire.accept(one);
+            if (!one.isRemoved()) {
+                pack(one);
+            }
+        });
+    }
+
+    /** Unpacks the series that other rules read, and notes in each series which rules read it. */
+    void use(ReadMetrics read) {
+        for (UnreadPage page : packed.pages().toList()) {
+            for (int row :
+                    page.rows().filter(one -> read.contains(page.name(one))).toArray()) {
+                unpackWithExpiry(new Row(page, row), page.key(row));
+            }
+        }
+        // rules get their facts in the same order, whether these were packed or not
+        List<Series> sorted = series.values().stream().sorted(FIRST_APPEARANCE).toList();
+        series.clear();
+        for (Series one : sorted) {
+            series.put(one.key, one);
+            one.use(read);
+        }
+    }
+
     void add(Series one) {
+        one.number = nextNumber++;
         series.put(one.key, one);
     }
 
     void remove(Series one) {
+        drop(one);
+        removed.add(one.key);
+    }
+
+    private void drop(Series one) {
         series.remove(one.key);
         one.markRemoved();
         one.successor = null;
-        removed.add(one.key);
     }
 
     /** Continues a series under a key that no other has. */
@@ -69,14 +179,18 @@ public final class SeriesMap {
     public List<Reading> drainChanged() {
         List<Series> drained = changed;
         changed = new ArrayList<>();
+        List<Reading> readings = new ArrayList<>();
+        packed.drainChanged(readings);
         if (drained == null) {
             return null;
         }
-        drained.forEach(one -> one.changed = false);
-        return drained.stream()
-                .filter(one -> !one.isRemoved())
-                .map(Series::newest)
-                .toList();
+        for (Series one : drained) {
+            one.changed = false;
+            if (!one.isRemoved()) {
+                readings.add(one.reading);
+            }
+        }
+        return readings;
     }
 
     /** Ends the tracking for {@link #drainChanged}. */
@@ -84,6 +198,7 @@ public final class SeriesMap {
         if (changed != null) {
             drainChanged();
             changed = null;
+            packed.stopTrackingChanges();
         }
     }
 
@@ -99,19 +214,41 @@ public final class SeriesMap {
 
     /** Adds the newest reading of each series to a list, and to a second one if the series has a warm and fresh trend. */
     public void listReadings(List<Reading> all, List<Reading> withTrend) {
+        readings(0, null, null).forEach(all::add);
         for (Series one : series.values()) {
-            all.add(one.newest());
             if (one.trend != null && one.trend.isFresh()) {
                 withTrend.add(one.reading);
             }
         }
     }
 
-    Collection<Series> all() {
+    /** See {@link FactLookup#since}. */
+    Stream<Reading> readings(long round, String node, String type) {
+        Stream<Series> unpacked = series.values().stream()
+                .filter(one -> one.round >= round)
+                .filter(one -> node == null || node.equals(one.reading.node()))
+                .filter(one -> type == null || type.equals(one.reading.type()));
+        Stream<UnreadPage> pages = packed.pages()
+                .filter(page ->
+                        (node == null || node.equals(page.node.node)) && (type == null || type.equals(Metric.TYPE)));
+        return Stream.<Listed>concat(
+                        unpacked,
+                        UnreadSeries.rows(pages).filter(row -> row.page().round(row.row()) >= round))
+                .sorted(FIRST_APPEARANCE)
+                .map(Listed::newest);
+    }
+
+    /** The series that are not packed. All that a rule reads are among them, in the order of their first appearance. */
+    Collection<Series> unpacked() {
         return series.values();
     }
 
+    /** The rows of all other series. */
+    Stream<Row> packed() {
+        return UnreadSeries.rows(packed.pages());
+    }
+
     int size() {
-        return series.size();
+        return series.size() + packed.size();
     }
 }

@@ -53,12 +53,11 @@ public final class SessionExceptions implements MarkedLimits.Lookup {
         former = lookup;
         lookup = new ExceptionLookup(table, cluster, labels::forExceptions, this::reading);
         shared.clear();
-        series.all().forEach(one -> one.exceptions = null);
+        series.unpacked().forEach(one -> one.exceptions = null);
     }
 
     private Reading reading(String key) {
-        Series one = series.get(key);
-        return one == null ? null : one.reading;
+        return series.reading(key);
     }
 
     /** The rows in force. */

@@ -34,8 +34,8 @@ final class SessionFacts {
     /** The key of the cluster health that comes in as a reading. */
     private final String receivedHealth;
 
-    private final SeriesMap series = new SeriesMap();
     private final ExpiryWheel expiries = new ExpiryWheel();
+    private final SeriesMap series;
     private final SourceTable sources;
     private final OutageFacts outages = new OutageFacts();
     private final SessionExceptions exceptions;
@@ -75,6 +75,7 @@ final class SessionFacts {
         this.settings = settings;
         this.conclusions = conclusions;
         this.evidence = evidence;
+        this.series = new SeriesMap(settings, expiries);
         this.state = new StateBlocks(settings.staleAfter());
         this.trends = new TrendFacts(state);
         this.receivedHealth = new ClusterHealth(
@@ -115,9 +116,9 @@ final class SessionFacts {
     /** Provides the facts that the rules of a set ask for. */
     void use(RuleSet rules, Instant now) {
         read = rules.readMetrics();
-        series.all().forEach(one -> one.use(read));
+        series.use(read);
         exceptions.use(rules.exceptions());
-        trends.dropUnwanted(rules, series.all());
+        trends.dropUnwanted(rules, series.unpacked());
         keepsEndedTrends = rules.asksForStaleTrends();
         windows.use(rules, series);
         timeOfDay.use(rules, now.toEpochMilli());
@@ -130,7 +131,7 @@ final class SessionFacts {
     void restore(Map<Integer, byte[]> blocks, RuleSet rules) {
         state.restore(blocks);
         WindowStates.restore(state, windows);
-        trends.dropUnwanted(rules, series.all());
+        trends.dropUnwanted(rules, series.unpacked());
     }
 
     /** Has the state behind a fact saved before all other; whether the fact has such state. */
@@ -152,7 +153,7 @@ final class SessionFacts {
         recurrences.refill();
         outages.refill();
         sources.refill();
-        for (Series one : series.all()) {
+        for (Series one : series.unpacked()) {
             readings.insert(one);
             trends.refill(one);
         }
@@ -168,7 +169,7 @@ final class SessionFacts {
         recurrences.copyInto(other);
         outages.copyInto(other);
         sources.copyInto(other);
-        for (Series one : series.all()) {
+        for (Series one : series.unpacked()) {
             if (!one.unread) {
                 other.insert(one.reading);
             }
@@ -229,7 +230,7 @@ final class SessionFacts {
     void refused(Reading reading) {
         String node = SourceTable.reporter(reading);
         SourceState source = node == null ? null : sources.get(node, null);
-        if (source != null && source.newestSeries != null) {
+        if (source != null && source.series > 0) {
             varyingLabels.checkFull(source, reading.receivedAt().toEpochMilli());
         }
     }
@@ -349,7 +350,7 @@ final class SessionFacts {
      * @param relabelled its newest reading with these labels, or a stand-in if only restored windows or trends know the series
      */
     void relabel(String key, Reading relabelled) {
-        Series one = series.get(key);
+        Series one = series.unpack(series.get(key));
         if (!key.equals(relabelled.key())) {
             if (series.get(relabelled.key()) != null) {
                 return;
@@ -377,7 +378,7 @@ final class SessionFacts {
             return;
         }
         for (String node : nodes) {
-            for (Series one : sources.seriesOf(node)) {
+            for (Series one : sources.unpackedOf(node)) {
                 if (one.exceptions != null) {
                     one.exceptions = null;
                     readings.update(one);
@@ -416,6 +417,8 @@ final class SessionFacts {
         for (ExpiryWheel.Target due = expiries.poll(at); due != null; due = expiries.poll(at)) {
             if (due instanceof Series one) {
                 expire(one, at);
+            } else if (due instanceof UnreadPage page) {
+                series.expire(page, at, one -> expire(one, at));
             } else if (due instanceof SourceState source) {
                 sources.expire(source, at);
             } else if (sources.depart(due, at) || varyingLabels.expire(due, at)) {
@@ -456,7 +459,7 @@ final class SessionFacts {
 
     /** Ends a series. Its last reading stays a fact for the rules that ask for it, as long as a stale one would. */
     void end(String key, long now) {
-        Series one = series.get(key);
+        Series one = series.unpack(series.get(key));
         if (one == null ? !evidence.awaits(key) && !conclusions.hasFindings(key) : one.reading.ended()) {
             return;
         }
@@ -497,7 +500,8 @@ final class SessionFacts {
         return group == null || group.members == 0 ? endedUnknown.contains(key) : group.allSeriesEnded();
     }
 
-    private void remove(Series one) {
+    private void remove(Series packedOrNot) {
+        Series one = series.unpack(packedOrNot);
         series.remove(one);
         failedNodes.remove(one);
         formerSeries.remove(one.key);
@@ -516,7 +520,7 @@ final class SessionFacts {
         List<SourceState> all = sources.ofNode(node);
         forget(sources.seriesOf(node));
         // what other systems say of it
-        forget(series.all().stream()
+        forget(series.unpacked().stream()
                 .filter(one -> node.equals(one.reading.node())
                         || one.reading instanceof ExternalAlert alert && node.equals(alert.failedNode()))
                 .toList());
@@ -578,8 +582,8 @@ final class SessionFacts {
         if (source == null || !source.silent || source.declared) {
             return;
         }
-        List.copyOf(series.all()).stream()
-                .filter(one -> one.node == source && source.check == null || one.check == source)
+        sources.seriesOf(source.node).stream()
+                .filter(one -> source.check == null || one.check == source)
                 .forEach(this::remove);
         sources.remove(source);
     }

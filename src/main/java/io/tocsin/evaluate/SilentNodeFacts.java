@@ -110,7 +110,7 @@ final class SilentNodeFacts {
 
     /** A node without series has the labels with which it fell silent, and is counted for every label before that. */
     private void silenceChanged(SourceState node) {
-        if (node.newestSeries == null) {
+        if (node.series == 0) {
             allNodes.changed(node);
         }
     }

@@ -5,10 +5,14 @@ import io.tocsin.model.HealthCheck;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Source;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.kie.api.runtime.rule.FactHandle;
 
 /** What a session knows of a node, or of one check of a node. Instants and durations are milliseconds. */
@@ -38,8 +42,14 @@ final class SourceState implements ExpiryWheel.Target {
     private int presumed;
     private int heardFrom;
 
-    /** For a node: its series, linked by {@link Series#previousOfNode}. */
+    /** For a node: its unpacked series, linked by {@link Series#previousOfNode}. */
     Series newestSeries;
+
+    /** For a node: the pages with its other series. */
+    final List<UnreadPage> pages = new ArrayList<>();
+
+    /** The page that is tried first for another series; may be null. */
+    UnreadPage openPage;
 
     /** The number of series at which {@link VaryingLabels} looks at them again. */
     int checkLabelsAt = VaryingLabels.FEW;
@@ -82,6 +92,40 @@ final class SourceState implements ExpiryWheel.Target {
     SourceState(String node, String check) {
         this.node = node;
         this.check = check;
+    }
+
+    void link(Series one) {
+        one.previousOfNode = newestSeries;
+        if (newestSeries != null) {
+            newestSeries.nextOfNode = one;
+        }
+        newestSeries = one;
+    }
+
+    void unlink(Series one) {
+        if (one.previousOfNode != null) {
+            one.previousOfNode.nextOfNode = one.nextOfNode;
+        }
+        if (one.nextOfNode != null) {
+            one.nextOfNode.previousOfNode = one.previousOfNode;
+        } else {
+            newestSeries = one.previousOfNode;
+        }
+        one.previousOfNode = null;
+        one.nextOfNode = null;
+    }
+
+    /** Visits the unpacked series of a node, newest first. */
+    void eachUnpacked(Consumer<Series> visitor) {
+        for (Series one = newestSeries; one != null; one = one.previousOfNode) {
+            visitor.accept(one);
+        }
+    }
+
+    /** The same, followed by a {@linkplain Series#isCopy copy} of each packed one. */
+    void eachSeries(Consumer<Series> visitor) {
+        eachUnpacked(visitor);
+        pages.forEach(page -> page.rows().forEach(row -> visitor.accept(page.copy(row, page.key(row)))));
     }
 
     void seen(long at) {
@@ -137,25 +181,26 @@ final class SourceState implements ExpiryWheel.Target {
 
     /** Whether a node has its time to report after a restart, so that its labels are not known. */
     boolean awaited() {
-        return newestSeries == null && !silent && agreedLabels.isEmpty();
+        return series == 0 && !silent && agreedLabels.isEmpty();
     }
 
     /** The labels on which the sources of the node agree, and those that have one value in all its readings that have them. */
     Map<String, String> presentLabels() {
-        Map<String, String> common = new HashMap<>(newestSeries == null ? labels : Map.of());
+        Map<String, String> common = new HashMap<>(series == 0 ? labels : Map.of());
         Set<String> varying = new HashSet<>();
-        for (Series one = newestSeries; one != null; one = one.previousOfNode) {
-            if (one.reading instanceof ExternalAlert) {
-                // its labels are those of a problem, which may be another node's
-                continue;
+        BiConsumer<String, String> add = (name, value) -> {
+            if (!value.equals(common.getOrDefault(name, value))) {
+                varying.add(name);
             }
-            one.reading.labels().forEach((name, value) -> {
-                if (!value.equals(common.getOrDefault(name, value))) {
-                    varying.add(name);
-                }
-                common.put(name, value);
-            });
-        }
+            common.put(name, value);
+        };
+        eachUnpacked(one -> {
+            // the labels of an alert are those of a problem, which may be another node's
+            if (!(one.reading instanceof ExternalAlert)) {
+                one.reading.labels().forEach(add);
+            }
+        });
+        pages.forEach(page -> page.rows().forEach(row -> page.labels(row).forEach(add)));
         common.keySet().removeAll(varying);
         common.putAll(agreedLabels);
         return common;

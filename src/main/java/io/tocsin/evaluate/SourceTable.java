@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.kie.api.runtime.KieSession;
 
@@ -252,26 +254,13 @@ public final class SourceTable {
     }
 
     private void link(Series series) {
-        series.previousOfNode = series.node.newestSeries;
-        if (series.previousOfNode != null) {
-            series.previousOfNode.nextOfNode = series;
-        }
-        series.node.newestSeries = series;
+        series.node.link(series);
         silentNodes.nodeChanged(series.node);
         labels.seriesChanged(series);
     }
 
     private void unlink(Series series) {
-        if (series.previousOfNode != null) {
-            series.previousOfNode.nextOfNode = series.nextOfNode;
-        }
-        if (series.nextOfNode != null) {
-            series.nextOfNode.previousOfNode = series.previousOfNode;
-        } else {
-            series.node.newestSeries = series.previousOfNode;
-        }
-        series.previousOfNode = null;
-        series.nextOfNode = null;
+        series.node.unlink(series);
         silentNodes.nodeChanged(series.node);
         labels.seriesChanged(series);
     }
@@ -588,12 +577,21 @@ public final class SourceTable {
                 .toList();
     }
 
-    /** The series of a node, newest first. */
+    /** The series of a node, with copies of the packed ones. */
     List<Series> seriesOf(String node) {
+        return collect(node, SourceState::eachSeries);
+    }
+
+    /** The series of a node that are not packed, newest first. Its checks and all that rules read are among them. */
+    List<Series> unpackedOf(String node) {
+        return collect(node, SourceState::eachUnpacked);
+    }
+
+    private List<Series> collect(String node, BiConsumer<SourceState, Consumer<Series>> each) {
         List<Series> all = new ArrayList<>();
         SourceState source = get(node, null);
-        for (Series one = source == null ? null : source.newestSeries; one != null; one = one.previousOfNode) {
-            all.add(one);
+        if (source != null) {
+            each.accept(source, all::add);
         }
         return all;
     }

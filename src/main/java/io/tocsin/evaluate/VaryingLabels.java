@@ -169,7 +169,9 @@ public final class VaryingLabels {
         if (now - node.labelsCheckedAt >= CHECK_FULL_EVERY) {
             node.labelsCheckedAt = now;
             node.checkLabelsAt = Math.min(node.checkLabelsAt, node.series);
-            check(node, node.newestSeries);
+            Series[] newest = {null};
+            node.eachSeries(one -> newest[0] = newest[0] == null || one.number > newest[0].number ? one : newest[0]);
+            check(node, newest[0]);
         }
     }
 
@@ -179,42 +181,61 @@ public final class VaryingLabels {
             return;
         }
         node.checkLabelsAt = node.series + node.series / 2;
-        String kind = newest.reading.kind();
-        List<Series> same = new ArrayList<>();
-        int repeated = 0;
-        int expired = 0;
-        int alone = 0;
-        for (Series one = node.newestSeries; one != null; one = one.previousOfNode) {
+        OfKind all = new OfKind(newest);
+        node.eachSeries(all::count);
+        if (all.looksVarying()) {
+            List<Head> heads = new ArrayList<>();
+            node.eachSeries(one -> {
+                if (all.kind.equals(one.reading.kind())) {
+                    heads.add(one.reading.head());
+                }
+            });
+            if (labelSets(heads) >= FEW) {
+                VaryingLabel label = new VaryingLabel(all.kind, mostVaried(heads), Set.of(node.node), heads.size());
+                found.add(add(label, newest.lastReport));
+            }
+        }
+    }
+
+    /** Counts the series of a node that are of the same kind as its newest one. */
+    private static final class OfKind {
+        private final Series newest;
+        private final String kind;
+        private int same;
+        private int repeated;
+        private int expired;
+        private int alone;
+
+        private OfKind(Series newest) {
+            this.newest = newest;
+            this.kind = newest.reading.kind();
+        }
+
+        void count(Series one) {
             if (kind.equals(one.reading.kind())) {
-                same.add(one);
+                same++;
                 repeated += one.repeated ? 1 : 0;
-                expired += one.fresh || one.repeated || one == newest ? 0 : 1;
+                expired += one.fresh || one.repeated || one.number == newest.number ? 0 : 1;
                 alone += one.repeated || newest.lastReport - one.lastReport < FIRST_REPORT ? 0 : 1;
             }
         }
-        boolean unlimited = newest.reading instanceof Metric || newest.reading instanceof ResourceUsage;
-        if (same.size() >= FEW
-                && repeated < same.size() / 10
-                && (expired >= same.size() / 10 || !unlimited && same.size() >= MANY && alone >= same.size() / 10)
-                && labelSets(same) >= FEW) {
-            VaryingLabel label = new VaryingLabel(kind, mostVaried(same), Set.of(node.node), same.size());
-            found.add(add(label, newest.lastReport));
+
+        boolean looksVarying() {
+            boolean unlimited = newest.reading instanceof Metric || newest.reading instanceof ResourceUsage;
+            return same >= FEW
+                    && repeated < same / 10
+                    && (expired >= same / 10 || !unlimited && same >= MANY && alone >= same / 10);
         }
     }
 
     /** Fewer than the series if something else distinguishes them too, such as the store of a component. */
-    private static long labelSets(List<Series> same) {
-        return same.stream()
-                .map(one -> one.reading.head().seriesLabels())
-                .distinct()
-                .count();
+    private static long labelSets(List<Head> same) {
+        return same.stream().map(Head::seriesLabels).distinct().count();
     }
 
-    private static String mostVaried(List<Series> same) {
+    private static String mostVaried(List<Head> same) {
         Map<String, Set<String>> values = new HashMap<>();
-        same.forEach(one -> one.reading
-                .head()
-                .seriesLabels()
+        same.forEach(head -> head.seriesLabels()
                 .forEach((label, value) ->
                         values.computeIfAbsent(label, any -> new HashSet<>()).add(value)));
         return values.entrySet().stream()

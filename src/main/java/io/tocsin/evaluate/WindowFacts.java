@@ -131,7 +131,7 @@ final class WindowFacts {
         if (!byMetric.isEmpty()) {
             // rates come last, so that they find the gauges of their names
             for (boolean rates : new boolean[] {false, true}) {
-                series.all().forEach(one -> {
+                series.unpacked().forEach(one -> {
                     if (byRate.containsKey(one.reading.metric()) == rates) {
                         eachMetric(one, metric -> rebind(metric, one));
                     }

@@ -6,7 +6,8 @@
  * <h2>Where things are</h2>
  *
  * <ul>
- *   <li>{@link SessionFacts} keeps the facts of a session.
+ *   <li>{@link SessionFacts} keeps the facts of a session. {@link SeriesMap} has its series, and packs those that no rule reads
+ *       into {@link UnreadSeries}.
  *   <li>{@link TrendWindow} computes the mean, deviation and slope of a trend.
  *   <li>{@link StateBlocks} divides the state that outlasts a restart into blocks, and {@link Savable} is one piece of
  *       it.

@@ -90,14 +90,26 @@ record MessageTemplate(
                 kind, head.cluster(), head.node(), head.labels(), head.infoLabels(), head.ttl(), name, part);
     }
 
-    /** Whether it equals {@link #of} a metric, which this finds out without making another template. */
-    boolean isOf(Metric metric) {
-        Head head = metric.head();
+    /** The same without name and labels, which many series of a source have in common. */
+    MessageTemplate common() {
+        return new MessageTemplate(kind, cluster, node, Map.of(), infoLabels, ttl, null, part);
+    }
+
+    /** Whether it has all that {@link #common} keeps of another template. */
+    boolean isCommonOf(MessageTemplate other) {
+        return kind == other.kind
+                && cluster.equals(other.cluster)
+                && Objects.equals(node, other.node)
+                && infoLabels.equals(other.infoLabels)
+                && Objects.equals(ttl, other.ttl)
+                && Objects.equals(part, other.part);
+    }
+
+    /** The same for the template of a metric with this head, which need not be made for that. */
+    boolean isCommonOfMetric(Head head) {
         return kind == MessageKind.METRIC
-                && name.equals(metric.name())
                 && cluster.equals(head.cluster())
                 && Objects.equals(node, head.node())
-                && labels.equals(head.labels())
                 && infoLabels.equals(head.infoLabels())
                 && Objects.equals(ttl, head.ttl());
     }

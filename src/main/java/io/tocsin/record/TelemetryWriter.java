@@ -57,15 +57,14 @@ final class TelemetryWriter {
     }
 
     void write(Telemetry telemetry, Instant batchAt) {
-        MessageTemplate template = templates.of(telemetry);
-        int number = recording ? templates.use(template) : TemplateTable.NEW;
+        int number = recording ? templates.use(telemetry) : TemplateTable.NEW;
         out.writeVarint(number);
         if (number == TemplateTable.NEW) {
-            template.write(out, strings);
+            MessageTemplate.of(telemetry).write(out, strings);
         }
         CounterStep counter = recording && telemetry instanceof Metric metric ? metric.counter() : null;
         writeHead(telemetry.head(), batchAt, counter == null ? 0 : COUNTER);
-        writeMessage(template.kind(), telemetry);
+        writeMessage(MessageKind.of(telemetry), telemetry);
         if (counter != null) {
             write(counter);
         }

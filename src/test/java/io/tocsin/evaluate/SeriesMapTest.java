@@ -2,11 +2,14 @@ package io.tocsin.evaluate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SeriesMapTest {
-    private final SeriesMap map = new SeriesMap();
+    private final SeriesMap map = new SeriesMap(
+            new SessionSettings("c", null, Duration.ofMinutes(1), Duration.ofDays(1), new SeriesLimit(10)),
+            new ExpiryWheel());
     private final Series first = new Series("c|metric|n1|load");
     private final Series second = new Series("c|metric|n2|load");
     private final Series third = new Series("c|metric|n3|load");

@@ -4,6 +4,7 @@ import static io.tocsin.monitor.MonitorFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.tocsin.Slow;
 import io.tocsin.evaluate.RuleSet;
 import io.tocsin.model.CounterStep;
 import io.tocsin.model.Head;
@@ -147,6 +148,55 @@ class UnreadSeriesTest extends SharedRulesFixture {
         assertThat(fixture.isOpen("silent")).isTrue();
         assertThat(fixture.monitor().session().readings())
                 .containsExactly(last.with(last.head().fresh(false)));
+    }
+
+    @Test
+    void seriesWhoseKeysHaveTheSameHashCodeStayApart() {
+        assertThat(sample("Aa", 0, 0).key())
+                .hasSameHashCodeAs(sample("BB", 0, 0).key());
+
+        fixture.put(0, sample("Aa", 0, 1), sample("BB", 0, 2));
+        fixture.put(15, sample("BB", 15, 4), sample("Aa", 15, 3));
+
+        assertThat(fixture.monitor().session().readings()).containsExactly(sample("Aa", 15, 3), sample("BB", 15, 4));
+    }
+
+    @Test
+    @Slow
+    void ruleThatBeginsToRead100000SeriesSeesThemAllAndWorksInProportion() throws Exception {
+        try (RuleSet more = MonitorFixture.rules(RULES + ON_QUEUES)) {
+            long few = bytesOfReading(10_000, more);
+            long many = bytesOfReading(100_000, more);
+
+            assertThat(many).as("bytes that the reload allocates").isLessThan(15 * few);
+        }
+    }
+
+    private long bytesOfReading(int series, RuleSet more) {
+        try (MonitorFixture large = new MonitorFixture(rules)) {
+            for (int second = 0; second <= 15; second += 15) {
+                Instant at = at(second);
+                large.put(
+                        second,
+                        IntStream.range(0, series)
+                                .<Telemetry>mapToObj(i -> new Metric(
+                                        Head.of("default", "n" + i / 1000, at, TTL)
+                                                .labelled(Map.of("queue", "q" + i % 1000)),
+                                        "queue",
+                                        i == series - 1 ? 11 : 0))
+                                .toList());
+            }
+            ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+            long before = threads.getCurrentThreadAllocatedBytes();
+
+            large.reload(16, more);
+
+            long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+            assertThat(large.monitor().session().lookup().facts(List.of(Metric.class), 2 * series))
+                    .hasSize(series);
+            assertThat(large.alert("queue_long").symptom().value()).isEqualTo(11);
+            return allocated;
+        }
     }
 
     @Test

@@ -2,14 +2,17 @@ package io.tocsin.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tocsin.Footprint;
 import io.tocsin.model.Head;
 import io.tocsin.model.Metric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TemplateTableTest {
@@ -23,11 +26,25 @@ class TemplateTableTest {
             // mostly the usual successor, and sometimes one that differs from it in a single field
             series = ((series + 1) ^ (random.nextInt(4) == 0 ? 1 << random.nextInt(10) : 0)) % 1024;
 
-            assertThat(table.use(table.of(metric(series)))).isEqualTo(numbers.getOrDefault(series, TemplateTable.NEW));
+            assertThat(table.use(metric(series))).isEqualTo(numbers.getOrDefault(series, TemplateTable.NEW));
 
             numbers.putIfAbsent(series, numbers.size() + 1);
         }
         assertThat(table.size()).isEqualTo(1024);
+    }
+
+    @Test
+    void seriesTakesNoObjectOfItsOwn() {
+        TemplateTable table = new TemplateTable();
+        List<String> names = IntStream.range(0, 300).mapToObj(i -> "m" + i).toList();
+        for (int node = 0; node < 100; node++) {
+            Head head = Head.of("c", "n" + node, Instant.EPOCH, null).labelled(Map.of("job", "node"));
+            names.forEach(name -> table.use(new Metric(head, name, 1)));
+        }
+
+        assertThat(Footprint.of(table) / table.size())
+                .as("bytes for each series; a template has 48")
+                .isLessThan(36);
     }
 
     private static Metric metric(int bits) {

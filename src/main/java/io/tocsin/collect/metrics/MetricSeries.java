@@ -2,6 +2,8 @@ package io.tocsin.collect.metrics;
 
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.CounterStep;
+import io.tocsin.model.Head;
+import io.tocsin.model.KeyParts;
 import io.tocsin.model.Metric;
 import io.tocsin.model.ScrapeSign;
 import java.time.Duration;
@@ -30,17 +32,22 @@ public final class MetricSeries {
     /** The histograms whose buckets arrive together; null for all other series. */
     final WholeHistogram histogram;
 
-    private String key;
+    /** Shared with other series, as a whole key would take more memory than all else; null until its first reading. */
+    private KeyParts key;
 
     /** Null unless it says whether the page of its target is complete. */
     private ScrapeSign sign;
 
     private boolean content;
 
-    /** The newest timestamp that {@link #isOld} has seen, and since when the series has it by Tocsin's clock. */
-    private long stamped;
+    /** Null as long as its samples have no timestamp. */
+    private Stamp stamp;
 
-    private long stampedSince;
+    /** The newest timestamp that {@link #isOld} has seen, and since when the series has it by Tocsin's clock. */
+    private static final class Stamp {
+        private long millis;
+        private long since;
+    }
 
     MetricSeries(Origin origin, String name, boolean counter, GroupMember[] members, WholeHistogram histogram) {
         this.origin = origin;
@@ -79,7 +86,8 @@ public final class MetricSeries {
     List<ReadingSource> sources() {
         List<ReadingSource> sources = new ArrayList<>(2);
         if (name != null) {
-            sources.add(new Own(key == null ? new Metric(origin.head(), name, 0).key() : key, origin, key != null));
+            sources.add(new Own(
+                    key == null ? new Metric(origin.head(), name, 0).key() : key.key(name), origin, key != null));
         }
         for (int i = 0; members != null && i < members.length; i++) {
             sources.add(members[i].group);
@@ -111,11 +119,14 @@ public final class MetricSeries {
      * @param now when it arrived, likewise
      */
     public synchronized boolean isOld(long timestampMillis, long now, Duration limit) {
-        if (timestampMillis != stamped) {
-            stampedSince = stamped == 0 ? Math.min(timestampMillis, now) : now;
-            stamped = timestampMillis;
+        if (stamp == null) {
+            stamp = new Stamp();
         }
-        return now - stampedSince > limit.toMillis();
+        if (timestampMillis != stamp.millis) {
+            stamp.since = stamp.millis == 0 ? Math.min(timestampMillis, now) : now;
+            stamp.millis = timestampMillis;
+        }
+        return now - stamp.since > limit.toMillis();
     }
 
     /**
@@ -148,10 +159,12 @@ public final class MetricSeries {
             }
         }
         if (name != null && Double.isFinite(read)) {
-            Metric reading =
-                    new Metric(origin.head(batch.observed(at), batch.receivedAt(), batch.ttl(), key), name, read, step);
-            if (key == null) {
-                key = reading.key();
+            KeyParts known = key;
+            Head head = origin.head(
+                    batch.observed(at), batch.receivedAt(), batch.ttl(), known == null ? null : known.key(name));
+            Metric reading = new Metric(head, name, read, step);
+            if (known == null) {
+                key = batch.keyParts(reading);
             }
             batch.addReading(reading);
         }

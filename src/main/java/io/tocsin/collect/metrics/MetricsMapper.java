@@ -7,6 +7,7 @@ import io.tocsin.collect.SeriesPlaces;
 import io.tocsin.collect.ZfsPools;
 import io.tocsin.model.CounterRate;
 import io.tocsin.model.Head;
+import io.tocsin.model.KeyParts;
 import io.tocsin.model.ScrapeSign;
 import io.tocsin.model.TargetLabels;
 import io.tocsin.model.Text;
@@ -40,6 +41,7 @@ public final class MetricsMapper {
     private final SharedValues<String> texts = new SharedValues<>();
     private final SharedValues<Set<String>> labelNames = new SharedValues<>();
     private final SharedValues<Origin> origins = new SharedValues<>();
+    private final SharedValues<KeyParts> keys = new SharedValues<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final OwnLabels ownLabels;
     private volatile Exporters exporters;
@@ -240,7 +242,8 @@ public final class MetricsMapper {
         if (exporters.groups().sweep(receivedAt.toEpochMilli())) {
             listeners.forEach(Runnable::run);
         }
-        return new SampleBatch(receivedAt, ttl, pools, ownLabels);
+        return new SampleBatch(
+                receivedAt, ttl, pools, ownLabels, first -> keys.shared(KeyParts.of(first, texts::shared)));
     }
 
     /** The role of a series in a histogram or summary; -1 if it belongs to none. */

@@ -1,11 +1,14 @@
 package io.tocsin.collect.metrics;
 
 import io.tocsin.collect.ZfsPools;
+import io.tocsin.model.KeyParts;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Telemetry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The samples of one scrape or request. Not thread-safe. */
 public final class SampleBatch {
@@ -30,6 +33,7 @@ public final class SampleBatch {
     private final List<SeriesGroup> groups = new ArrayList<>();
     private final ZfsPools pools;
     private final OwnLabels ownLabels;
+    private final Function<Metric, KeyParts> keys;
     private final List<ZfsPools.Dataset> datasets = new ArrayList<>();
     private Instant observed;
     private long observedMillis;
@@ -37,7 +41,9 @@ public final class SampleBatch {
     /** No reading is dated earlier, milliseconds since 1970. */
     private long earliest;
 
-    SampleBatch(Instant receivedAt, Duration ttl, ZfsPools pools, OwnLabels ownLabels) {
+    SampleBatch(
+            Instant receivedAt, Duration ttl, ZfsPools pools, OwnLabels ownLabels, Function<Metric, KeyParts> keys) {
+        this.keys = keys;
         this.ownLabels = ownLabels;
         this.pools = pools;
         this.receivedAt = receivedAt;
@@ -152,6 +158,11 @@ public final class SampleBatch {
 
     Duration ttl() {
         return ttl;
+    }
+
+    /** The parts of a reading's key, as an object that other series have too. */
+    KeyParts keyParts(Metric first) {
+        return keys.apply(first);
     }
 
     /** Notes a group that has new samples. */

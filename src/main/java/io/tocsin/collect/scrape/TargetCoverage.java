@@ -6,7 +6,6 @@ import io.tocsin.model.Telemetry;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +20,10 @@ final class TargetCoverage {
     private final RuleCoverage watched;
     private final WorkerExecutor workers;
     private RuleCoverage.Result result;
-    private List<String> series = List.of();
+
+    /** The sum of the hash codes of the keys that it was worked out for, which is the same in any order. */
+    private long series;
+
     private boolean running;
 
     /** @param watched null if no rules are known */
@@ -35,14 +37,11 @@ final class TargetCoverage {
         if (watched == null || running) {
             return;
         }
-        List<String> keys = new ArrayList<>(telemetry.size());
+        long keys = 0;
         for (Telemetry one : telemetry) {
-            if (one instanceof Reading reading) {
-                keys.add(reading.key());
-            }
+            keys += one instanceof Reading reading ? reading.key().hashCode() : 0;
         }
-        // a series keeps its key object, so comparing the lists reads no text; the hashes allow for another order
-        if (isKnown() && (keys.equals(series) || hash(keys) == hash(series))) {
+        if (isKnown() && keys == series) {
             return;
         }
         running = true;
@@ -53,10 +52,6 @@ final class TargetCoverage {
                     running = false;
                     result = done.result();
                 });
-    }
-
-    private static long hash(List<String> keys) {
-        return keys.stream().mapToLong(String::hashCode).sum();
     }
 
     private static List<Reading> readings(List<Telemetry> telemetry) {

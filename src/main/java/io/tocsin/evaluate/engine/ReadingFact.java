@@ -5,10 +5,7 @@ import org.kie.api.runtime.rule.FactHandle;
 
 /** One series as a fact of a session. A base class, so that what a session keeps of a series is one object. */
 public abstract class ReadingFact {
-    /**
-     * The newest reading; the engine may hold an older one where that makes no difference to any rule. Of a series that is
-     * {@link #unread}, this too may be an older one, which differs from the newest only in its value and times.
-     */
+    /** The newest reading; the engine may hold an older one where that makes no difference to any rule. */
     public Reading reading;
 
     /** Whether no rule reads the series, so that the engine has no fact of it. */

@@ -2,7 +2,9 @@ package io.tocsin.monitor.lane;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tocsin.model.Head;
 import io.tocsin.model.Life;
+import io.tocsin.model.Metric;
 import io.tocsin.model.Reading;
 import io.tocsin.model.SeenSource;
 import io.tocsin.model.Telemetry;
@@ -257,9 +259,26 @@ final class ReadingReplicator {
             Reading previous = latest.get(index);
             if (previous == null
                     || !reading.head().order().isBefore(previous.head().order())) {
-                latest.set(index, reading);
+                latest.set(index, previous == null ? reading : withKey(reading, previous.key()));
                 changedBlocks.set(index / SERIES_PER_BLOCK);
             }
+        }
+
+        /** Each reading of a metric brings its own copy of the key, which would be kept beside the one in the index. */
+        private static Reading withKey(Reading reading, String key) {
+            Head head = reading.head();
+            return reading instanceof Metric
+                    ? reading.with(new Head(
+                            head.cluster(),
+                            head.node(),
+                            head.timestamp(),
+                            head.receivedAt(),
+                            head.labels(),
+                            head.ttl(),
+                            head.fresh(),
+                            key,
+                            head.infoLabels()))
+                    : reading;
         }
 
         private int newIndex() {

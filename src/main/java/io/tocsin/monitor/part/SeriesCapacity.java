@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many series this process takes: as many as the settings allow, and no new ones while its heap is nearly full. Existing
- * series go on. Finds out whether series are refused, for an alert about it.
+ * How many series this process takes: as many as the settings allow and its heap has room for, and no new ones while that is nearly
+ * full. Existing series go on. Finds out whether series are refused, for an alert about it.
  */
 public final class SeriesCapacity {
     /** How often {@link #problem} has to be called. */
@@ -22,9 +22,16 @@ public final class SeriesCapacity {
     /** After this time without a refusal the problem is over. */
     private static final Duration OVER_AFTER = Duration.ofMinutes(5);
 
+    /**
+     * A series that no rule reads takes a quarter of this. The rest is room for its reading while all series are listed, and for its
+     * fact when a rule begins to read it.
+     */
+    private static final int HEAP_BYTES_PER_SERIES = 1000;
+
     private static final Logger LOG = LoggerFactory.getLogger(SeriesCapacity.class);
 
     private final int max;
+    private final long heapBytes;
     private final HeapNearlyFull heap = new HeapNearlyFull();
     private final SeriesLimit evaluated;
     private double refused;
@@ -33,8 +40,17 @@ public final class SeriesCapacity {
 
     /** At most so many series in all monitored clusters. */
     public SeriesCapacity(int max) {
+        this(max, Runtime.getRuntime().maxMemory());
+    }
+
+    SeriesCapacity(int max, long heapBytes) {
         this.max = max;
-        this.evaluated = new SeriesLimit(max, heap);
+        this.heapBytes = heapBytes;
+        this.evaluated = new SeriesLimit((int) Math.min(max, room()), heap);
+    }
+
+    private long room() {
+        return heapBytes / HEAP_BYTES_PER_SERIES;
     }
 
     /** For the series that are evaluated. */
@@ -66,9 +82,13 @@ public final class SeriesCapacity {
     }
 
     private String reason() {
-        return evaluated.isReached()
+        String ofHeap = "the heap of " + (heapBytes >> 20) + " MB";
+        if (!evaluated.isReached()) {
+            return ofHeap + " is nearly full (-Xmx)";
+        }
+        return max <= room()
                 ? "there are " + max + " already (telemetry.max_series)"
-                : "the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is nearly full (-Xmx)";
+                : ofHeap + " has room for " + room() + " (-Xmx)";
     }
 
     private static double sum(Search counters) {
