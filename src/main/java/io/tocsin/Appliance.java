@@ -60,6 +60,7 @@ import io.tocsin.platform.call.StatusReport;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.platform.process.MetricCatalogue;
 import io.tocsin.platform.process.ProcessMetrics;
+import io.tocsin.plugin.PluginPart;
 import io.tocsin.recover.RecoveryPart;
 import io.tocsin.replay.LocalRecording;
 import io.tocsin.replay.ReplayVerticle;
@@ -204,11 +205,14 @@ public final class Appliance implements AutoCloseable {
         start(reportPart(), Settings::report);
         startMemberStatus();
         startReload();
+        PluginPart plugins = new PluginPart(vertx, settings.store().data(), problems::report, clock, registry);
+        start(plugins, Settings::verticles);
         start(collectors(routes), PartSettings::collectors);
         start(watchdog(), PartSettings::watchdog);
         reconfiguration.started();
         Deployments.await(memberHealth.ready(), "announcement to the other members");
         store.endStart();
+        plugins.open();
         scheduleUpkeep();
         ClockJumps.start(vertx, clock.agreed(), problems);
     }

@@ -68,6 +68,7 @@ class ArchitectureTest {
             "notify",
             "collect",
             "recover",
+            "plugin",
             "scenario",
             "replay",
             "monitor",
@@ -123,6 +124,7 @@ class ArchitectureTest {
             collect    | io.vertx.. io.micrometer.. com.fasterxml.jackson.. oshi.. javax.naming.. com.google.protobuf.. io.netty.buffer io.netty.handler.codec io.netty.handler.codec.compression
             report     | io.vertx.core..
             recover    | io.vertx.. io.micrometer..
+            plugin     | io.vertx.core.. io.micrometer.. io.netty.channel io.netty.util.concurrent
             scenario   | io.vertx.core..
             replay     | io.vertx.core.. io.micrometer..
             monitor    | io.vertx.core.. io.micrometer.. org.HdrHistogram..
@@ -151,6 +153,7 @@ class ArchitectureTest {
             platform.files   |                                        |                                         | whole files are written alike everywhere, whatever they are for
             platform.execute |                                        |                                         | commands have the same limits whatever they are for
             silence          | model platform.settings                |                                         | what suppresses an alert is a pure function
+            plugin           | model bus platform..                   | io.vertx.core.. io.micrometer.. io.netty.. | a user's verticle reaches Tocsin by the event bus alone
             store.outbox     | model                                  |                                         | what a receiver is told is decided without SQL, threads and clock
             oncall           | model silence platform.settings        |                                         | who is notified at a time is a pure function
             evaluate..       | model oncall silence platform.binary   | org.kie.. org.drools..                  | rules decide by facts alone: no bus, no store, no clock
@@ -370,6 +373,7 @@ class ArchitectureTest {
                 "scenario",
                 "replay",
                 "recover",
+                "plugin",
                 "collect",
                 "notify",
                 "api",

@@ -33,6 +33,7 @@ import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingPlace;
 import io.tocsin.platform.settings.SettingProblem;
 import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.plugin.PluginReader;
 import io.tocsin.recover.RecoveryReader;
 import io.tocsin.report.ReportSettings;
 import io.tocsin.silence.MaintenanceReader;
@@ -315,7 +316,8 @@ public final class ConfigLoader {
                 ConfigOrigin.NONE,
                 ReportSettings.read(
                         root.section("report"), readerZone, receiversReader.names(), keepingIncidents(receivers)),
-                "none".equals(link) || Objects.equals(link, apiUrl(http)) ? null : link);
+                "none".equals(link) || Objects.equals(link, apiUrl(http)) ? null : link,
+                root.entries(PluginReader.SECTION, PluginReader::read));
     }
 
     private static Set<String> keepingIncidents(List<ReceiverSettings> receivers) {

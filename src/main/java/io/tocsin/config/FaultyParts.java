@@ -129,8 +129,9 @@ final class FaultyParts {
         if (last > 3 && path.get(0).path.equals(ExportersReader.SECTION)) {
             return 3;
         }
-        // a maintenance without its days would be longer than it should, an action without its nodes run for others
-        if (last > 1 && Set.of("maintenance", "recovery").contains(path.get(0).path)) {
+        // a maintenance without its days would be longer than it should, an action without its nodes run for others,
+        // and a verticle without its config do what it was not meant to
+        if (last > 1 && Set.of("maintenance", "recovery", "verticles").contains(path.get(0).path)) {
             return 1;
         }
         // a rota with other hours or people would notify the wrong ones
@@ -142,6 +143,10 @@ final class FaultyParts {
     }
 
     private static boolean isRequired(Place place) {
+        // the config of a verticle may well have a key oidc, which says nothing about Tocsin's accounts
+        if (place.path.startsWith("verticles.")) {
+            return false;
+        }
         boolean named = NAMED.stream().anyMatch(parent -> place.path.equals(parent + "." + place.name));
         return !named
                         && REQUIRED.contains(place.name)

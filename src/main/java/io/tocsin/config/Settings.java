@@ -15,6 +15,7 @@ import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.notify.WaySettings;
 import io.tocsin.notify.watchdog.WatchdogSettings;
 import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.plugin.PluginSettings;
 import io.tocsin.record.RecordingSettings;
 import io.tocsin.recover.RecoverySettings;
 import io.tocsin.report.ReportSettings;
@@ -35,6 +36,7 @@ import java.util.List;
  * @param origin what they were read from
  * @param report the weekly report, and the time zone of periods
  * @param link {@code http.link}, under which people reach the web UI; null unless it is set to an address
+ * @param verticles the users' own verticles, default none
  */
 public record Settings(
         HttpSettings http,
@@ -58,7 +60,8 @@ public record Settings(
         List<String> mistakes,
         ConfigOrigin origin,
         ReportSettings report,
-        String link) {
+        String link,
+        List<PluginSettings> verticles) {
     public Settings {
         maintenance = List.copyOf(maintenance);
         recovery = List.copyOf(recovery);
@@ -66,6 +69,57 @@ public record Settings(
         probes = List.copyOf(probes);
         receivers = List.copyOf(receivers);
         clusters = List.copyOf(clusters);
+        verticles = List.copyOf(verticles);
+    }
+
+    /** Without verticles. */
+    public Settings(
+            HttpSettings http,
+            RulesSettings rules,
+            StoreSettings store,
+            HazelcastSettings hazelcast,
+            TelemetrySettings telemetry,
+            HostSettings host,
+            HttpIntakeSettings httpIntake,
+            BusIntakeSettings busIntake,
+            List<ProbeSettings> probes,
+            List<ReceiverSettings> receivers,
+            List<Topology> clusters,
+            WatchdogSettings watchdog,
+            boolean rehearse,
+            ProxySettings proxies,
+            List<MaintenanceSettings> maintenance,
+            List<RecoverySettings> recovery,
+            SourceSettings sources,
+            OnCallSettings onCall,
+            List<String> mistakes,
+            ConfigOrigin origin,
+            ReportSettings report,
+            String link) {
+        this(
+                http,
+                rules,
+                store,
+                hazelcast,
+                telemetry,
+                host,
+                httpIntake,
+                busIntake,
+                probes,
+                receivers,
+                clusters,
+                watchdog,
+                rehearse,
+                proxies,
+                maintenance,
+                recovery,
+                sources,
+                onCall,
+                mistakes,
+                origin,
+                report,
+                link,
+                List.of());
     }
 
     /** Without a weekly report and a link. */
@@ -234,7 +288,8 @@ public record Settings(
                 found,
                 other,
                 report,
-                link);
+                link,
+                verticles);
     }
 
     /**

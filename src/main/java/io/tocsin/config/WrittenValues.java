@@ -6,6 +6,8 @@ import io.tocsin.model.Text;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.YamlNode;
 import io.tocsin.platform.settings.YamlReader;
+import io.tocsin.plugin.PluginJar;
+import io.tocsin.plugin.PluginReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -55,7 +57,8 @@ record WrittenValues(Map<List<String>, String> hashes, Map<String, String> shown
             }
         } else if (node.plain() != null) {
             String value = String.valueOf(node.plain());
-            String content = namesWatchedFile(String.join(".", path)) ? contentHash(value) : "";
+            String key = String.join(".", path);
+            String content = namesWatchedFile(key) ? contentHash(key, value) : "";
             hashes.put(path, Sha256.hex(value) + content);
         }
     }
@@ -64,14 +67,18 @@ record WrittenValues(Map<List<String>, String> hashes, Map<String, String> shown
         return Stream.concat(path.stream(), Stream.of(name)).toList();
     }
 
-    /** Whether a key names a file with a secret or a template; the files of accounts are reloaded by themselves. */
+    /** Whether a key names a file with a secret, a template or a verticle; the files of accounts are reloaded by themselves. */
     static boolean namesWatchedFile(String key) {
-        return key.endsWith(Key.FILE) && !key.equals("accounts.users_file") && !key.equals("accounts.tokens_file");
+        boolean accounts = key.equals("accounts.users_file") || key.equals("accounts.tokens_file");
+        return PluginReader.isJar(key) || key.endsWith(Key.FILE) && !accounts && !PluginReader.isConfig(key);
     }
 
-    private static String contentHash(String file) {
+    private static String contentHash(String key, String file) {
         try {
             Path path = Path.of(file.strip());
+            if (PluginReader.isJar(key)) {
+                return PluginJar.stamp(path);
+            }
             return Files.isRegularFile(path) ? Sha256.hex(YamlReader.bytes(path)) : "";
         } catch (IOException | InvalidPathException unreadable) {
             // the reader of the key reports it

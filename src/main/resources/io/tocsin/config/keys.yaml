@@ -538,6 +538,23 @@ configuration:
          nonempty: "write the program and its arguments, such as [restart-store, now]"}
       url: {type: url, secret: true, example: "https://hooks.example.org/…", about: gets a POST}
 
+  verticles:
+    about: Your own Vert.x verticles, which run in Tocsin's process and use its event bus; see docs/guides/own-verticle.md.
+    skippable: true
+    reload: true
+    entry: tickets
+    keys:
+      jar:
+        {type: path, example: plugins/tickets.jar, required: "write the path of the jar, such as plugins/tickets.jar",
+         about: "its classes and libraries, without Vert.x; it is redeployed when this file changes"}
+      class:
+        {example: com.example.TicketVerticle, required: "write the name of the verticle, such as com.example.TicketVerticle",
+         about: "the verticle, with its package"}
+      config: {type: json, example: {project: OPS}, about: "what its config() returns; any keys, which are never shown"}
+      secrets:
+        {type: map, secret: true, example: {token: "…"}, about: "further texts of its config(); NAME_file names a file
+         that contains one"}
+
   clusters:
     about: The monitored clusters. Quorum rules evaluate only those that are listed here.
     skippable: true

@@ -11,6 +11,7 @@ import io.tocsin.ProductCommands;
 import io.tocsin.api.TestCertificate;
 import io.tocsin.cli.CapturedTerminal;
 import io.tocsin.docs.CodeBlocks.Block;
+import io.tocsin.plugin.VerticleJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,6 +146,13 @@ final class ExampleInstallation {
                     entry.setValue(section.textNode(fileFor(key).toString()));
                 }
                 supplyFiles(entry.getValue(), key);
+            }
+            if (section.has("jar")) {
+                // OwnVerticleIT builds the real one
+                section.put(
+                        "jar",
+                        new VerticleJar().writeTo(home.resolve("verticle.jar")).toString());
+                section.put("class", VerticleJar.CLASS);
             }
         }
     }

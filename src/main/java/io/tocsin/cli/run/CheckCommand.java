@@ -17,6 +17,7 @@ import io.tocsin.cli.run.check.CriticalAlertCheck;
 import io.tocsin.cli.run.check.NodeCheck;
 import io.tocsin.cli.run.check.ReferenceCheck;
 import io.tocsin.cli.run.check.RotaCheck;
+import io.tocsin.cli.run.check.VerticleCheck;
 import io.tocsin.config.ConfigPlace;
 import io.tocsin.config.ConfigProblem;
 import io.tocsin.config.ConfigProblems;
@@ -100,6 +101,7 @@ public final class CheckCommand extends Subcommand {
         run.config(() -> config.load(terminal, project, given, data));
         run.rotas(services.rotas());
         run.accounts();
+        run.verticles();
         Path path = given != null ? given : run.rulesPath();
         boolean alone = file && place != null && path.equals(place) && !RulesFolder.named(place);
         Path rules = project != null && given == null ? project.resolve(path) : path;
@@ -322,6 +324,13 @@ public final class CheckCommand extends Subcommand {
                 found.addAll(RotaCheck.gaps(loaded, now));
                 found.addAll(RotaCheck.changes(loaded, inForce, now));
                 found.addAll(RotaCheck.anyCountry(loaded));
+            }
+        }
+
+        /** Checks the jars that the configuration names. */
+        void verticles() {
+            if (loaded != null) {
+                found.addAll(VerticleCheck.found(loaded));
             }
         }
 

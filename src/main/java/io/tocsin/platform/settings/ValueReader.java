@@ -66,6 +66,7 @@ final class ValueReader {
         }
         return switch (type) {
             case MAP -> map();
+            case JSON -> json();
             case HEADERS -> HeadersReader.read(section);
             case TEMPLATE -> template();
             default -> key.has(LIST) || type == ValueType.COMMAND ? list() : key.has(SECRET) ? secret() : single();
@@ -191,6 +192,39 @@ final class ValueReader {
             }
         }
         return values;
+    }
+
+    private Object json() {
+        if (section.node(name) instanceof YamlNode.Mapping keys) {
+            section.show(name, HIDDEN);
+            return typed(keys);
+        }
+        if (section.isSet(name)) {
+            section.wrongForm(name, "expected keys below it, such as {project: OPS}");
+        }
+        return Map.of();
+    }
+
+    /** A variable, {@code --set} and the copy of the last configuration have only texts, in which 8080 stands for a number. */
+    private static Object typed(YamlNode node) {
+        if (node instanceof YamlNode.Mapping keys) {
+            Map<String, Object> values = new LinkedHashMap<>();
+            keys.entries().forEach((name, entry) -> values.put(name, typed(entry.value())));
+            return values;
+        }
+        if (node instanceof YamlNode.Sequence list) {
+            return list.items().stream().map(ValueReader::typed).toList();
+        }
+        if (node.place().line() > 0 || !(node.plain() instanceof String text)) {
+            return node.plain();
+        }
+        if (text.matches("0|-?[1-9]\\d{0,17}")) {
+            return Long.valueOf(text);
+        }
+        if (text.matches("-?(0|[1-9]\\d{0,8})\\.\\d{1,6}")) {
+            return Double.valueOf(text);
+        }
+        return text.matches("true|false") ? Boolean.valueOf(text) : text;
     }
 
     private Object template() {

@@ -56,6 +56,8 @@ enum ValueType {
     COMMAND,
     /** Texts by names that users choose. */
     MAP,
+    /** Any keys with values, lists and further keys, as a {@code Map} for JSON. It is never shown, as it can contain passwords. */
+    JSON,
     /** Secrets by the names of HTTP headers. */
     HEADERS;
 

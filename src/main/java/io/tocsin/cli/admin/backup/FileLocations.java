@@ -3,6 +3,7 @@ package io.tocsin.cli.admin.backup;
 import io.tocsin.collect.metrics.ExportersReader;
 import io.tocsin.config.LoadedConfig;
 import io.tocsin.evaluate.parse.RuleFolderListing;
+import io.tocsin.plugin.PluginReader;
 import io.tocsin.store.StoreFiles;
 import io.tocsin.store.StoreSettings;
 import java.io.File;
@@ -159,6 +160,7 @@ public final class FileLocations {
     private Stream<String> named() {
         return values.keySet().stream()
                 .filter(key -> key.endsWith(FILE_KEY)
+                        || PluginReader.isJar(key)
                         || CERTIFICATES.contains(key)
                         || CLIENT_CERTIFICATES.matcher(key).matches())
                 .filter(key -> !value(key).isEmpty())

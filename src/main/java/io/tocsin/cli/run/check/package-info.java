@@ -7,6 +7,7 @@
  *   <li>{@link RuleCheck} compiles the rules, and {@link CriticalAlertCheck} finds out whether a critical alert reaches
  *       anybody.
  *   <li>{@link ReferenceCheck} finds unknown receivers and actions, and {@link RotaCheck} the gaps in rotas.
+ *   <li>{@link VerticleCheck} opens the jars of verticles.
  * </ul>
  */
 package io.tocsin.cli.run.check;
