@@ -4,6 +4,7 @@ import io.tocsin.cli.command.ProductServices;
 import io.tocsin.cli.output.Terminal;
 import io.tocsin.config.Settings;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.Set;
 
 /**
@@ -40,13 +41,39 @@ public record Benches(
         int run(P plan, Terminal terminal, ProductServices.OutputOptions output) throws Exception;
     }
 
+    /** A measurement of the rule engine. */
+    public enum EnginePart {
+        /** Readings a second, beside Drools alone and a plain loop. */
+        RATES,
+        /** The same with 500,000 series. */
+        RATES_500K,
+        /** The conversion of an exporter's samples. */
+        CONVERT,
+        /** A step of a sum and of a total. */
+        SUMS,
+        /** Series with windows, which are also saved and restored. */
+        WINDOWS,
+        /** New alerts among silences, with a cause and with a table of routes. */
+        ALERTS,
+        /** Open alerts that escalate. */
+        LADDER,
+        /** The bytes of a series and of an alert. */
+        HEAP
+    }
+
     /**
      * Options of {@code bench engine}.
      *
      * @param seconds length of each measurement, seconds
      * @param series number of series
+     * @param parts what to measure
      */
-    public record Engine(int seconds, int series) {}
+    public record Engine(int seconds, int series, Set<EnginePart> parts) {
+        /** With all parts. */
+        public Engine(int seconds, int series) {
+            this(seconds, series, EnumSet.allOf(EnginePart.class));
+        }
+    }
 
     /** A measurement of three members. */
     public enum ClusterPart {

@@ -47,34 +47,50 @@ public final class EngineBench {
     public static int run(Benches.Engine plan, Terminal terminal, ProductServices.OutputOptions output) {
         Progress progress = new Progress(terminal);
         EngineBench bench = new EngineBench(plan.seconds(), plan.series(), progress::show);
-        bench.measure();
+        plan.parts().forEach(bench::measure);
         progress.clear();
         EngineReport report = new EngineReport(Machine.here(), bench.results, bench.leftOut);
         terminal.out().println(output.json() ? report.json() : report.table());
         return 0;
     }
 
-    private void measure() {
-        if (fits("rates at " + series + " series", (long) series * 1600 / MB + 500)) {
-            measureRates("", series);
+    private void measure(Benches.EnginePart part) {
+        switch (part) {
+            case RATES -> {
+                if (fits("rates at " + series + " series", (long) series * 1600 / MB + 500)) {
+                    measureRates("", series);
+                }
+            }
+            case RATES_500K -> {
+                if (fits("rates at " + MANY_SERIES + " series", 1200)) {
+                    measureRates("_500k", MANY_SERIES);
+                }
+            }
+            case CONVERT -> {
+                addIfFits("convert", 400, () -> ConversionBench.plain(seconds, progress));
+                addIfFits("convert_buckets", 400, () -> ConversionBench.histograms(seconds, progress));
+            }
+            case SUMS -> {
+                addIfFits("sum", 400, () -> SumBench.measure(FEW_SERIES, SUM_STEPS, progress));
+                addIfFits("total", 400, () -> SumBench.total(FEW_SERIES, SUM_STEPS, progress));
+            }
+            case WINDOWS -> {
+                if (fits("windows", 1500)) {
+                    results.addAll(new WindowBench(WINDOWED_SERIES, HeapUse::used, progress)
+                            .measure(Duration.ofSeconds(seconds)));
+                }
+            }
+            case ALERTS -> {
+                addIfFits("silences", 400, () -> SuppressionBench.silences(FEW_ALERTS, SILENCES, progress));
+                addIfFits("consequences", 400, () -> SuppressionBench.consequences(FEW_ALERTS, progress));
+                addIfFits("routes", 400, () -> RouteTableBench.measure(FEW_ALERTS, ROUTE_ROWS, ROUTE_PAIRS, progress));
+            }
+            case LADDER -> addIfFits("ladder", 1000, () -> EscalationBench.measure(ALERTS, progress));
+            case HEAP -> {
+                addIfFits("heap_series", 600, () -> HeapUse.series(FEW_SERIES, MANY_SERIES, progress));
+                addIfFits("heap_alert", 800, () -> HeapUse.alerts(ALERTS, progress));
+            }
         }
-        if (fits("rates at " + MANY_SERIES + " series", 1200)) {
-            measureRates("_500k", MANY_SERIES);
-        }
-        addIfFits("convert", 400, () -> ConversionBench.plain(seconds, progress));
-        addIfFits("convert_buckets", 400, () -> ConversionBench.histograms(seconds, progress));
-        addIfFits("sum", 400, () -> SumBench.measure(FEW_SERIES, SUM_STEPS, progress));
-        addIfFits("total", 400, () -> SumBench.total(FEW_SERIES, SUM_STEPS, progress));
-        if (fits("windows", 1500)) {
-            results.addAll(
-                    new WindowBench(WINDOWED_SERIES, HeapUse::used, progress).measure(Duration.ofSeconds(seconds)));
-        }
-        addIfFits("silences", 400, () -> SuppressionBench.silences(FEW_ALERTS, SILENCES, progress));
-        addIfFits("consequences", 400, () -> SuppressionBench.consequences(FEW_ALERTS, progress));
-        addIfFits("routes", 400, () -> RouteTableBench.measure(FEW_ALERTS, ROUTE_ROWS, ROUTE_PAIRS, progress));
-        addIfFits("ladder", 1000, () -> EscalationBench.measure(ALERTS, progress));
-        addIfFits("heap_series", 600, () -> HeapUse.series(FEW_SERIES, MANY_SERIES, progress));
-        addIfFits("heap_alert", 800, () -> HeapUse.alerts(ALERTS, progress));
     }
 
     private void measureRates(String suffix, int series) {

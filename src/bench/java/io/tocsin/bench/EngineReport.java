@@ -28,11 +28,14 @@ record EngineReport(Machine machine, List<Measurement> results, List<String> lef
 
     String table() {
         StringBuilder text = new StringBuilder(machine.line()).append("\n\n");
-        text.append(String.format(ROW, "name", "readings/s", "CPU ns", "x plain", "x drools", "what"));
-        results.stream()
+        List<Measurement> speeds = results.stream()
                 .filter(result -> result.figures().containsKey(Measurement.PER_SEC))
-                .forEach(result -> text.append(speed(result)));
-        text.append('\n');
+                .toList();
+        if (!speeds.isEmpty()) {
+            text.append(String.format(ROW, "name", "readings/s", "CPU ns", "x plain", "x drools", "what"));
+            speeds.forEach(result -> text.append(speed(result)));
+            text.append('\n');
+        }
         results.stream()
                 .filter(result -> !result.figures().containsKey(Measurement.PER_SEC))
                 .forEach(result -> text.append(other(result)));

@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "idle",
         description = {
-            "Measure memory and CPU beside Prometheus, at rest and in an outage.",
+            "Measure memory and CPU beside other monitors, at rest and in an outage.",
             "Starts an appliance with the shipped rules on this machine, which scrapes healthy servers every 15"
-                    + " seconds. Prometheus and Alertmanager do the same if they are installed. Takes twelve minutes"
-                    + " and stops everything that it started."
+                    + " seconds. Prometheus and VictoriaMetrics, each with Alertmanager, do the same if they are installed."
+                    + " Takes twelve minutes and stops everything that it started."
         },
         footer = {
             "",

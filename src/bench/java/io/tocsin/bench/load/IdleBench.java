@@ -27,10 +27,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * {@code tocsin bench idle}: what an installation costs while nothing is wrong, and in an outage. An appliance with the shipped rules
- * scrapes and records servers. Another version, and Prometheus with Alertmanager, do the same at the same time, so that all of them
+ * scrapes and records servers. Another version, Prometheus and VictoriaMetrics do the same at the same time, so that all of them
  * meet the same machine.
  */
 public final class IdleBench {
@@ -51,8 +52,10 @@ public final class IdleBench {
     private static final String OUTAGE_CPU = "outage_cpu_percent";
     private static final String OUTAGE_RESIDENT = "outage_resident_mb";
     private static final String RECORDED = "recorded_mb_per_hour";
-    private static final String TIMES_OTHER = "_times_other";
-    private static final String TIMES_PROMETHEUS = "_times_prometheus";
+    private static final String TIMES = "_times_";
+    private static final String OTHER = "other";
+    private static final String PROMETHEUS = "prometheus";
+    private static final String VICTORIA_METRICS = "victoriametrics";
 
     /** What the shipped rules watch on a server. */
     private static final Map<String, String> PROMETHEUS_RULES = Map.of(
@@ -92,17 +95,20 @@ public final class IdleBench {
                 + EVERY_SECONDS + " s";
         List<Product> appliances = new ArrayList<>(List.of(appliance("tocsin", what, null, targets)));
         if (plan.other() != null) {
-            appliances.add(appliance("other", "the same with " + plan.other(), plan.other(), targets));
+            appliances.add(appliance(OTHER, "the same with " + plan.other(), plan.other(), targets));
         }
         Optional<Product> prometheus = prometheus(environment, targets);
+        Optional<Product> victoriaMetrics = victoriaMetrics(environment, targets);
+        List<Product> peers =
+                Stream.concat(prometheus.stream(), victoriaMetrics.stream()).toList();
         List<Product> all = new ArrayList<>(appliances);
-        prometheus.ifPresent(all::add);
+        all.addAll(peers);
         boolean good = observe(all, appliances);
         for (Product appliance : appliances) {
-            prometheus.ifPresent(peer -> compare(appliance.result, peer.result, TIMES_PROMETHEUS));
+            peers.forEach(peer -> compare(appliance.result, peer.result));
         }
         if (plan.other() != null) {
-            compare(appliances.get(0).result, appliances.get(1).result, TIMES_OTHER);
+            compare(appliances.get(0).result, appliances.get(1).result);
         }
         if (plan.outage() > 0) {
             good &= outage(exporters, all, appliances);
@@ -110,11 +116,18 @@ public final class IdleBench {
         List<Measurement> rows =
                 new ArrayList<>(all.stream().map(one -> one.result).toList());
         if (prometheus.isEmpty()) {
-            rows.add(new Measurement(
-                    "prometheus",
-                    "not installed, so not compared; on Debian: apt install prometheus prometheus-alertmanager"));
+            rows.add(notInstalled(PROMETHEUS, "prometheus"));
+        }
+        if (victoriaMetrics.isEmpty()) {
+            rows.add(notInstalled(VICTORIA_METRICS, "victoria-metrics"));
         }
         return new ComparisonTable("idle", machine, rows, labels(), good);
+    }
+
+    private static Measurement notInstalled(String peer, String debianPackage) {
+        return new Measurement(
+                peer,
+                "not installed, so not compared; on Debian: apt install " + debianPackage + " prometheus-alertmanager");
     }
 
     private Product appliance(String name, String what, Path jar, Path targets) throws IOException {
@@ -146,17 +159,42 @@ public final class IdleBench {
         if (prometheus.isEmpty() || alertmanager.isEmpty()) {
             return Optional.empty();
         }
-        JsonArray rules = new JsonArray();
-        PROMETHEUS_RULES.forEach((name, condition) -> rules.add(JsonObject.of("alert", name, "expr", condition)));
+        JsonArray rules = peerRules();
         long started = System.nanoTime();
         Alertmanager behind = new Alertmanager(
                 context, alertmanager.get(), Alertmanager.Grouping.GROUPED, context.folder("alertmanager"));
         MemberProcess scraper = Prometheus.start(
                 context, prometheus.get(), behind, targets, rules, context.folder("prometheus"), EVERY_SECONDS);
         Measurement result = new Measurement(
-                "prometheus",
+                PROMETHEUS,
                 "the same by Prometheus with " + rules.size() + " rules, and Alertmanager; the sum of both");
         return Optional.of(new Product(result, started, List.of(scraper, behind.process())));
+    }
+
+    private Optional<Product> victoriaMetrics(Map<String, String> environment, Path targets) throws IOException {
+        Optional<VictoriaMetrics> programs = VictoriaMetrics.installed(environment);
+        Optional<Path> alertmanager = Alertmanager.program(environment);
+        if (programs.isEmpty() || alertmanager.isEmpty()) {
+            return Optional.empty();
+        }
+        JsonArray rules = peerRules();
+        long started = System.nanoTime();
+        Alertmanager behind = new Alertmanager(
+                context, alertmanager.get(), Alertmanager.Grouping.GROUPED, context.folder("vmalert-alertmanager"));
+        List<MemberProcess> processes =
+                new ArrayList<>(programs.get().start(context, behind, targets, rules, EVERY_SECONDS));
+        processes.add(behind.process());
+        Measurement result = new Measurement(
+                VICTORIA_METRICS,
+                "the same by VictoriaMetrics, vmalert with " + rules.size()
+                        + " rules, and Alertmanager; the sum of all three");
+        return Optional.of(new Product(result, started, processes));
+    }
+
+    private static JsonArray peerRules() {
+        JsonArray rules = new JsonArray();
+        PROMETHEUS_RULES.forEach((name, condition) -> rules.add(JsonObject.of("alert", name, "expr", condition)));
+        return rules;
     }
 
     /** Memory is read at the same age of each product, and the later period is the same for all. Returns whether all was scraped. */
@@ -229,9 +267,9 @@ public final class IdleBench {
                 && metrics.sum("tocsin_collected_total{source=\"scrape\"") > 0;
     }
 
-    private static void compare(Measurement own, Measurement peer, String ratio) {
+    private static void compare(Measurement own, Measurement peer) {
         for (String figure : List.of(EARLY, CPU, RESIDENT)) {
-            add(own, figure + ratio, own.figure(figure) / peer.figure(figure));
+            add(own, figure + TIMES + peer.name(), own.figure(figure) / peer.figure(figure));
         }
     }
 
@@ -245,23 +283,26 @@ public final class IdleBench {
     private Map<String, String> labels() {
         Map<String, String> labels = new LinkedHashMap<>();
         labels.put(EARLY, "MB resident after " + earlySeconds + " s");
-        labels.put(EARLY + TIMES_OTHER, "  × other");
-        labels.put(EARLY + TIMES_PROMETHEUS, "  × prometheus");
+        addRatioLabels(labels, EARLY);
         labels.put(CPU_BEFORE, "seconds of CPU in the first " + plan.after() + " s");
         labels.put(CPU, "% of a core in the next " + plan.seconds() + " s");
-        labels.put(CPU + TIMES_OTHER, "  × other");
-        labels.put(CPU + TIMES_PROMETHEUS, "  × prometheus");
+        addRatioLabels(labels, CPU);
         labels.put(WAKE_UPS, "wake-ups a second");
         labels.put(THREADS, "threads");
         labels.put(RESIDENT, "MB resident after that");
-        labels.put(RESIDENT + TIMES_OTHER, "  × other");
-        labels.put(RESIDENT + TIMES_PROMETHEUS, "  × prometheus");
+        addRatioLabels(labels, RESIDENT);
         labels.put(RECORDED, "MB recorded in an hour");
         labels.put(FAILED, "failed scrapes");
         labels.put(OUTAGE_CPU, "% of a core in an outage of " + plan.outage());
         labels.put(OUTAGE_RESIDENT, "MB resident after the outage");
         OutageWatch.addLabels(labels);
         return labels;
+    }
+
+    private static void addRatioLabels(Map<String, String> labels, String figure) {
+        for (String peer : List.of(OTHER, PROMETHEUS, VICTORIA_METRICS)) {
+            labels.put(figure + TIMES + peer, "  × " + peer);
+        }
     }
 
     /** The processes of one column, whose figures are added up. */

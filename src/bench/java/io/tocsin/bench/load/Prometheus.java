@@ -43,12 +43,23 @@ final class Prometheus {
             Path folder,
             int every)
             throws IOException {
-        JsonObject group = new JsonObject().put("name", "limits").put("rules", alerts);
-        Path rules = Files.writeString(
-                folder.resolve("limits.yml"),
-                JsonObject.of("groups", JsonArray.of(group)).encodePrettily());
+        Path rules = writeRules(alerts, folder);
         String config = config(alertmanager, targets, rules, every + "s").encodePrettily();
         return serve(context, program, folder, config, "--storage.tsdb.path=" + folder.resolve("metrics"));
+    }
+
+    /** Writes a file with these alerting rules into a folder, and returns it. */
+    static Path writeRules(JsonArray alerts, Path folder) throws IOException {
+        JsonObject group = new JsonObject().put("name", "limits").put("rules", alerts);
+        return Files.writeString(
+                folder.resolve("limits.yml"),
+                JsonObject.of("groups", JsonArray.of(group)).encodePrettily());
+    }
+
+    /** The {@code scrape_configs} for a file that lists the targets. */
+    static JsonArray jobs(Path targets) {
+        JsonObject files = JsonObject.of("files", JsonArray.of(targets.toString()));
+        return JsonArray.of(JsonObject.of("job_name", "bench", "file_sd_configs", JsonArray.of(files)));
     }
 
     /** Starts Prometheus or Alertmanager with this configuration on a free port, and waits until it is ready. */
@@ -65,8 +76,6 @@ final class Prometheus {
 
     /** JSON, which is YAML too. */
     private static JsonObject config(Alertmanager alertmanager, Path targets, Path rules, String every) {
-        JsonObject files = new JsonObject().put("files", new JsonArray().add(targets.toString()));
-        JsonObject job = new JsonObject().put("job_name", "bench").put("file_sd_configs", new JsonArray().add(files));
         JsonObject receiver = new JsonObject()
                 .put(
                         "static_configs",
@@ -75,7 +84,7 @@ final class Prometheus {
                                         .put("targets", new JsonArray().add("127.0.0.1:" + alertmanager.port()))));
         return new JsonObject()
                 .put("global", new JsonObject().put("scrape_interval", every).put("evaluation_interval", every))
-                .put("scrape_configs", new JsonArray().add(job))
+                .put("scrape_configs", jobs(targets))
                 .put("rule_files", new JsonArray().add(rules.toString()))
                 .put("alerting", new JsonObject().put("alertmanagers", new JsonArray().add(receiver)));
     }

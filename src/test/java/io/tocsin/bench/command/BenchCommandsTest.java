@@ -56,6 +56,7 @@ class BenchCommandsTest {
     @Test
     void optionsSetHowMuchIsMeasured() {
         measure("engine", "--seconds", "2");
+        measure("engine", "--only", "heap,rates_500k");
         measure("ingest", "--only", "single,ndjson");
         measure("latency");
         measure("storm", "--alerts", "7");
@@ -64,6 +65,7 @@ class BenchCommandsTest {
         assertThat(plans)
                 .containsExactly(
                         new Benches.Engine(2, 10_000),
+                        new Benches.Engine(5, 10_000, Set.of(Benches.EnginePart.RATES_500K, Benches.EnginePart.HEAP)),
                         new Benches.Ingest(15, 10_000, Set.of(Benches.Form.NDJSON, Benches.Form.SINGLE), 1, null),
                         new Benches.Latency(500, null),
                         new Benches.Storm(Set.of(StormPart.RATE, StormPart.HEAP), 7, 7, 3, null),
@@ -77,6 +79,7 @@ class BenchCommandsTest {
                 .contains("--only speed: allowed: takeover, freeze, handover, throughput");
         assertThat(refused("cluster", "--store", STORE, "--kills", "-1")).contains("--kills -1: allowed: 0 to");
         assertThat(refused("engine", "--seconds", "0")).contains("--seconds 0: allowed: 1 to");
+        assertThat(refused("engine", "--only", "speed")).contains("--only speed: allowed: rates, rates_500k, convert");
         assertThat(refused("storm", "--rounds", "0")).contains("--rounds 0: allowed: 1 to");
         assertThat(refused("storm", "--other", "none.jar")).contains("--other none.jar: no such file");
         assertThat(refused("ingest", "--other", "none.jar")).contains("--other none.jar: no such file");

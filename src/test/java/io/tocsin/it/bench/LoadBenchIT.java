@@ -46,6 +46,21 @@ class LoadBenchIT {
 
     @Test
     @EnabledIfSystemProperty(named = "tocsin.figures", matches = "true")
+    void idleComparesWithEachPeerThatIsInstalled() {
+        Map<String, JsonObject> results =
+                new BenchRun(folder, "idle", "--servers", "3", "--after", "20", "--seconds", "14").results();
+
+        assertThat(results).containsOnlyKeys("tocsin", "prometheus", "victoriametrics");
+        for (String peer : List.of("prometheus", "victoriametrics")) {
+            boolean installed = !results.get(peer).getString("what").startsWith("not installed");
+            assertThat(results.get(peer).containsKey("resident_mb")).isEqualTo(installed);
+            assertThat(results.get("tocsin").containsKey("resident_mb_times_" + peer))
+                    .isEqualTo(installed);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "tocsin.figures", matches = "true")
     void latencyMeasuresEveryAlert() {
         Map<String, JsonObject> results = new BenchRun(folder, "latency", "--alerts", "20").results();
 
