@@ -18,7 +18,7 @@ final class CachedRuleListing implements Supplier<FileWatcher.Listing> {
     static final int LOOKS_TO_SETTLE = 10;
 
     /** Some file systems keep no times of folders, and a change of permissions does not show in them. */
-    static final int WALK_EVERY = 25;
+    static final int WALK_EVERY = 15;
 
     private final Supplier<RuleFolderListing> walk;
     private RuleFolderListing found;

@@ -43,8 +43,9 @@ final class FileWatcher {
      *
      * @param attributes null if it could not be read
      * @param content its hash
+     * @param settled whether its time was so long ago that a later change must show in it
      */
-    private record FileState(BasicFileAttributes attributes, String content) {
+    private record FileState(BasicFileAttributes attributes, String content, boolean settled) {
         boolean hasAttributes(BasicFileAttributes now) {
             return attributes != null
                     && Objects.equals(attributes.fileKey(), now.fileKey())
@@ -114,22 +115,21 @@ final class FileWatcher {
         problems = found.problems().stream().map(String::valueOf).toList();
     }
 
-    /** Reads a file only if its attributes changed, or if it was not written before {@code settled}. */
+    /** Reads a file only if its attributes changed, or if it had just been written when it was read last. */
     private static FileState state(Path file, FileState before, Instant settled) {
         try {
             BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-            if (before != null
-                    && before.hasAttributes(now)
-                    && now.lastModifiedTime().toInstant().isBefore(settled)) {
+            if (before != null && before.settled() && before.hasAttributes(now)) {
                 return before;
             }
             return new FileState(
                     now,
                     now.size() > MAX_HASHED_BYTES || !now.isRegularFile()
                             ? now.fileKey() + " " + now.lastModifiedTime() + " " + now.size()
-                            : Sha256.hex(Files.readAllBytes(file)));
+                            : Sha256.hex(Files.readAllBytes(file)),
+                    now.lastModifiedTime().toInstant().isBefore(settled));
         } catch (IOException unreadable) {
-            return new FileState(null, "cannot be read");
+            return new FileState(null, "cannot be read", false);
         }
     }
 }

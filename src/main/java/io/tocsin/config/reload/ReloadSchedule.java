@@ -18,10 +18,30 @@ public final class ReloadSchedule {
     /** How long a saved part waits at most for the files of the other to stop changing. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /** The pause between two looks at the files while somebody may be editing them. A save is acknowledged within a second. */
+    static final Duration LOOK_OFTEN = Duration.ofMillis(400);
+
+    /** The pause otherwise. Each look asks for the times of hundreds of files, which is much for an idle process. */
+    static final Duration LOOK_SELDOM = Duration.ofSeconds(2);
+
+    /** How long after the start or a change somebody may be editing. */
+    static final Duration EDITING = Duration.ofMinutes(2);
+
     private final Map<Part, Long> versions = new EnumMap<>(Map.of(Part.RULES, 0L, Part.CONFIGURATION, 0L));
 
     /** When the parts changed last whose present version has not been judged. */
     private final Map<Part, Long> changedAt = new EnumMap<>(Part.class);
+
+    /** When a file changed last, or else when the first look was planned; null before that. */
+    private Long lastChange;
+
+    /** How long to wait before the next look at the files. */
+    Duration untilNextLook(long now) {
+        if (lastChange == null) {
+            lastChange = now;
+        }
+        return now - lastChange < EDITING.toNanos() ? LOOK_OFTEN : LOOK_SELDOM;
+    }
 
     /** Notes the version that the files of a part have. Returns whether this begins an edit, rather than continuing one or none. */
     public boolean seen(Part part, long version, long now) {
@@ -29,6 +49,7 @@ public final class ReloadSchedule {
             return false;
         }
         versions.put(part, version);
+        lastChange = now;
         return changedAt.put(part, now) == null;
     }
 

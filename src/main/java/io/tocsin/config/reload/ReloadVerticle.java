@@ -41,9 +41,6 @@ import org.slf4j.LoggerFactory;
 final class ReloadVerticle extends VerticleBase implements RuleReloads {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadVerticle.class);
 
-    /** Short enough that a save is acknowledged within a second. */
-    private static final Duration POLL = Duration.ofMillis(400);
-
     /** How often a requested reload reads files that change while they are checked. */
     private static final int MAX_READS = 3;
 
@@ -157,7 +154,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
             sharedRules.look();
         }
         if (watch) {
-            timers.after(POLL, this::look);
+            planLook();
         }
         return Future.succeededFuture();
     }
@@ -242,6 +239,10 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
         return onRequest(Trigger.HTTP, force, true);
     }
 
+    private void planLook() {
+        timers.after(schedule.untilNextLook(timers.nanos()), this::look);
+    }
+
     /** Looks at the files on a thread of its own, so that a change is acknowledged while other rules are prepared. */
     private void look() {
         if (stopped) {
@@ -260,7 +261,7 @@ final class ReloadVerticle extends VerticleBase implements RuleReloads {
                     } else {
                         LOG.error(LogFamily.FAILURE, "❌ files cannot be watched", failure);
                     }
-                    timers.after(POLL, this::look);
+                    planLook();
                 });
     }
 

@@ -102,6 +102,18 @@ class FileWatcherTest {
     }
 
     @Test
+    void changeWithoutAnotherSizeOrTimeIsDetectedAfterALongPause() throws IOException {
+        Path file = rules.resolve("threshold/memory.drl");
+        FileTime written = FileTime.from(now.minusSeconds(2));
+        Files.setLastModifiedTime(file, written);
+        isNotReported();
+        Files.writeString(file, "two");
+        Files.setLastModifiedTime(file, written);
+        now = now.plus(ReloadSchedule.LOOK_SELDOM);
+        isReportedOnce();
+    }
+
+    @Test
     void editorThatRenamesATemporaryFileIsReportedOnce() throws IOException {
         write("threshold/memory.drl~", "two");
         write("threshold/.memory.drl.swp", "x");

@@ -39,6 +39,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -218,6 +219,25 @@ class ReloadVerticleTest {
 
         assertThat(timers).hasSize(1);
         assertThatCode(() -> timers.get(0).handle(null)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void filesAreSeldomLookedAtUntilOneChanges() throws Exception {
+        deploy();
+        Eventually.await().until(() -> clock.next().isPresent());
+        clock.advance(ReloadSchedule.EDITING);
+        assertThat(untilNextLook()).isEqualTo(ReloadSchedule.LOOK_SELDOM);
+
+        write(FILE, RULE.replace("85", "86"));
+        clock.advance(ReloadSchedule.LOOK_SELDOM);
+        assertThat(untilNextLook()).isEqualTo(ReloadSchedule.LOOK_OFTEN);
+        await().until(() -> !hashesAtLanes.isEmpty());
+    }
+
+    private Duration untilNextLook() {
+        return Duration.between(
+                clock.instant(),
+                Eventually.await().until(clock::next, Optional::isPresent).orElseThrow());
     }
 
     @Test
