@@ -94,7 +94,15 @@ public record ReadMetrics(boolean all, Set<String> names, Set<String> ofTables, 
 
     /** Whether a rule reads the {@link Metric}s of a name. */
     public boolean contains(String name) {
-        return all || names.contains(name) || name != null && endings.stream().anyMatch(name::endsWith);
+        if (all || names.contains(name)) {
+            return true;
+        }
+        for (String ending : endings) {
+            if (name != null && name.endsWith(ending)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether these rules read all that others do. */

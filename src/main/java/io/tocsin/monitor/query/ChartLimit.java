@@ -87,6 +87,10 @@ public final class ChartLimit {
             count(to, 1);
         }
 
+        boolean hasRoom(Rank rank) {
+            return room(rank) > 0;
+        }
+
         /** Whether a chart of a rank has to give way. */
         boolean isExceeded(Rank rank) {
             return room(rank) < 0;

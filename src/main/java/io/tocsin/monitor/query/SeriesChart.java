@@ -14,6 +14,7 @@ import io.tocsin.model.Wire;
 import io.tocsin.monitor.query.ChartLimit.Rank;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -35,13 +36,21 @@ final class SeriesChart {
 
     private final ChartFigures figures;
     private final String keyHash;
+
+    /** A reading with the present labels. Its figure and times may be outdated. */
     private Reading latest;
+
+    private long receivedSecond;
+    private int receivedNano;
     private long latestSample;
     /** The first sample at which its last alert is more than an hour ago. */
     private long alertShownUntil;
 
     /** The rank under which the budget counts it. */
     Rank rank;
+
+    /** Its rank without an alert; null if that has to be worked out again. */
+    Rank ownRank;
 
     /** Whether a rule reads the series, as of the last sample. */
     boolean readByRules;
@@ -52,7 +61,7 @@ final class SeriesChart {
         this.keyHash = hash(first.key());
         this.figures = new ChartFigures(slots, (int) (sample % slots), first.figure());
         this.latest = first;
-        this.latestSample = sample;
+        noteSampled(first, sample);
     }
 
     /**
@@ -79,7 +88,7 @@ final class SeriesChart {
 
     /** Adds a sample. It stays empty if the newest reading is null or was sampled before. */
     void sample(Reading newest, long sample) {
-        if (newest != null && newest.receivedAt().isAfter(latest.receivedAt())) {
+        if (newest != null && isNew(newest.receivedAt())) {
             set(newest, sample);
         } else {
             figures.set(slot(sample), Double.NaN);
@@ -96,8 +105,24 @@ final class SeriesChart {
 
     private void set(Reading reading, long sample) {
         figures.set(slot(sample), reading.figure());
-        latest = reading;
+        noteSampled(reading, sample);
+        // a reading that was kept until the next sample would be copied by each garbage collection meanwhile
+        if (!reading.labels().equals(latest.labels())
+                || reading.head().isQueried() != latest.head().isQueried()) {
+            latest = reading;
+            ownRank = null;
+        }
+    }
+
+    private void noteSampled(Reading reading, long sample) {
+        receivedSecond = reading.receivedAt().getEpochSecond();
+        receivedNano = reading.receivedAt().getNano();
         latestSample = sample;
+    }
+
+    private boolean isNew(Instant received) {
+        return received.getEpochSecond() > receivedSecond
+                || received.getEpochSecond() == receivedSecond && received.getNano() > receivedNano;
     }
 
     private int slot(long sample) {

@@ -14,6 +14,7 @@ import io.tocsin.monitor.query.ChartLimit.Rank;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,9 @@ final class SeriesCharts {
     /** In large clusters only every fourth sample looks for new series, which takes a scan of all readings. */
     private static final int SCAN_EVERY = 4;
 
+    /** After so many samples, series that were refused a chart try again in any case. */
+    private static final int RETRY_EVERY = 20;
+
     private static final int SMALL_CLUSTER = 5_000;
 
     private final Map<String, SeriesChart> charts = new HashMap<>();
@@ -48,6 +52,8 @@ final class SeriesCharts {
 
     private long sample = -1;
     private long seriesWithoutChart;
+    private boolean scanIsDue;
+    private long scans;
 
     SeriesCharts(ChartLimit.Share limit) {
         this.limit = limit;
@@ -62,22 +68,58 @@ final class SeriesCharts {
         sample++;
         sampleTimes[(int) (sample % SLOTS)] = now.toEpochMilli();
         FactLookup lookup = monitor.session().lookup();
+        ReadMetrics readBefore = read;
         read = monitor.session().rules().readMetrics();
-        charts.forEach((key, chart) -> {
-            Reading newest = lookup.reading(key);
-            chart.sample(newest != null && SeriesChart.hasFigure(newest) ? newest : null, sample);
-        });
-        removeIf(chart -> chart.isEmpty(sample));
+        boolean otherRules = read != readBefore;
+        int charted = sampleCharts(lookup, otherRules);
         windows.sample(monitor, sample);
-        if (sample % SCAN_EVERY == 0 || monitor.session().size() <= SMALL_CLUSTER) {
-            seriesWithoutChart = 0;
-            Consumer<Reading> add = one -> seriesWithoutChart += addChart(one, rank(one), lookup) ? 0 : 1;
-            lookup.eachRead(add);
-            lookup.eachUnread(add);
+        scanIsDue |= otherRules;
+        if (needsScan(monitor.session().size(), charted)) {
+            scan(lookup);
         }
         addLimits(monitor);
-        charts.values().forEach(this::updateRank);
-        seriesWithoutChart += removeIf(chart -> limit.isExceeded(chart.rank));
+        if (Arrays.stream(Rank.values()).anyMatch(limit::isExceeded)) {
+            seriesWithoutChart += removeIf(chart -> limit.isExceeded(chart.rank));
+        }
+    }
+
+    /** Does all that a chart needs in one visit, as it costs most to fetch it from memory. Returns how many still have their series. */
+    private int sampleCharts(FactLookup lookup, boolean otherRules) {
+        int charted = 0;
+        for (Iterator<Map.Entry<String, SeriesChart>> all = charts.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<String, SeriesChart> entry = all.next();
+            SeriesChart chart = entry.getValue();
+            Reading newest = lookup.reading(entry.getKey());
+            chart.sample(newest != null && SeriesChart.hasFigure(newest) ? newest : null, sample);
+            if (chart.isEmpty(sample)) {
+                all.remove();
+                limit.release(chart.rank, 1);
+            } else {
+                chart.ownRank = otherRules ? null : chart.ownRank;
+                updateRank(chart);
+                charted += newest == null ? 0 : 1;
+            }
+        }
+        return charted;
+    }
+
+    /** A large cluster is not scanned while each of its series has a chart or was refused one, and there is still no room. */
+    private boolean needsScan(int series, int charted) {
+        if (series <= SMALL_CLUSTER) {
+            return true;
+        }
+        scanIsDue |= series != charted + seriesWithoutChart
+                || seriesWithoutChart > 0 && (limit.hasRoom(Rank.RAW) || sample % RETRY_EVERY == 0);
+        return scanIsDue && sample % SCAN_EVERY == 0;
+    }
+
+    private void scan(FactLookup lookup) {
+        scanIsDue = false;
+        scans++;
+        seriesWithoutChart = 0;
+        Consumer<Reading> add = one -> seriesWithoutChart += addChart(one, rank(one), lookup) ? 0 : 1;
+        lookup.eachRead(add);
+        lookup.eachUnread(add);
     }
 
     /** The rank of a series without an alert. Whatever is scraped has the label {@code job}. */
@@ -92,8 +134,11 @@ final class SeriesCharts {
     }
 
     private void updateRank(SeriesChart chart) {
-        chart.readByRules = !(chart.latest() instanceof Metric metric) || read.contains(metric.name());
-        Rank rank = chart.showsAlert(sample) ? Rank.ALERT : rank(chart.latest());
+        if (chart.ownRank == null) {
+            chart.readByRules = !(chart.latest() instanceof Metric metric) || read.contains(metric.name());
+            chart.ownRank = rank(chart.latest());
+        }
+        Rank rank = chart.showsAlert(sample) ? Rank.ALERT : chart.ownRank;
         if (rank != chart.rank) {
             limit.move(chart.rank, rank);
             chart.rank = rank;
@@ -164,7 +209,9 @@ final class SeriesCharts {
         }
         boolean fits = limit.reserve(rank);
         if (fits) {
-            charts.put(any.key(), new SeriesChart(lookup.reading(any.key()), SLOTS, sample, rank));
+            SeriesChart chart = new SeriesChart(lookup.reading(any.key()), SLOTS, sample, rank);
+            charts.put(any.key(), chart);
+            updateRank(chart);
         }
         return fits;
     }
@@ -190,8 +237,10 @@ final class SeriesCharts {
         if (lookup.contains(series)) {
             addChart(lookup.reading(series), Rank.ALERT, lookup);
         }
-        if (charts.containsKey(series)) {
-            charts.get(series).addAlert(alert.key(), sample);
+        SeriesChart chart = charts.get(series);
+        if (chart != null) {
+            chart.addAlert(alert.key(), sample);
+            updateRank(chart);
         }
     }
 
@@ -235,6 +284,11 @@ final class SeriesCharts {
     /** How many series have no chart because of the limit. */
     long seriesWithoutChart() {
         return seriesWithoutChart;
+    }
+
+    /** How often all readings were scanned for series without a chart. */
+    long scans() {
+        return scans;
     }
 
     void close() {

@@ -10,9 +10,12 @@ import io.tocsin.monitor.MonitorFixture;
 import io.tocsin.monitor.SharedRulesFixture;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +139,41 @@ class SeriesChartsTest extends SharedRulesFixture {
         assertThat(chartedNodes(second, 2)).hasSize(2);
         first.close();
         assertThat(chartedNodes(successor, 2)).hasSize(1);
+    }
+
+    @Test
+    void largeClusterIsSeldomScannedUntilASeriesIsNew() {
+        charts = new SeriesCharts(new ChartLimit(40).forLane(0));
+        fixture.put(
+                0,
+                IntStream.range(0, 6000)
+                        .mapToObj(i -> scraped("n0", "raw_" + i))
+                        .toArray(Metric[]::new));
+        for (int second = 1; second <= 41; second++) {
+            charts.sample(fixture.monitor(), MonitorFixture.at(second));
+        }
+        assertThat(charts.seriesWithoutChart()).isEqualTo(5990);
+        assertThat(charts.scans()).isEqualTo(3);
+
+        fixture.put(42, memory("new", 42, 20));
+        for (int second = 42; second < 45; second++) {
+            charts.sample(fixture.monitor(), MonitorFixture.at(second));
+        }
+        assertThat(chartedNodes(charts, 45)).contains("new");
+    }
+
+    @Test
+    void chartShowsTheLatestLabelsOfItsSeries() {
+        for (int second = 1; second <= 2; second++) {
+            Instant at = MonitorFixture.at(second);
+            Head head = new Head(
+                    "default", "n1", at, at, Map.of("version", "v" + second), null, true, null, Set.of("version"));
+            fixture.put(second, new Metric(head, "queue", second));
+            charts.sample(fixture.monitor(), at);
+        }
+        JsonObject chart = page("").getJsonArray("series").getJsonObject(0);
+        assertThat(chart.getJsonObject("labels").getString("version")).isEqualTo("v2");
+        assertThat(chart.getJsonArray("points")).hasSize(2);
     }
 
     private static Metric scraped(String node, String name) {
