@@ -13,6 +13,14 @@ public final class Stagger {
     private static final long AT_ONCE_MS = 2000;
     private static final long EARLY_GAP_MS = 40;
 
+    /**
+     * Aligned tasks begin together, in slots of a thirtieth of their interval or of this length. A scrape that runs alone wakes four
+     * threads, which find nothing of it in the processor's caches.
+     */
+    private static final long LONGEST_SLOT_MS = 500;
+
+    private static final int FEWEST_SLOTS = 30;
+
     /** A process that has just started can take this long to evaluate a result. */
     private static final long FIRST_RESULT_MS = 5000;
 
@@ -31,7 +39,8 @@ public final class Stagger {
      * would follow within a few seconds, as its result may still wait for evaluation then. The returned action ends this.
      */
     public Runnable every(String name, Duration interval, Runnable task) {
-        return schedule(name, interval, 0, Math.min(FIRST_RESULT_MS, interval.toMillis() / 2), task);
+        return schedule(
+                name, interval, offsetMs(name, interval), Math.min(FIRST_RESULT_MS, interval.toMillis() / 2), task);
     }
 
     /**
@@ -39,17 +48,23 @@ public final class Stagger {
      * regular turns, because the rates of a scraped target need a second sample.
      */
     public Runnable everyAligned(String name, Duration interval, Runnable task) {
-        return schedule(name, interval, clock.millis(), 0, task);
+        return schedule(name, interval, alignedOffsetMs(name, interval) - clock.millis(), 0, task);
     }
 
-    /** How far into each interval a task has its turn. Names with neighbouring hash codes, such as web-1 and web-2, are far apart. */
-    public static long offsetMs(String name, Duration interval) {
+    /** How far into each interval a task of {@link #everyAligned} has its turn. */
+    public static long alignedOffsetMs(String name, Duration interval) {
+        long slotMs = Math.max(1, Math.min(LONGEST_SLOT_MS, interval.toMillis() / FEWEST_SLOTS));
+        return offsetMs(name, interval) / slotMs * slotMs;
+    }
+
+    /** Names with neighbouring hash codes, such as web-1 and web-2, are far apart. */
+    private static long offsetMs(String name, Duration interval) {
         return new SplittableRandom(name.hashCode()).nextLong(Math.max(1, interval.toMillis()));
     }
 
     private synchronized Runnable schedule(
-            String name, Duration interval, long elapsedMs, long leastGapMs, Runnable task) {
-        long phaseMs = 1 + Math.floorMod(offsetMs(name, interval) - elapsedMs, Math.max(1, interval.toMillis()));
+            String name, Duration interval, long turnInMs, long leastGapMs, Runnable task) {
+        long phaseMs = 1 + Math.floorMod(turnInMs, Math.max(1, interval.toMillis()));
         long nowMs = clock.nanos() / 1_000_000;
         bookedUntilMs = Math.max(bookedUntilMs, nowMs);
         long earlyMs = Math.max(bookedUntilMs - nowMs, 1 + offsetMs(name, Duration.ofMillis(AT_ONCE_MS)));

@@ -21,7 +21,8 @@ public interface Ownership {
 
     /** Whether another member takes part, whether or not this one does. */
     default boolean hasOthers() {
-        return members().stream().anyMatch(member -> !member.equals(String.valueOf(self())));
+        List<String> members = members();
+        return members.size() > (members.contains(String.valueOf(self())) ? 1 : 0);
     }
 
     /** Whether this member should deliver to a receiver. */

@@ -20,6 +20,7 @@ final class Placement {
     private final Map<String, Long> owners;
     private final Map<String, Long> senders;
     private final String ruleHash;
+    private final List<String> members;
 
     /**
      * A member as placement sees it.
@@ -36,6 +37,7 @@ final class Placement {
         owners = hashed(
                 ready.stream().filter(one -> one.ruleHash().equals(ruleHash)).toList());
         senders = hashed(ready);
+        members = List.copyOf(senders.keySet());
     }
 
     /**
@@ -95,7 +97,7 @@ final class Placement {
 
     /** The member that should own a monitored cluster; null if there is none. */
     String ownerOf(String cluster) {
-        return highest("cluster " + cluster, owners);
+        return owners.size() == 1 && members.size() == 1 ? members.get(0) : highest("cluster " + cluster, owners);
     }
 
     /** The member that should deliver to a receiver; null if there is none. */
@@ -110,7 +112,7 @@ final class Placement {
 
     /** The members of this placement, the oldest first. */
     List<String> members() {
-        return List.copyOf(senders.keySet());
+        return members;
     }
 
     /** Whether a member is part of this placement. */

@@ -48,6 +48,26 @@ class StaggerTest {
     }
 
     @Test
+    void scrapesBeginTogetherTwiceASecondWheneverTheirTargetsWereAdded() {
+        for (int i = 0; i < 1000; i++) {
+            String name = "web-" + i;
+            stagger.everyAligned(name, Duration.ofSeconds(15), () -> turns.add(name));
+            clock.advance(Duration.ofMillis(7));
+        }
+        turnsIn(30);
+        List<Integer> together = new ArrayList<>();
+        for (int step = 0; step < 1500; step++) {
+            turns.clear();
+            clock.advance(Duration.ofMillis(10));
+            if (!turns.isEmpty()) {
+                together.add(turns.size());
+            }
+        }
+        assertThat(together).hasSize(30).allSatisfy(count -> assertThat(count).isLessThan(2 * 1000 / 30));
+        assertThat(together.stream().mapToInt(Integer::intValue).sum()).isEqualTo(1000);
+    }
+
+    @Test
     void fewTasksBeginAtOnceAndAreSpreadAfterwards() {
         start("web-", 50, Duration.ofMinutes(1));
         assertThat(Set.copyOf(turnsIn(4))).hasSize(50);

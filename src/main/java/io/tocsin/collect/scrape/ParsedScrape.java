@@ -52,8 +52,11 @@ final class ParsedScrape {
 
     /** The first lines that were left out, and how many more there are; null if there are none. */
     String problem() {
+        if (problems.isEmpty()) {
+            return null;
+        }
         int all = rejected.values().stream().mapToInt(Integer::intValue).sum();
         String more = all > problems.size() ? "; and " + (all - problems.size()) + " more" : "";
-        return problems.isEmpty() ? null : String.join("; ", problems) + more;
+        return String.join("; ", problems) + more;
     }
 }

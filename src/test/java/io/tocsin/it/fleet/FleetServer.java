@@ -56,7 +56,7 @@ final class FleetServer implements AutoCloseable {
         while (true) {
             int port = FreePorts.free();
             String target = "node http://127.0.0.1:" + port + "/metrics";
-            if (Stagger.offsetMs(target, Fleet.STEP)
+            if (Stagger.alignedOffsetMs(target, Fleet.STEP)
                     >= Fleet.STEP.minus(Fleet.NO_PAUSE).toMillis()) {
                 return port;
             }
