@@ -439,7 +439,8 @@ public final class Appliance implements AutoCloseable {
                 OlderMembers.of(store, members.ownership()),
                 ports.targets(),
                 SeriesPlaces.of(places::acquire, places::release),
-                problems::report);
+                problems::report,
+                this::timeZone);
         var kinds = new CollectPart.SourceKinds(Kinds.PROBES, Kinds.DISCOVERIES);
         return new CollectPart(vertx, kinds, services, monitor.watched(), routes, this::openApi, clock, registry);
     }

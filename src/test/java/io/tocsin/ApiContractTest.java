@@ -441,6 +441,23 @@ class ApiContractTest {
         call("DELETE", "/api/v1/oncall/takeovers/" + taken + "?ended_by=ann", null);
     }
 
+    @Test
+    void absenceAnswersAsDescribed() {
+        String add = "POST /api/v1/oncall/absences";
+        String end = "DELETE /api/v1/oncall/absences/{id}";
+        String day = LocalDate.now(ZoneOffset.UTC).plusDays(60).toString();
+        JsonObject request = JsonObject.of("person", "bob", "from", day, "created_by", "ann");
+        assertDescribed(add, 400, call("POST", "/api/v1/oncall/absences", request.encode()));
+        HttpResponse<String> added = call(
+                "POST", "/api/v1/oncall/absences", request.put("until", day).encode());
+        String path = "/api/v1/oncall/absences/"
+                + new JsonObject(assertDescribed(add, 200, added).body()).getString("id");
+        assertDescribed("GET /api/v1/oncall", 200, call("GET", "/api/v1/oncall", null));
+        assertDescribed(end, 200, call("DELETE", path + "?ended_by=ann", null));
+        assertDescribed(end, 404, call("DELETE", path + "?ended_by=ann", null));
+        examples(add, "/api/v1/oncall/absences");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             alerts/x/ack                     | mesage       | message

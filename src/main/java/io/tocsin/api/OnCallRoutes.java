@@ -22,7 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Serves who is on call, also as a calendar, and accepts takeovers, swaps and requests for feeds; {@code oncall/service/OnCallVerticle} checks them. */
+/** Serves who is on call, also as a calendar, and accepts takeovers, swaps, absences and requests for feeds; {@code oncall/service/OnCallVerticle} checks them. */
 final class OnCallRoutes {
 
     private static final int MAX_NAME_LENGTH = 256;
@@ -34,6 +34,7 @@ final class OnCallRoutes {
             "token: is not that of a feed of this calendar, or was revoked; ./tocsin oncall feed makes one";
     private static final String EXAMPLE = "{\"rota\": \"oncall\", \"person\": \"ann\", \"until\": \"18:00\"}";
     private static final CommandKeys SWAP = CommandKeys.of("rota", "person", "with", "give", "take", "created_by");
+    private static final CommandKeys ABSENCE = CommandKeys.of("person", "from", "until", "created_by");
 
     private final OnCallRequests onCall;
     private final Supplier<String> link;
@@ -60,6 +61,11 @@ final class OnCallRoutes {
                 HttpRoute.delete("/api/v1/oncall/swaps/:id", Access.RESPONDER, this::undoSwap)
                         .parameters("ended_by")
                         .audited("undo_swap"),
+                HttpRoute.post("/api/v1/oncall/absences", Access.RESPONDER, this::addAbsence)
+                        .audited("add_absence"),
+                HttpRoute.delete("/api/v1/oncall/absences/:id", Access.RESPONDER, this::endAbsence)
+                        .parameters("ended_by")
+                        .audited("end_absence"),
                 HttpRoute.post("/api/v1/oncall/feeds", Access.RESPONDER, this::addFeed)
                         .audited("add_feed"),
                 HttpRoute.delete("/api/v1/oncall/feeds/:id", Access.RESPONDER, this::revokeFeed)
@@ -127,6 +133,22 @@ final class OnCallRoutes {
     private void end(RoutingContext ctx) {
         String id = Caller.endedId(ctx, "ended_by", "takeover");
         Responses.send(ctx, onCall.endTakeover(id));
+    }
+
+    private void addAbsence(RoutingContext ctx) {
+        BodyFields fields = BodyFields.of(
+                ctx, ABSENCE, "{\"person\": \"ann\", \"from\": \"2026-07-06\", \"until\": \"2026-07-19\"}");
+        Caller caller = Caller.of(ctx);
+        JsonObject request = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
+        caller.auditDetails(fields.optional("person", MAX_NAME_LENGTH), caller.detail());
+        Responses.send(
+                ctx,
+                onCall.addAbsence(request)
+                        .onSuccess(added -> caller.auditDetails(added.getString("id"), shift(added))));
+    }
+
+    private void endAbsence(RoutingContext ctx) {
+        Responses.send(ctx, onCall.endAbsence(Caller.endedId(ctx, "ended_by", "absence")));
     }
 
     /** The token leaves this class only in the answer; the store gets its hash. */

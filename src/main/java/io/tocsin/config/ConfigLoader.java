@@ -258,11 +258,12 @@ public final class ConfigLoader {
 
     private static Settings settings(ConfigSource source, YamlNode.Mapping tree, ProblemCollector report) {
         try (ConfigSection root = new ConfigSection(Kinds.KEYS, tree, report)) {
-            return new ConfigLoader(report, source.overrides(), root).settings();
+            return new ConfigLoader(report, source.overrides(), root).settings(RoutingDefaults.areOfUneditedFile(tree));
         }
     }
 
-    private Settings settings() {
+    /** @param unedited whether the file sets nothing but {@code defaults} */
+    private Settings settings(boolean unedited) {
         Path data = overrides.data() == null ? Path.of("data") : overrides.data();
         int defaults = root.value(InitialValues.KEY);
         HttpSettings http = HttpReader.read(root, data);
@@ -280,7 +281,8 @@ public final class ConfigLoader {
         OnCallReader onCallReader = new OnCallReader(
                 receiversReader.routedLike(), receiversReader.names(), WayServiceSettings.ways(wayServices));
         ZoneId readerZone = zones.readers();
-        OnCallSettings onCall = onCallReader.read(root, rules.zone(), readerZone);
+        OnCallSettings onCall = RoutingDefaults.applied(
+                onCallReader.read(root, rules.zone(), readerZone), receiversReader.names(), root, unedited);
         List<ReceiverSettings> receivers =
                 receiversReader.read(readerZone, onCallReader.receiverZones(), onCallReader.quietHours());
         new TreeMap<>(onCall.personSettings())
@@ -308,9 +310,9 @@ public final class ConfigLoader {
                 watchdog(root.section("watchdog")),
                 root.value("rehearse"),
                 ProxyReader.read(root.section("proxy")),
-                MaintenanceReader.read(root, rules.zone()),
+                MaintenanceReader.read(root, rules.zone(), onCall.holidays()),
                 root.entries("recovery", RecoveryReader::read),
-                SourcesReader.read(collect, ExportersReader.read(root, report), Kinds.DISCOVERIES),
+                SourcesReader.read(collect, ExportersReader.read(root, report), Kinds.DISCOVERIES, readerZone),
                 onCall.withRouting(receiversReader.defaultRoutes(), zones),
                 List.of(),
                 ConfigOrigin.NONE,

@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.parse.CauseLink;
 import io.tocsin.evaluate.parse.RuleMarks;
+import io.tocsin.evaluate.routes.FallbackWarning;
 import io.tocsin.evaluate.routes.RowRouting;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
@@ -11,6 +12,7 @@ import io.tocsin.model.FlapDetection;
 import io.tocsin.model.NameSets;
 import io.tocsin.model.Recovery;
 import io.tocsin.model.Route;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,6 +26,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +58,17 @@ public final class AlertConclusions {
     private final Predicate<String> reaches;
     private final Predicate<Collection<String>> deserted;
     private final Function<String, List<String>> ofDefaultRule;
+    private final StandIns standIns;
+
+    /** Finds who is notified at present where a route says a name. */
+    @FunctionalInterface
+    public interface StandIns {
+        /** Nobody is away. */
+        StandIns NONE = (name, others) -> name;
+
+        /** The name itself, or one of the alert's other names if it is that of a person who is away. */
+        String inPlaceOf(String name, Supplier<Stream<String>> others);
+    }
 
     /**
      * Without conclusions.
@@ -72,7 +86,9 @@ public final class AlertConclusions {
             Consumer<String> changed,
             Predicate<String> reaches,
             Predicate<Collection<String>> deserted,
-            Function<String, List<String>> ofDefaultRule) {
+            Function<String, List<String>> ofDefaultRule,
+            StandIns standIns) {
+        this.standIns = standIns;
         this.ofDefaultRule = ofDefaultRule;
         this.deserted = deserted;
         this.changes = changes;
@@ -224,8 +240,33 @@ public final class AlertConclusions {
         return routing.keepsShippedRoutes(reaches) || routing.wakesNoOne(deserted);
     }
 
-    /** Visits the routes of an alert, each with the name of a rule or row that concludes it. */
+    /** Visits the routes of an alert, each with the name of a rule or row that concludes it. People who are away are passed over. */
     public void eachRoute(String alertId, BiConsumer<Route, String> visitor) {
+        eachWrittenRoute(alertId, (route, rule) -> {
+            String name = standIns.inPlaceOf(route.receiver(), () -> namesBeside(alertId, rule));
+            visitor.accept(
+                    name.equals(route.receiver()) ? route : new Route(alertId, name, route.grouping(), route.group()),
+                    rule);
+        });
+    }
+
+    /** All names that an alert can reach. Those of one rule or row come first, and the rota of the default escalation comes last. */
+    public Stream<String> namesBeside(String alertId, String rule) {
+        List<String> own = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        eachWrittenRoute(alertId, (route, by) -> (by.equals(rule) ? own : others).add(route.receiver()));
+        // the order of the matches of rules is not the same after a restart
+        others.sort(null);
+        for (RowTarget row : targets(alertId)) {
+            row.steps().forEach(step -> (row.rule().equals(rule) ? own : others).addAll(step.to()));
+        }
+        if (keepsShippedEscalation(alertId)) {
+            others.add(FallbackWarning.ROTA);
+        }
+        return Stream.concat(own.stream(), others.stream());
+    }
+
+    private void eachWrittenRoute(String alertId, BiConsumer<Route, String> visitor) {
         RowRouting routing = rows.get(alertId);
         boolean shipped = routing == null || keepsShippedRoutes(routing);
         for (Drawn one = newest.get(alertId); one != null; one = one.older) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kie.api.event.rule.AfterMatchFiredEvent;
@@ -52,6 +53,7 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     private Predicate<String> reaches = name -> true;
     private Predicate<Collection<String>> deserted = names -> false;
     private Function<String, List<String>> defaultReceivers = List::of;
+    private AlertConclusions.StandIns standIns = AlertConclusions.StandIns.NONE;
     private final LinkedHashSet<ClusterHealth> healths = new LinkedHashSet<>();
     private final Map<String, long[]> firingCounts = new HashMap<>();
     private Set<AlertKey> markedKeys = new LinkedHashSet<>();
@@ -73,7 +75,13 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         this.cluster = cluster;
         this.findings = new StandingFindings(rules, cluster, this::mark, countedNames);
         this.alerts = new AlertConclusions(
-                changes, rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+                changes,
+                rules::marks,
+                this::mark,
+                this::reaches,
+                this::isDeserted,
+                this::ofDefaultRule,
+                this::inPlaceOf);
     }
 
     /** The open alerts that are changes. */
@@ -121,6 +129,15 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
     /** Sets the names to which a default rule routes when it says a name. Without this, it is that name alone. */
     public void useDefaultReceivers(Function<String, List<String>> names) {
         defaultReceivers = names;
+    }
+
+    /** Sets who is routed to in place of people who are away. Without this, nobody is away. */
+    public void useStandIns(AlertConclusions.StandIns other) {
+        standIns = other;
+    }
+
+    private String inPlaceOf(String name, Supplier<Stream<String>> others) {
+        return standIns.inPlaceOf(name, others);
     }
 
     private List<String> ofDefaultRule(String name) {
@@ -316,7 +333,13 @@ public final class Conclusions extends DefaultAgendaEventListener implements Rul
         }
         findings = new StandingFindings(rules, cluster, this::mark, countedNames);
         alerts = new AlertConclusions(
-                changes, rules::marks, this::mark, this::reaches, this::isDeserted, this::ofDefaultRule);
+                changes,
+                rules::marks,
+                this::mark,
+                this::reaches,
+                this::isDeserted,
+                this::ofDefaultRule,
+                this::inPlaceOf);
         healths.clear();
         staleMatches.reset();
         match = null;

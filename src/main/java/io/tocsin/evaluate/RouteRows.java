@@ -1,16 +1,15 @@
 package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.routes.OutageRouting;
-import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.evaluate.routes.RouteTable;
 import io.tocsin.evaluate.routes.RowHours;
 import io.tocsin.evaluate.routes.RowRouting;
+import io.tocsin.evaluate.routes.RowSettings;
 import io.tocsin.evaluate.routes.RowTarget;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,7 @@ import java.util.function.Function;
 final class RouteRows {
     private final Conclusions conclusions;
     private final Function<String, List<Map<String, String>>> labelsOfNode;
-    private ZoneId zone;
+    private RowSettings settings;
 
     /** The hours that were asked for since {@link #reapply}. */
     private final Map<RowHours, HoursState> hours = new HashMap<>();
@@ -43,7 +42,7 @@ final class RouteRows {
         this.labelsOfNode = labelsOfNode;
         this.table = table;
         this.conclusions = conclusions;
-        this.zone = zone;
+        this.settings = RowSettings.in(zone);
     }
 
     /** Another table counts from the next {@link #reapply} on. */
@@ -51,13 +50,13 @@ final class RouteRows {
         table = other;
     }
 
-    /** Another zone counts from the next {@link #reapply} on. */
-    void use(ZoneId other) {
-        zone = other;
+    /** Other settings count from the next {@link #reapply} on. */
+    void use(RowSettings other) {
+        settings = other;
     }
 
-    ZoneId zone() {
-        return zone;
+    RowSettings settings() {
+        return settings;
     }
 
     /** Concludes what the rows say about the latest revision of an alert; one that is pending or over has no rows. */
@@ -93,16 +92,13 @@ final class RouteRows {
     }
 
     private List<RowTarget> targets(Alert alert, long now) {
-        List<RouteRow> rows = table.applyingTo(alert, asked -> include(asked, Instant.ofEpochMilli(now)));
-        List<RowTarget> targets = new ArrayList<>(rows.size());
-        rows.forEach(row -> targets.add(row.target()));
-        return targets;
+        return settings.targets(table.applyingTo(alert, asked -> include(asked, Instant.ofEpochMilli(now))));
     }
 
     private boolean include(RowHours asked, Instant now) {
         HoursState state = hours.get(asked);
         if (state == null || !now.isBefore(state.until)) {
-            state = new HoursState(asked.include(now, zone), asked.nextChange(now, zone));
+            state = new HoursState(asked.include(now, settings), asked.nextChange(now, settings));
             hours.put(asked, state);
             nextChange = state.until.isBefore(nextChange) ? state.until : nextChange;
         }

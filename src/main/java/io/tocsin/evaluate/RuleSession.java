@@ -2,6 +2,7 @@ package io.tocsin.evaluate;
 
 import io.tocsin.evaluate.engine.RunningRules;
 import io.tocsin.evaluate.exceptions.MarkedLimits;
+import io.tocsin.evaluate.routes.RowSettings;
 import io.tocsin.model.Alert;
 import io.tocsin.model.AlertKey;
 import io.tocsin.model.ClusterHealth;
@@ -390,15 +391,23 @@ public final class RuleSession implements AutoCloseable {
 
     /** The time zone of the hours in rules and routing tables. */
     public ZoneId zone() {
-        return routeRows.zone();
+        return routeRows.settings().zone();
     }
 
-    /** Reads the hours of rules and routing tables in a zone from now on, for the open alerts too. */
-    public void useZone(ZoneId zone) {
-        if (!zone.equals(zone())) {
-            routeRows.use(zone);
+    /** How the rows of routing tables are read. */
+    public RowSettings rowSettings() {
+        return routeRows.settings();
+    }
+
+    /** Reads routing tables in another way from now on, for the open alerts too. The zone is also that of the hours in rules. */
+    public void useRowSettings(RowSettings other) {
+        RowSettings before = rowSettings();
+        if (!other.equals(before)) {
+            routeRows.use(other);
             routeRows.reapply(alerts, clock.getCurrentTime());
-            facts.timeOfDay().use(zone, clock.getCurrentTime());
+        }
+        if (!other.zone().equals(before.zone())) {
+            facts.timeOfDay().use(other.zone(), clock.getCurrentTime());
         }
     }
 

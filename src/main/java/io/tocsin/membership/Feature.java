@@ -38,6 +38,8 @@ public enum Feature {
     /** The query {@code notified}. */
     NOTIFIED_QUERY(28, "this query"),
     REPORTED_CHANGES(28, "reporting a change"),
+    /** An earlier release would page the person who is away. */
+    ABSENCES(28, "absences"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
     RULE_LANGUAGE(28, "the rules of this release");
 

@@ -3,10 +3,27 @@ package io.tocsin.model;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
+import java.util.Optional;
 
 /** Reads days of the week and times of day, for rotas, maintenance and routes alike. */
 public final class WeekTime {
+    /** The word that selects the dates of the key {@code holidays}, where days are listed. */
+    public static final String HOLIDAY = "holiday";
+
     private WeekTime() {}
+
+    /**
+     * The same as {@link #day}, where {@link #HOLIDAY} is allowed too.
+     *
+     * @return empty for that word
+     */
+    public static Optional<DayOfWeek> dayOrHoliday(String text) {
+        try {
+            return text.equalsIgnoreCase(HOLIDAY) ? Optional.empty() : Optional.of(day(text));
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(invalid.getMessage() + ", " + HOLIDAY, invalid);
+        }
+    }
 
     /**
      * The day of a word such as {@code mon} or {@code Monday}.

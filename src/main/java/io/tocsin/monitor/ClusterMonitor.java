@@ -160,7 +160,8 @@ public final class ClusterMonitor implements AutoCloseable {
                             name -> recipients().leadsToReceiver(name, now()),
                             names -> recipients().leadOnlyToUnreachable(names, now()));
             session.conclusions().useDefaultReceivers(name -> recipients().ofDefaultRule(name));
-            session.useZone(recipients.settings().rulesZone(session.zone()));
+            session.conclusions().useStandIns((name, others) -> recipients().inPlaceOf(name, others, now()));
+            session.useRowSettings(session.rowSettings().under(recipients.settings()));
             this.late = new LateReadings(
                     session, settings.session().defaultTtl(), settings.session().staleAfter());
             this.evidence = new AlertEvidence(rules, session, settings, startedAt);
@@ -849,7 +850,7 @@ public final class ClusterMonitor implements AutoCloseable {
     public boolean differsFrom(Recipients others, OutputSettings changed) {
         return !recipients.hasSameNames(others)
                 || !outputs.equals(changed)
-                || !others.settings().rulesZone(session.zone()).equals(session.zone());
+                || !session.rowSettings().under(others.settings()).equals(session.rowSettings());
     }
 
     /**
@@ -865,7 +866,7 @@ public final class ClusterMonitor implements AutoCloseable {
         recipients = others;
         outputs = changed;
         settings = settings.with(others, changed);
-        session.useZone(others.settings().rulesZone(session.zone()));
+        session.useRowSettings(session.rowSettings().under(others.settings()));
         alerts.notifications().useReceivers(changed);
         recoveries.useSettings(settings);
     }

@@ -177,7 +177,7 @@ final class EscalationPlanner {
     }
 
     private RowSchedules rowSchedules() {
-        return new RowSchedules(session.rules().routes(), session.zone());
+        return new RowSchedules(session.rules().routes(), session.rowSettings());
     }
 
     /**
@@ -296,9 +296,31 @@ final class EscalationPlanner {
                 next.add(new Candidate(escalation(step, route), step.rule(), step));
             }
         }
-        next.replaceAll(one -> withoutMissingNext(one, now));
+        next.replaceAll(one -> withoutMissingNext(withoutAbsent(one, route, now), now));
         next.sort(ORDER);
         return next;
+    }
+
+    /** Passes over the people who are away. A step that is left without a person goes to those of the next one, or else of an earlier one. */
+    private Candidate withoutAbsent(Candidate one, Progress route, Instant now) {
+        Recipients present = recipients.get();
+        List<String> names = one.escalation.to();
+        if (names.stream().noneMatch(name -> present.timeOff().isAway(name, now))) {
+            return one;
+        }
+        List<String> others = new ArrayList<>(names);
+        route.rows.stream()
+                .filter(row -> one.step != null && row.rule().equals(one.rule))
+                .flatMap(row -> row.steps().stream())
+                .filter(step -> step.after().toMillis() > one.step.afterMillis())
+                .forEach(step -> others.addAll(step.to()));
+        session.concluded().namesBeside(route.alert.id(), one.rule).forEach(others::add);
+        return one.with(
+                names.stream()
+                        .map(name -> present.inPlaceOf(name, others::stream, now))
+                        .distinct()
+                        .toList(),
+                one.escalation.reason());
     }
 
     private Candidate withoutMissingNext(Candidate one, Instant now) {

@@ -16,6 +16,14 @@ public record DefaultRoute(boolean warnings, QuietHours quietHours) {
     /** The names to which the default rules route, apart from the log. */
     public static final Set<String> NAMES = Set.of(WITH_WARNINGS, CRITICAL_ONLY);
 
+    /** The rota to which the default rules escalate. From {@code defaults: 4} on, critical alerts are routed to it too. */
+    public static final String ROTA = "oncall";
+
+    /** Whether a name is the one to which the default rules route only critical alerts. */
+    static boolean isForCriticalAlerts(String name) {
+        return name.equals(CRITICAL_ONLY);
+    }
+
     /** The name to which the default rules route these alerts. */
     public String nameInRules() {
         return warnings ? WITH_WARNINGS : CRITICAL_ONLY;

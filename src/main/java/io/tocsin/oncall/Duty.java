@@ -19,10 +19,10 @@ import java.util.Map;
 public record Duty(String rota, Instant from, Instant to) {
     /** By person, the duties within a time, earliest first. They are as planned, whether the person can be reached or not. */
     public static Map<String, List<Duty>> byPerson(
-            Collection<Rota> rotas, List<Takeover> takeovers, Instant from, Instant to) {
+            Collection<Rota> rotas, List<Takeover> takeovers, TimeOff timeOff, Instant from, Instant to) {
         Map<String, List<Duty>> duties = new HashMap<>();
         for (Rota rota : rotas) {
-            for (Shift shift : new Schedule(rota, takeovers).between(from, to)) {
+            for (Shift shift : new Schedule(rota, takeovers, timeOff).between(from, to)) {
                 if (shift.person() != null) {
                     duties.computeIfAbsent(shift.person(), any -> new ArrayList<>())
                             .add(new Duty(rota.name(), shift.from(), shift.to()));
@@ -31,6 +31,16 @@ public record Duty(String rota, Instant from, Instant to) {
         }
         duties.values().forEach(own -> own.sort(Comparator.comparing(Duty::from).thenComparing(Duty::rota)));
         return duties;
+    }
+
+    /** The same with only the duties that people have in place of somebody who is away. */
+    public static Map<String, List<Duty>> coversByPerson(
+            Collection<Rota> rotas, List<Takeover> takeovers, TimeOff timeOff, Instant from, Instant to) {
+        Map<String, List<Duty>> usual = byPerson(rotas, takeovers, TimeOff.of(timeOff.holidays()), from, to);
+        Map<String, List<Duty>> covers = byPerson(rotas, takeovers, timeOff, from, to);
+        covers.replaceAll((person, all) -> without(all, usual.getOrDefault(person, List.of())));
+        covers.values().removeIf(List::isEmpty);
+        return covers;
     }
 
     /** The time of a takeover. */

@@ -1,12 +1,15 @@
 package io.tocsin.oncall;
 
+import io.tocsin.oncall.OnCallSettings.Hours;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -18,8 +21,11 @@ final class LayerShifts {
     private final Layer layer;
     private final ZoneId zone;
     private final Turns turns;
+    private final Set<LocalDate> holidays;
 
-    LayerShifts(Layer layer, ZoneId zone) {
+    /** @param holidays they change when the layer applies, but not whose turn it is */
+    LayerShifts(Layer layer, ZoneId zone, Set<LocalDate> holidays) {
+        this.holidays = holidays;
         this.layer = layer;
         this.zone = zone;
         this.turns = new Turns(layer);
@@ -90,6 +96,10 @@ final class LayerShifts {
             edges.add(one.from());
             edges.add(one.to());
         }
+        if (!layer.hours().isEmpty()) {
+            // the next holiday may lie beyond the occurrences, and before the next hand-over
+            edges.add(after.plus(Hours.KNOWN_AHEAD));
+        }
         Instant edge = edges.higher(after);
         return edge != null && edge.isBefore(next) ? edge : next;
     }
@@ -113,7 +123,7 @@ final class LayerShifts {
     /** When the hours of the layer begin and end, from the day before yesterday until a week later. */
     private List<Shift> occurrences(Instant at) {
         return layer.hours().stream()
-                .flatMap(hours -> hours.around(at, zone).stream())
+                .flatMap(hours -> hours.around(at, zone, holidays).stream())
                 .toList();
     }
 }

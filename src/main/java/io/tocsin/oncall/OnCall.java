@@ -12,13 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Who is notified at present on this member, with the rotas and takeovers in force. Any thread may read and replace them. */
+/** Who is notified at present on this member, with the rotas, takeovers and absences in force. Any thread may read and replace them. */
 public final class OnCall implements Supplier<Recipients> {
     private Set<String> receivers;
     private volatile OnCallSettings settings;
     private volatile List<Takeover> takeovers = List.of();
     private volatile List<Takeover> withPast = List.of();
     private volatile Map<String, StoredWays> ways = Map.of();
+    private volatile List<Absence> absences = List.of();
     private volatile Recipients recipients;
 
     /**
@@ -74,7 +75,7 @@ public final class OnCall implements Supplier<Recipients> {
             failing.put(name, new PersonWays(name, person, stored).failing());
         });
         failing.values().removeIf(Map::isEmpty);
-        return new Recipients(names, configured.with(ways), takeovers, failing);
+        return new Recipients(names, configured.with(ways), takeovers, failing, absences);
     }
 
     /** Replaces the rotas of the configuration by those of the same name. Nothing changes if they are the same. */
@@ -91,6 +92,14 @@ public final class OnCall implements Supplier<Recipients> {
     public synchronized void replaceWays(Map<String, StoredWays> stored) {
         if (!stored.equals(ways)) {
             ways = Map.copyOf(stored);
+            resolve();
+        }
+    }
+
+    /** Replaces the absences, including those that have ended lately. Nothing changes if they are the same. */
+    public synchronized void replaceAbsences(List<Absence> all) {
+        if (!all.equals(absences)) {
+            absences = List.copyOf(all);
             resolve();
         }
     }
@@ -115,7 +124,7 @@ public final class OnCall implements Supplier<Recipients> {
 
     /** The schedule of a rota, also with the takeovers that have ended. */
     public Schedule withPast(String rota) {
-        return new Schedule(settings.rotas().get(rota), withPast, recipients::reaches);
+        return new Schedule(settings.rotas().get(rota), withPast, recipients.timeOff(), recipients::reaches);
     }
 
     /** Adds takeovers all at once, or replaces those with the same ids. */

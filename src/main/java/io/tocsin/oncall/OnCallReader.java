@@ -11,11 +11,14 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.Defaults;
 import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.platform.settings.InitialValues;
 import io.tocsin.platform.settings.Key;
 import io.tocsin.platform.settings.ProblemCollector;
 import io.tocsin.platform.settings.SettingProblem;
 import io.tocsin.platform.settings.YamlNode;
+import io.tocsin.silence.MaintenanceReader;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -45,6 +48,7 @@ public final class OnCallReader {
     private final Set<WayKind> ways;
     private final Map<String, ZoneId> receiverZones = new LinkedHashMap<>();
     private PersonSettings.QuietHours quietHours;
+    private Set<LocalDate> holidays = Set.of();
 
     /**
      * For a configuration.
@@ -58,17 +62,20 @@ public final class OnCallReader {
         this.receivers = receivers;
     }
 
-    /** The people and rotas below the key {@code oncall} of another file; their default zone is UTC. */
+    /** The people and rotas below the key {@code oncall} of another file, with its {@code holidays} and {@code defaults}; their default zone is UTC. */
     public static OnCallSettings read(YamlNode.Mapping keys, Consumer<SettingProblem> problems) {
         ProblemCollector report = new ProblemCollector();
+        ConfigSection root = new ConfigSection(Key.COMMON, keys, report);
         OnCallSettings settings = new OnCallReader(Map.of(), Set.of(), Set.of(WayKind.values()))
-                .read(new ConfigSection(Key.COMMON, keys, report), ZoneOffset.UTC, ZoneOffset.UTC);
+                .read(root, ZoneOffset.UTC, ZoneOffset.UTC)
+                .withDefaults(root.value(InitialValues.KEY));
         report.problems().forEach(problems);
         return settings;
     }
 
     /** @param readerZone the time zone of people, unless the section or their entry names one */
     public OnCallSettings read(ConfigSection root, ZoneId defaultZone, ZoneId readerZone) {
+        holidays = HolidaysReader.read(root);
         try (ConfigSection section = root.section("oncall")) {
             ZoneId zone = section.byDefault("zone", defaultZone).value("zone");
             Defaults defaults = defaults(section);
@@ -88,7 +95,8 @@ public final class OnCallReader {
                             personSettings,
                             countryCodes(section),
                             section.value("shift_notices"))
-                    .withAckFor(section.value("ack_for"));
+                    .withAckFor(section.value("ack_for"))
+                    .withHolidays(holidays);
         }
     }
 
@@ -190,6 +198,9 @@ public final class OnCallReader {
                 .map(text -> entry.parsed("restrict", text, Hours::parse))
                 .filter(Objects::nonNull)
                 .toList();
+        if (holidays.isEmpty() && hours.stream().anyMatch(Hours::onHolidays)) {
+            entry.warning("restrict", MaintenanceReader.NO_HOLIDAYS);
+        }
         return handovers
                 .filter(any -> !names.isEmpty())
                 .map(at -> new Layer(names, at.first(), at.every(), entry.has("from"), hours, Order.Counted.BY_TURNS));

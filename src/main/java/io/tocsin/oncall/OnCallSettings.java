@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  * @param defaultRoutes by receiver, what it gets from the default routing: the key {@code alerts}
  * @param zones in which hours are read; null where no configuration says so, as in a scenario
  * @param ackFor how long an acknowledgement lasts that names no duration; null for no limit
+ * @param holidays the dates that count as Sundays in the hours of rotas and routing tables
+ * @param defaults the key of that name, from 1 on, as far as it decides who is notified
  */
 public record OnCallSettings(
         Map<String, String> routedLike,
@@ -48,7 +50,12 @@ public record OnCallSettings(
         boolean shiftNotices,
         Map<String, DefaultRoute> defaultRoutes,
         TimeZones zones,
-        Duration ackFor) {
+        Duration ackFor,
+        Set<LocalDate> holidays,
+        int defaults) {
+    /** The lowest value of {@link #defaults} with which the rota is paged at once, and {@code nobody} does not escalate. */
+    public static final int ROTA_DEFAULTS = 4;
+
     /** Rules name receivers only. */
     public static final OnCallSettings NONE = new OnCallSettings(Map.of(), Map.of(), Map.of());
 
@@ -59,6 +66,32 @@ public record OnCallSettings(
         personSettings = Map.copyOf(personSettings);
         countryCodes = countryCodes == null ? null : List.copyOf(countryCodes);
         defaultRoutes = Map.copyOf(defaultRoutes);
+        holidays = Set.copyOf(holidays);
+    }
+
+    /** Without holidays, and with the defaults of the first release. */
+    public OnCallSettings(
+            Map<String, String> routedLike,
+            Map<String, List<Contact>> people,
+            Map<String, Rota> rotas,
+            Map<String, PersonSettings> personSettings,
+            List<String> countryCodes,
+            boolean shiftNotices,
+            Map<String, DefaultRoute> defaultRoutes,
+            TimeZones zones,
+            Duration ackFor) {
+        this(
+                routedLike,
+                people,
+                rotas,
+                personSettings,
+                countryCodes,
+                shiftNotices,
+                defaultRoutes,
+                zones,
+                ackFor,
+                Set.of(),
+                1);
     }
 
     /** Without time zones, and without receivers that have the key {@code alerts}. */
@@ -165,13 +198,75 @@ public record OnCallSettings(
     /** The same with other {@link #defaultRoutes} and {@link #zones}. */
     public OnCallSettings withRouting(Map<String, DefaultRoute> routes, TimeZones timeZones) {
         return new OnCallSettings(
-                routedLike, people, rotas, personSettings, countryCodes, shiftNotices, routes, timeZones, ackFor);
+                routedLike,
+                people,
+                rotas,
+                personSettings,
+                countryCodes,
+                shiftNotices,
+                routes,
+                timeZones,
+                ackFor,
+                holidays,
+                defaults);
     }
 
     /** The same with another {@link #ackFor}. */
     public OnCallSettings withAckFor(Duration other) {
         return new OnCallSettings(
-                routedLike, people, rotas, personSettings, countryCodes, shiftNotices, defaultRoutes, zones, other);
+                routedLike,
+                people,
+                rotas,
+                personSettings,
+                countryCodes,
+                shiftNotices,
+                defaultRoutes,
+                zones,
+                other,
+                holidays,
+                defaults);
+    }
+
+    /** The same with other {@link #holidays}. */
+    public OnCallSettings withHolidays(Set<LocalDate> dates) {
+        return new OnCallSettings(
+                routedLike,
+                people,
+                rotas,
+                personSettings,
+                countryCodes,
+                shiftNotices,
+                defaultRoutes,
+                zones,
+                ackFor,
+                dates,
+                defaults);
+    }
+
+    /** The same with other {@link #defaults}. */
+    public OnCallSettings withDefaults(int level) {
+        return new OnCallSettings(
+                routedLike,
+                people,
+                rotas,
+                personSettings,
+                countryCodes,
+                shiftNotices,
+                defaultRoutes,
+                zones,
+                ackFor,
+                holidays,
+                level);
+    }
+
+    /** Whether the default routing of a critical alert includes {@link DefaultRoute#ROTA}. */
+    public boolean pagesRotaAtOnce() {
+        return defaults >= ROTA_DEFAULTS;
+    }
+
+    /** Whether an alert whose rows all say {@code nobody} is spared the default escalation. */
+    public boolean nobodyMeansNever() {
+        return defaults >= ROTA_DEFAULTS;
     }
 
     /** The zone of the hours in rules and routing tables; the given one if these settings have no {@link #zones}. */
@@ -182,7 +277,17 @@ public record OnCallSettings(
     /** The same with other rotas. */
     public OnCallSettings withRotas(Map<String, Rota> others) {
         return new OnCallSettings(
-                routedLike, people, others, personSettings, countryCodes, shiftNotices, defaultRoutes, zones, ackFor);
+                routedLike,
+                people,
+                others,
+                personSettings,
+                countryCodes,
+                shiftNotices,
+                defaultRoutes,
+                zones,
+                ackFor,
+                holidays,
+                defaults);
     }
 
     /**
@@ -201,7 +306,17 @@ public record OnCallSettings(
             chosen.put(name, person.with(ways.quietHours()));
         });
         return new OnCallSettings(
-                routedLike, working, rotas, chosen, countryCodes, shiftNotices, defaultRoutes, zones, ackFor);
+                routedLike,
+                working,
+                rotas,
+                chosen,
+                countryCodes,
+                shiftNotices,
+                defaultRoutes,
+                zones,
+                ackFor,
+                holidays,
+                defaults);
     }
 
     /**
@@ -336,22 +451,35 @@ public record OnCallSettings(
     }
 
     /**
-     * Hours on some days of the week.
+     * Hours on some days of the week. A holiday counts as a Sunday. Hours that cross midnight belong to the day on which they begin, so
+     * {@code mon-fri 22:00-06:00} runs into the morning of a holiday, and does not begin on its evening.
      *
      * @param days the days on which they begin
      * @param to their end, on the next day unless it is later than {@code from}
+     * @param onHolidays whether they begin on holidays even if Sunday is not among the days
      */
-    public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to) {
+    public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to, boolean onHolidays) {
+        /** {@link #around} knows every beginning and end for at least this long. */
+        public static final Duration KNOWN_AHEAD = Duration.ofDays(6);
+
         private static final String DAY = "[A-Za-z]{3,9}";
         private static final Pattern TEXT = Pattern.compile("(" + DAY + "(?:\\s*[-,]\\s*" + DAY
                 + ")*+)?\\s*(?:(\\d{1,2}:\\d\\d)(?:(?<!\\s)\\s++)?-\\s*(\\d{1,2}:\\d\\d))?");
 
         public Hours {
-            days = Set.copyOf(EnumSet.copyOf(days));
+            if (days.isEmpty() && !onHolidays) {
+                throw new IllegalArgumentException("hours need a day");
+            }
+            days = Set.copyOf(days);
+        }
+
+        /** Hours that do not name {@code holiday}. */
+        public Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to) {
+            this(days, from, to, false);
         }
 
         /**
-         * Reads {@code mon-fri 09:00-17:00}, {@code 22:00-06:00} or {@code sat,sun}.
+         * Reads {@code mon-fri 09:00-17:00}, {@code 22:00-06:00}, {@code sat,sun} or {@code holiday}.
          *
          * @throws IllegalArgumentException naming what was found and what is allowed
          */
@@ -362,8 +490,13 @@ public record OnCallSettings(
                         + "\" contains no hours; allowed: \"mon-fri 09:00-17:00\", \"22:00-06:00\" or \"sat,sun\"");
             }
             Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
+            boolean onHolidays = false;
             for (String range : (parts.group(1) == null ? "mon-sun" : parts.group(1)).split(",")) {
                 String[] ends = range.trim().split("(?:(?<!\\s)\\s++)?-\\s*");
+                if (ends.length == 1 && WeekTime.dayOrHoliday(ends[0]).isEmpty()) {
+                    onHolidays = true;
+                    continue;
+                }
                 DayOfWeek day = WeekTime.day(ends[0]);
                 for (DayOfWeek last = WeekTime.day(ends[ends.length - 1]); day != last; day = day.plus(1)) {
                     days.add(day);
@@ -371,19 +504,21 @@ public record OnCallSettings(
                 days.add(day);
             }
             return parts.group(2) == null
-                    ? new Hours(days, LocalTime.MIDNIGHT, LocalTime.MIDNIGHT)
-                    : new Hours(days, WeekTime.time(parts.group(2)), WeekTime.time(parts.group(3)));
+                    ? new Hours(days, LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, onHolidays)
+                    : new Hours(days, WeekTime.time(parts.group(2)), WeekTime.time(parts.group(3)), onHolidays);
         }
 
         /**
          * When they begin and end, from the day before yesterday until a week after an instant, as shifts without a person. A
          * time that the clocks skip counts as that much later; of one that occurs twice, the end is the second.
          */
-        public List<Shift> around(Instant at, ZoneId zone) {
+        public List<Shift> around(Instant at, ZoneId zone, Set<LocalDate> holidays) {
             List<Shift> found = new ArrayList<>();
             LocalDate today = at.atZone(zone).toLocalDate();
             for (LocalDate day = today.minusDays(2); day.isBefore(today.plusDays(8)); day = day.plusDays(1)) {
-                if (days.contains(day.getDayOfWeek())) {
+                if (holidays.contains(day)
+                        ? onHolidays || days.contains(DayOfWeek.SUNDAY)
+                        : days.contains(day.getDayOfWeek())) {
                     ZonedDateTime end = (to.isAfter(from) ? day : day.plusDays(1))
                             .atTime(to)
                             .atZone(zone)
@@ -392,6 +527,11 @@ public record OnCallSettings(
                 }
             }
             return found;
+        }
+
+        /** The same where there are no holidays. */
+        public List<Shift> around(Instant at, ZoneId zone) {
+            return around(at, zone, Set.of());
         }
     }
 }

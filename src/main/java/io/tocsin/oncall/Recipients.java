@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,6 +41,7 @@ public final class Recipients {
     private final Set<String> receivers;
     private final OnCallSettings settings;
     private final List<Takeover> takeovers;
+    private final TimeOff timeOff;
     private final Map<String, Schedule> schedules;
 
     /** The receivers that are notified of what is routed to a name, beside the one that has it. */
@@ -80,6 +82,17 @@ public final class Recipients {
             OnCallSettings settings,
             Collection<Takeover> takeovers,
             Map<String, Map<Contact, String>> failing) {
+        this(receivers, settings, takeovers, failing, List.of());
+    }
+
+    /** The same where people are away. */
+    public Recipients(
+            Set<String> receivers,
+            OnCallSettings settings,
+            Collection<Takeover> takeovers,
+            Map<String, Map<Contact, String>> failing,
+            List<Absence> absences) {
+        this.timeOff = new TimeOff(settings.holidays(), absences);
         this.failing = Map.copyOf(failing);
         this.receivers = Set.copyOf(receivers);
         this.settings = settings;
@@ -100,8 +113,8 @@ public final class Recipients {
         }
         // a person who was removed from the configuration cannot be reached
         settings.rotas()
-                .forEach((name, rota) ->
-                        schedules.put(name, new Schedule(rota, takeovers, this::reaches, this::isUnreachable)));
+                .forEach((name, rota) -> schedules.put(
+                        name, new Schedule(rota, takeovers, timeOff, this::reaches, this::isUnreachable)));
         people().forEach(person -> tried(person)
                 .forEach(contact -> personal.computeIfAbsent(contact.receiver(), any -> new HashSet<>())
                         .add(person)));
@@ -137,6 +150,33 @@ public final class Recipients {
     /** The overrides that the schedules follow. */
     public List<Takeover> takeovers() {
         return takeovers;
+    }
+
+    /** The holidays and absences that the schedules follow. */
+    public TimeOff timeOff() {
+        return timeOff;
+    }
+
+    /**
+     * Who is notified where a route or a step says a name. That is the name itself, unless it is a person who is away. It is then the
+     * first of some other names that leads to a person who is there. If there is none, the person who is away is still notified.
+     *
+     * @param others gives the further names of the same alert, the nearest first
+     */
+    public String inPlaceOf(String name, Supplier<Stream<String>> others, Instant at) {
+        return timeOff.isAway(name, at)
+                ? others.get()
+                        .filter(other -> leadsToSomebodyPresent(other, at))
+                        .findFirst()
+                        .orElse(name)
+                : name;
+    }
+
+    /** Whether a name is that of a rota or a person, and leads to somebody who can be reached and is not away. */
+    public boolean leadsToSomebodyPresent(String name, Instant at) {
+        String person =
+                isOnCall(name) || personal.getOrDefault(name, Set.of()).contains(name) ? person(name, at) : null;
+        return person != null && reaches(person) && !timeOff.isAway(person, at);
     }
 
     /** By person, the contact methods that have reported a failure, each with the reason. */
@@ -253,6 +293,7 @@ public final class Recipients {
                 || receivers.equals(others.receivers)
                         && alike.equals(others.alike)
                         && settings.defaultRoutes().equals(others.settings.defaultRoutes())
+                        && settings.pagesRotaAtOnce() == others.settings.pagesRotaAtOnce()
                         && schedules.keySet().equals(others.schedules.keySet())
                         && settings.people()
                                 .keySet()
@@ -262,8 +303,18 @@ public final class Recipients {
     /**
      * The names to which a default rule routes when it says this name. These are the receivers whose key {@code alerts} asks for that
      * rule's alerts, and the name itself if it leads somewhere and has no such key. If no receiver has the key, it is the name alone.
+     * From {@code defaults: 4} on, the rule for critical alerts also routes to {@link DefaultRoute#ROTA}, if that exists.
      */
     public List<String> ofDefaultRule(String name) {
+        List<String> names = byKeyAlerts(name);
+        return settings.pagesRotaAtOnce() && DefaultRoute.isForCriticalAlerts(name) && knows(DefaultRoute.ROTA)
+                ? Stream.concat(names.stream(), Stream.of(DefaultRoute.ROTA))
+                        .distinct()
+                        .toList()
+                : names;
+    }
+
+    private List<String> byKeyAlerts(String name) {
         Map<String, DefaultRoute> routes = settings.defaultRoutes();
         if (routes.isEmpty() || !DefaultRoute.NAMES.contains(name)) {
             return List.of(name);

@@ -5,6 +5,7 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -111,7 +113,7 @@ public record RotaChange(Rota before, Rota after, Instant now) {
                 && inForce.zone().equals(configured.zone())) {
             return was.order();
         }
-        LayerShifts shifts = new LayerShifts(was, inForce.zone());
+        LayerShifts shifts = new LayerShifts(was, inForce.zone(), Set.of());
         boolean otherDate = layer.begins()
                 && !(was.begins()
                         && was.first().toLocalDate().equals(layer.first().toLocalDate()));
@@ -152,18 +154,18 @@ public record RotaChange(Rota before, Rota after, Instant now) {
     }
 
     /**
-     * Who comes instead of whom, for people; empty if all shifts stay as they were. Takeovers are left out.
+     * Who comes instead of whom, for people; empty if all shifts stay as they were. Takeovers and absences are left out.
      *
      * @param reachable whether a person has a receiver from now on
      */
-    public Optional<String> text(Predicate<String> reachable) {
+    public Optional<String> text(Predicate<String> reachable, Set<LocalDate> holidays) {
         if (after.equals(before)) {
             return Optional.empty();
         }
         Predicate<String> stays = person ->
                 after.layers().stream().anyMatch(layer -> layer.people().contains(person));
-        Schedule was = new Schedule(before, List.of(), reachable.or(stays.negate()));
-        Schedule is = new Schedule(after, List.of(), reachable);
+        Schedule was = new Schedule(before, List.of(), TimeOff.of(holidays), reachable.or(stays.negate()));
+        Schedule is = new Schedule(after, List.of(), TimeOff.of(holidays), reachable);
         List<String> differences = new ArrayList<>();
         String last = null;
         Instant at = now;
@@ -186,6 +188,11 @@ public record RotaChange(Rota before, Rota after, Instant now) {
         return Optional.of(kept
                 + String.join(", ", differences.subList(0, Math.min(MOST_NAMED, differences.size())))
                 + (differences.size() > MOST_NAMED ? ", and so on" : "") + " (" + after.zone() + ")");
+    }
+
+    /** The same where there are no holidays. */
+    public Optional<String> text(Predicate<String> reachable) {
+        return text(reachable, Set.of());
     }
 
     private static String name(String person) {

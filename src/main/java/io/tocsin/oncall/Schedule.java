@@ -5,6 +5,7 @@ import io.tocsin.oncall.OnCallSettings.Rota;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +25,7 @@ public final class Schedule {
     /** The latest last. */
     private final List<Takeover> takeovers;
 
+    private final TimeOff timeOff;
     private final Predicate<String> reachable;
     private final Predicate<String> failing;
 
@@ -34,13 +36,18 @@ public final class Schedule {
      * The people of the rota in the order in which they are asked, while that stays the same.
      *
      * @param passedOver those who would be on call, if they could be reached
-     * @param next those who can be reached and come after the person on call, without anyone whose shift is overridden
+     * @param next those who can be reached and come after the person on call, without anyone who is away or whose shift is overridden
      */
     private record Line(Shift shift, List<String> passedOver, List<String> next) {}
 
-    /** For one rota of which all people can be reached. */
+    /** For one rota without holidays and absences, of which all people can be reached. */
     public Schedule(Rota rota, Collection<Takeover> takeovers) {
-        this(rota, takeovers, person -> true);
+        this(rota, takeovers, TimeOff.NONE);
+    }
+
+    /** For one rota of which all people can be reached. */
+    public Schedule(Rota rota, Collection<Takeover> takeovers, TimeOff timeOff) {
+        this(rota, takeovers, timeOff, person -> true);
     }
 
     /**
@@ -49,23 +56,31 @@ public final class Schedule {
      * @param takeovers those of any rota; others are left out
      * @param reachable whether a person has a receiver; others are passed over
      */
-    Schedule(Rota rota, Collection<Takeover> takeovers, Predicate<String> reachable) {
-        this(rota, takeovers, reachable, person -> false);
+    Schedule(Rota rota, Collection<Takeover> takeovers, TimeOff timeOff, Predicate<String> reachable) {
+        this(rota, takeovers, timeOff, reachable, person -> false);
     }
 
     /**
      * For one rota in which contact methods fail.
      *
-     * @param failing whether a person is not reachable for that reason. The override of such a person still says that another is away.
+     * @param failing whether a person is not reachable for that reason. The override of such a person still says that another is not there.
      */
-    Schedule(Rota rota, Collection<Takeover> takeovers, Predicate<String> reachable, Predicate<String> failing) {
+    Schedule(
+            Rota rota,
+            Collection<Takeover> takeovers,
+            TimeOff timeOff,
+            Predicate<String> reachable,
+            Predicate<String> failing) {
+        this.timeOff = timeOff;
         this.rota = rota;
         this.reachable = reachable;
         this.failing = failing;
         this.layers = rota.layers().stream()
-                .map(layer -> new LayerShifts(layer, rota.zone()))
+                .map(layer -> new LayerShifts(layer, rota.zone(), timeOff.holidays()))
                 .toList();
-        this.former = rota.former() == null ? null : new Schedule(rota.former().rota(), takeovers, reachable, failing);
+        this.former = rota.former() == null
+                ? null
+                : new Schedule(rota.former().rota(), takeovers, timeOff, reachable, failing);
         this.changedAt = former == null ? Instant.MIN : rota.former().until();
         this.takeovers = takeovers.stream()
                 .filter(one -> one.rota().equals(rota.name()))
@@ -78,7 +93,7 @@ public final class Schedule {
         return line(at).shift.person();
     }
 
-    /** Who can be asked after the person on call, in their order. People whose shift is overridden are left out, as they are away. */
+    /** Who can be asked after the person on call, in their order. People who are away, or whose shift is overridden, are left out. */
     public List<String> next(Instant at) {
         return line(at).next;
     }
@@ -117,18 +132,22 @@ public final class Schedule {
             all.addAll(layers.get(i).inLine(at));
         }
         // each override takes the place of the one before, and the earliest that of the person whose shift it is
-        List<String> away =
+        List<String> replaced =
                 new ArrayList<>(overrides == 0 ? List.of() : all.subList(1, Math.min(all.size(), overrides + 1)));
-        away.removeIf(one -> one.equals(all.get(0)));
-        // those who are away are the last resort
-        List<String> order = Stream.concat(all.stream().filter(one -> !away.contains(one)), away.stream())
+        replaced.removeIf(one -> one.equals(all.get(0)));
+        // those who have given their shift away are asked after the others, and those who are away are the last resort
+        List<String> order = Stream.concat(all.stream().filter(one -> !replaced.contains(one)), replaced.stream())
                 .distinct()
+                .sorted(Comparator.comparing(one -> timeOff.isAway(one, at)))
                 .toList();
         List<String> reached = order.stream().filter(reachable).toList();
         return new Line(
                 new Shift(reached.isEmpty() ? null : reached.get(0), at, until),
                 order.stream().takeWhile(reachable.negate()).toList(),
-                reached.stream().skip(1).filter(one -> !away.contains(one)).toList());
+                reached.stream()
+                        .skip(1)
+                        .filter(one -> !replaced.contains(one) && !timeOff.isAway(one, at))
+                        .toList());
     }
 
     /** The next instant after another at which the person may change. */
@@ -147,7 +166,29 @@ public final class Schedule {
                 next = change.isAfter(after) && change.isBefore(next) ? change : next;
             }
         }
+        for (Absence one : timeOff.absences()) {
+            for (Instant change : List.of(one.from(), one.until())) {
+                next = change.isAfter(after) && change.isBefore(next) ? change : next;
+            }
+        }
         return next;
+    }
+
+    /** The parts of a time in which the person on call is away, as there is nobody else. */
+    public List<Shift> lastResorts(Instant from, Instant to) {
+        List<Shift> found = new ArrayList<>();
+        for (Instant at = from, end; at.isBefore(to); at = end) {
+            end = Collections.min(List.of(nextChange(at), to));
+            String person = find(at);
+            if (person != null && timeOff.isAway(person, at)) {
+                Shift last = found.isEmpty() ? null : found.get(found.size() - 1);
+                boolean goesOn =
+                        last != null && last.to().equals(at) && last.person().equals(person);
+                found.add(new Shift(
+                        person, goesOn ? found.remove(found.size() - 1).from() : at, end));
+            }
+        }
+        return found;
     }
 
     /** Who is on call in a time, without a gap: a shift without a person says that no one is. */
@@ -168,10 +209,10 @@ public final class Schedule {
 
     /**
      * The same, divided at the regular hand-overs of the rota. Two weeks in a row that a person has through an override, or in place of
-     * someone who cannot be reached, are two turns.
+     * someone who is away or cannot be reached, are two turns.
      */
     public List<Shift> turns(Instant from, Instant to) {
-        return new Schedule(rota, List.of())
+        return new Schedule(rota, List.of(), TimeOff.of(timeOff.holidays()))
                 .between(from, to).stream()
                         .flatMap(regular -> between(regular.from(), regular.to()).stream())
                         .toList();

@@ -7,11 +7,15 @@ import java.math.BigInteger;
 import java.time.DayOfWeek;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Counts the turns of a layer through the hours in which it applies. A hand-over begins a turn unless the shift after it has
  * none of these hours, or only a remnant: less than half of the shift, and less than half of the hours that it cuts into.
  * Then the person before goes on. The pattern repeats with the week, so counting takes constant time.
+ *
+ * <p>Holidays are not counted, so adding one moves no other shift. A layer that applies only on holidays counts as if every day were one.
  */
 final class Turns {
     private static final int DAY = 24 * 60;
@@ -29,11 +33,16 @@ final class Turns {
         }
         begun = new int
                 [WEEK / BigInteger.valueOf(length).gcd(BigInteger.valueOf(WEEK)).intValue()];
+        boolean onlyHolidays =
+                layer.hours().stream().allMatch(hours -> hours.days().isEmpty());
+        List<Hours> weekly = layer.hours().stream()
+                .map(hours -> onlyHolidays ? new Hours(Set.of(DayOfWeek.values()), hours.from(), hours.to()) : hours)
+                .toList();
         int turns = 0;
         for (int i = 0; i < begun.length; i++) {
             LocalDateTime handover = layer.every().handover(layer.first(), i);
             int from = minute(handover.getDayOfWeek(), handover.toLocalTime());
-            turns += layer.hours().stream().anyMatch(hours -> makeATurn(hours, from, (int) length)) ? 1 : 0;
+            turns += weekly.stream().anyMatch(hours -> makeATurn(hours, from, (int) length)) ? 1 : 0;
             begun[i] = turns;
         }
     }

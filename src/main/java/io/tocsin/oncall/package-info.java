@@ -7,6 +7,7 @@
  * <ul>
  *   <li>{@link Recipients} finds the receivers behind the name of a rota or a person.
  *   <li>{@link Schedule} says who is on call. {@link LayerShifts} says when shifts begin, and whose turn it is.
+ *   <li>{@link TimeOff} has the holidays, which {@link HolidaysReader} reads, and each {@link Absence}.
  *   <li>{@link RotaChange} keeps the running shift when a rota is changed.
  *   <li>{@link OnCallReader} reads the settings, and {@link HandoverReader} the keys {@code every}, {@code handover}
  *       and {@code from}.

@@ -143,6 +143,7 @@ final class SettingsCodec {
         return new JsonObject()
                 .put("name", window.name())
                 .put("days", array(new TreeSet<>(window.days()), DayOfWeek::name))
+                .put("holidays", window.holidays() == null ? null : OnCallJson.write(window.holidays()))
                 .put("from", window.from().toString())
                 .put("to", window.to().toString())
                 .put("zone", window.zone().getId())
@@ -158,7 +159,8 @@ final class SettingsCodec {
                 LocalTime.parse(json.getString("to")),
                 ZoneId.of(json.getString("zone")),
                 matchers(json),
-                json.getString("comment"));
+                json.getString("comment"),
+                json.getValue("holidays") == null ? null : OnCallJson.dates(json.getJsonArray("holidays")));
     }
 
     private static JsonObject json(Recipients recipients) {
@@ -175,6 +177,7 @@ final class SettingsCodec {
                 "receivers", array(new TreeSet<>(recipients.receivers()), name -> name),
                 "oncall", OnCallJson.write(recipients.settings()),
                 "overrides", array(recipients.takeovers(), SettingsCodec::json),
+                "absences", array(recipients.timeOff().absences(), OnCallJson::write),
                 "failing", failing);
     }
 
@@ -195,7 +198,8 @@ final class SettingsCodec {
                 Set.copyOf(names(json, "receivers")),
                 OnCallJson.read(json.getJsonObject("oncall")),
                 objects(json.getJsonArray("overrides"), SettingsCodec::override),
-                failing);
+                failing,
+                OnCallJson.absences(json.getJsonArray("absences")));
     }
 
     private static JsonObject json(Takeover override) {

@@ -120,6 +120,9 @@ public record Scenario(String file, String description, List<Case> cases, boolea
      */
     record TakeOver(String rota, String person, Duration lasts) implements Action {}
 
+    /** A person is away from now on. */
+    record Away(String person, Duration lasts) implements Action {}
+
     /** Kills the appliance and restores it from the store. */
     record Restart() implements Action {}
 

@@ -38,6 +38,8 @@ public final class ScenarioReader {
             "begins",
             "zone",
             "clusters",
+            "defaults",
+            "holidays",
             "maintenance",
             "oncall",
             "pagerduty",
@@ -202,7 +204,8 @@ public final class ScenarioReader {
                 line,
                 start,
                 clusters(keys),
-                MaintenanceReader.read(keys, problem -> problems.add(problem.place(), problem.message(), "")),
+                MaintenanceReader.read(
+                        keys, onCall.holidays(), problem -> problems.add(problem.place(), problem.message(), "")),
                 onCall,
                 pagerDuty(keys.get("pagerduty")),
                 new TimelineReader(problems, onCall, start.at()).timeline(keys));

@@ -128,7 +128,7 @@ public final class ScenarioRunner {
                     firedBefore = simulator.fired();
                     add(observed, action, found.isEmpty() ? "expect" : "failed", "line " + action.line());
                 } else {
-                    mismatches.addAll(act(one, simulator, observed, action));
+                    mismatches.addAll(act(simulator, observed, action));
                 }
                 tracker.end(work);
             }
@@ -200,7 +200,7 @@ public final class ScenarioRunner {
     }
 
     private static List<ExpectationMismatch> act(
-            Scenario.Case one, ScenarioSimulator simulator, ObservedChanges observed, Scenario.TimedAction action) {
+            ScenarioSimulator simulator, ObservedChanges observed, Scenario.TimedAction action) {
         if (action.action() instanceof Scenario.Send send) {
             observed.timeline().sent(action.at(), send);
             simulator.send(send);
@@ -225,7 +225,10 @@ public final class ScenarioRunner {
             simulator.useRoutes(routes);
         } else if (action.action() instanceof Scenario.TakeOver shift) {
             add(observed, action, "takeover", shift.person() + " is on call for " + shift.rota());
-            simulator.takeOver(shift, one.onCall());
+            simulator.takeOver(shift);
+        } else if (action.action() instanceof Scenario.Away away) {
+            add(observed, action, "away", away.person() + " is away");
+            simulator.away(away);
         } else {
             add(observed, action, "restart", "killed and restored from the store");
             simulator.restart();

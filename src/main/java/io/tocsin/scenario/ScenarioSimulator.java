@@ -17,7 +17,7 @@ import io.tocsin.monitor.Step;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.simulate.ClusterSimulator;
-import io.tocsin.oncall.OnCallSettings;
+import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.SilenceIndex;
@@ -50,6 +50,7 @@ final class ScenarioSimulator implements AutoCloseable {
     private final Set<String> actions;
     private final List<Silence> silences = new ArrayList<>();
     private final List<Takeover> takeovers = new ArrayList<>();
+    private final List<Absence> absences = new ArrayList<>();
     private SimulatedScraper scraper = new SimulatedScraper();
     private final Scenario.Start start;
     private Instant now;
@@ -207,11 +208,22 @@ final class ScenarioSimulator implements AutoCloseable {
     }
 
     /** Puts a person on call from now on. */
-    void takeOver(Scenario.TakeOver shift, OnCallSettings onCall) {
+    void takeOver(Scenario.TakeOver shift) {
         String id = "takeover " + (takeovers.size() + 1);
         takeovers.add(
                 new Takeover(id, shift.rota(), shift.person(), now, now.plus(shift.lasts()), shift.person(), now));
-        recipients = new Recipients(recipients.receivers(), onCall, takeovers);
+        useRecipients();
+    }
+
+    /** Has a person be away from now on. */
+    void away(Scenario.Away away) {
+        String id = "absence " + (absences.size() + 1);
+        absences.add(new Absence(id, away.person(), now, now.plus(away.lasts()), away.person()));
+        useRecipients();
+    }
+
+    private void useRecipients() {
+        recipients = new Recipients(recipients.receivers(), recipients.settings(), takeovers, Map.of(), absences);
         monitors().forEach(monitor -> monitor.useRecipients(recipients));
     }
 

@@ -33,6 +33,7 @@ final class TimelineReader {
             "at",
             "routes",
             "takeover",
+            "away",
             "send",
             "every",
             "ack",
@@ -43,6 +44,7 @@ final class TimelineReader {
             "restart",
             "expect");
     private static final Set<String> TAKEOVER_KEYS = ScenarioReader.ordered("rota", "person", "for");
+    private static final Set<String> AWAY_KEYS = ScenarioReader.ordered("person", "for");
     private static final Set<String> EVERY_KEYS = ScenarioReader.ordered("from", "until", "step", "send", "to");
 
     /** The keys of each response, each with its name in the API, which is allowed too. */
@@ -123,6 +125,9 @@ final class TimelineReader {
         if (entry.get("takeover") != null) {
             add(at, entry.place("takeover"), takeover(entry.get("takeover")));
         }
+        if (entry.get("away") != null) {
+            add(at, entry.place("away"), away(entry.get("away")));
+        }
         if (entry.get("every") instanceof YamlNode.Mapping every) {
             every(every, given);
         } else if (entry.get("every") != null) {
@@ -181,18 +186,28 @@ final class TimelineReader {
             return null;
         }
         problems.unknownKeys(takeover, TAKEOVER_KEYS);
-        String rota = declared(takeover, "rota", onCall.rotas().keySet());
-        String person = declared(takeover, "person", onCall.people().keySet());
+        String rota = declared(takeover, "takeover", "rota", onCall.rotas().keySet());
+        String person = declared(takeover, "takeover", "person", onCall.people().keySet());
         return new Scenario.TakeOver(rota, person, duration(takeover, "for", true));
     }
 
+    private Scenario.Action away(YamlNode node) {
+        if (!(node instanceof YamlNode.Mapping away)) {
+            problems.expected(node, "away", "{person: ann, for: 6h}");
+            return null;
+        }
+        problems.unknownKeys(away, AWAY_KEYS);
+        return new Scenario.Away(
+                declared(away, "away", "person", onCall.people().keySet()), duration(away, "for", true));
+    }
+
     /** A name that the case declares under {@code oncall}. */
-    private String declared(YamlNode.Mapping takeover, String key, Set<String> names) {
-        String name = text(takeover, key, null);
+    private String declared(YamlNode.Mapping keys, String action, String key, Set<String> names) {
+        String name = text(keys, key, null);
         if (name == null || names.isEmpty()) {
-            problems.missing(takeover, "takeover." + key, "a " + key + " that the case declares under oncall");
+            problems.missing(keys, action + "." + key, "a " + key + " that the case declares under oncall");
         } else if (!names.contains(name)) {
-            problems.unknownValue(takeover.get(key), "takeover." + key, name, names);
+            problems.unknownValue(keys.get(key), action + "." + key, name, names);
         }
         return name;
     }

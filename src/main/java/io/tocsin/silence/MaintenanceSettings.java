@@ -8,7 +8,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -17,11 +16,12 @@ import java.util.Set;
  * its zone. A time that a change of clocks leaves out counts as that much later; of a time that occurs twice, the
  * beginning is the first and the end the second.
  *
- * @param days the days on which it begins
+ * @param days the days on which it begins, whether they are holidays or not
  * @param from when it begins
  * @param to when it ends, on the next day unless that is later than {@code from}
  * @param matchers which alerts it suppresses
  * @param comment the reason; may be empty
+ * @param holidays the further dates on which it begins; null unless it names {@code holiday}
  */
 public record MaintenanceSettings(
         String name,
@@ -30,15 +30,29 @@ public record MaintenanceSettings(
         LocalTime to,
         ZoneId zone,
         List<LabelMatcher> matchers,
-        String comment) {
+        String comment,
+        Set<LocalDate> holidays) {
     /** Checks the matchers too; throws {@link IllegalArgumentException}. */
     public MaintenanceSettings {
-        if (days.isEmpty()) {
+        if (days.isEmpty() && holidays == null) {
             throw new IllegalArgumentException("days: is empty; name at least one");
         }
-        days = Set.copyOf(EnumSet.copyOf(days));
+        days = Set.copyOf(days);
+        holidays = holidays == null ? null : Set.copyOf(holidays);
         matchers = List.copyOf(matchers);
         MatcherSet.of(matchers);
+    }
+
+    /** A window that does not name {@code holiday}. */
+    public MaintenanceSettings(
+            String name,
+            Set<DayOfWeek> days,
+            LocalTime from,
+            LocalTime to,
+            ZoneId zone,
+            List<LabelMatcher> matchers,
+            String comment) {
+        this(name, days, from, to, zone, matchers, comment, null);
     }
 
     /**
@@ -61,14 +75,22 @@ public record MaintenanceSettings(
         return null;
     }
 
-    /** The present occurrence, or the next one. */
+    /** The present occurrence, or the next one; null if it is only for holidays, and the last of them is over. */
     public Occurrence next(Instant now) {
         Occurrence present = at(now);
-        return present == null ? at(nextStart(now)) : present;
+        Instant next = present == null ? nextStart(now) : null;
+        return next == null ? present : at(next);
     }
 
-    /** The beginning of the next occurrence after an instant. */
+    /** The beginning of the next occurrence after an instant; null if there is none. */
     Instant nextStart(Instant after) {
+        if (days.isEmpty()) {
+            return holidays.stream()
+                    .map(date -> on(date).from)
+                    .filter(after::isBefore)
+                    .min(Instant::compareTo)
+                    .orElse(null);
+        }
         LocalDate day = after.atZone(zone).toLocalDate().minusDays(1);
         while (true) {
             Occurrence one = on(day);
@@ -80,7 +102,7 @@ public record MaintenanceSettings(
     }
 
     private Occurrence on(LocalDate day) {
-        if (!days.contains(day.getDayOfWeek())) {
+        if (!days.contains(day.getDayOfWeek()) && (holidays == null || !holidays.contains(day))) {
             return null;
         }
         LocalDateTime last = (to.isAfter(from) ? day : day.plusDays(1)).atTime(to);

@@ -242,7 +242,7 @@ public final class SilenceIndex {
         Instant next = silences.nextStart(after);
         for (Window window : windows) {
             Instant start = window.settings.nextStart(after);
-            next = next == null || start.isBefore(next) ? start : next;
+            next = next == null || start != null && start.isBefore(next) ? start : next;
         }
         return next;
     }

@@ -101,9 +101,10 @@ shared:
 
 configuration:
   defaults:
-    {type: number, default: 1, example: 3, min: 1, max: 3, skippable: true, reload: true, about: "which set of defaults
+    {type: number, default: 1, example: 4, min: 1, max: 4, skippable: true, reload: true, about: "which set of defaults
      applies; 2 changes those of telemetry.record, oncall.calls_for, oncall.quiet_hours and
-     oncall.shift_notices; 3, as in a new installation, also that of rules.zone, and those of follow_redirects and timeout of HTTP probes"}
+     oncall.shift_notices; 3 also that of rules.zone, and those of follow_redirects and timeout of HTTP probes; with 4, as in a new
+     installation, critical alerts also go to oncall at once, and a row with nobody does not escalate"}
 
   http:
     about: The API and the web UI.
@@ -195,6 +196,10 @@ configuration:
     {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in commands and messages, and
      with defaults: 3 of all hours that name no zone, except the schedules of cron jobs;
      in a message, that of the receiver, its person or its rota comes first"}
+
+  holidays:
+    {list: true, example: [2026-12-25, 2027-01-01], otherwise: none, skippable: true, reload: true, about: "public holidays; in the hours of
+     rotas and routing tables, each date counts as a Sunday, and holiday selects just these dates"}
 
   store:
     about: Storage of alerts, acknowledgements and notifications. Several members need PostgreSQL, see
@@ -509,7 +514,8 @@ configuration:
     entry: backup
     keys:
       days:
-        {type: day, list: true, default: [mon, tue, wed, thu, fri, sat, sun], example: [sat, sun], about: on which it begins,
+        {type: day, list: true, default: [mon, tue, wed, thu, fri, sat, sun], example: [sat, sun],
+         about: "on which it begins; also holiday, for the dates in holidays",
          nonempty: "name a day such as sun, or leave days out for every day"}
       from: {type: time, example: "22:00", required: 'write a time such as "22:00"', about: by the wall clock of the zone}
       until:

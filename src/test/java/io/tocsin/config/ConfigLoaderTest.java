@@ -44,6 +44,8 @@ class ConfigLoaderTest {
         LoadedConfig none = load(
                 null,
                 Map.of(
+                        "defaults",
+                        "4",
                         "oncall.calls_for",
                         "critical",
                         "oncall.quiet_hours",

@@ -232,7 +232,7 @@ class OnCallConfigTest {
             rotas: {o: {people: [bob], every: 1d, handover: mon 9:00}} | rotas.o.handover: names a day, but shifts of 1d begin on any day
             rotas: {o: {people: [bob], handover: mon 9:00, from: 2026-12-23}} | rotas.o.from: 2026-12-23 is a wed, but the hand-over is on mon; write 2026-12-28
             rotas: {o: {people: [bob], restrict: by day}}              | rotas.o.restrict: "by day" contains no hours; allowed: "mon-fri 09:00-17:00", "22:00-06:00" or "sat,sun"
-            rotas: {o: {layers: [{people: [bob], restrict: someday}]}} | rotas.o.layers.1.restrict: "someday" is not a day; allowed: mon, tue, wed, thu, fri, sat, sun
+            rotas: {o: {layers: [{people: [bob], restrict: someday}]}} | rotas.o.layers.1.restrict: "someday" is not a day; allowed: mon, tue, wed, thu, fri, sat, sun, holiday
             rotas: {o: {people: [bob], repeat: 1w}}                    | rotas.o.repeat: unknown key
             """)
     void mistakeIsReportedWithWhatIsAllowed(String text, String problem) {

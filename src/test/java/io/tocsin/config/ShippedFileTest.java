@@ -7,6 +7,8 @@ import io.tocsin.collect.probe.ProbeSettings;
 import io.tocsin.platform.settings.ConfigReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -28,13 +30,14 @@ class ShippedFileTest {
                 .hasSizeLessThanOrEqualTo(30)
                 .allMatch(line -> line.length() <= 80)
                 .filteredOn(line -> !line.isBlank() && !line.startsWith("#"))
-                .containsExactly("defaults: 3");
+                .containsExactly("defaults: 4");
     }
 
     @Test
     void meansTheSameAsTheReferenceOfAllKeys() throws Exception {
         assertThat(appended("").settings())
-                .isEqualTo(load(ConfigReference.text(Kinds.KEYS), Map.of()).settings());
+                .isEqualTo(load(ConfigReference.text(Kinds.KEYS), Map.of("TOCSIN__DEFAULTS", "4"))
+                        .settings());
     }
 
     @Test
@@ -87,7 +90,7 @@ class ShippedFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4", "0", "new", "[2]", "{a: 2}"})
+    @ValueSource(strings = {"5", "0", "new", "[2]", "{a: 2}"})
     void otherDefaultsAreRefused(String value) {
         ConfigProblems found = catchThrowableOfType(ConfigProblems.class, () -> load("defaults: " + value, Map.of()));
         assertThat(found.problems()).singleElement().asString().contains("tocsin.yaml:1:", ": defaults: ");
@@ -101,6 +104,22 @@ class ShippedFileTest {
         assertThat(running.reload().differences())
                 .extracting(ConfigDifference::key)
                 .containsExactly("defaults");
+    }
+
+    @Test
+    void replacedFileDoesNotChangeWhoIsCalledByARotaInVariables() throws Exception {
+        String shipped = Files.readString(SHIPPED);
+        Map<String, String> rota = Map.of("TOCSIN__ONCALL__ROTAS__ONCALL__PEOPLE", "log");
+        LoadedConfig upgraded = load(shipped, rota);
+        assertThat(upgraded.settings().onCall().rotas()).containsKey("oncall");
+        assertThat(upgraded.settings().onCall().defaults()).isEqualTo(3);
+        assertThat(upgraded.warnings()).singleElement().asString().contains("set TOCSIN__DEFAULTS=4");
+
+        Map<String, String> asked = new HashMap<>(rota);
+        asked.put("TOCSIN__DEFAULTS", "4");
+        assertThat(List.of(load(shipped, asked), appended("oncall: {rotas: {oncall: {people: [log]}}}"), appended("")))
+                .allMatch(one -> one.settings().onCall().pagesRotaAtOnce()
+                        && one.warnings().isEmpty());
     }
 
     @Test

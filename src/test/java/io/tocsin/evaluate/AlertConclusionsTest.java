@@ -22,7 +22,8 @@ class AlertConclusionsTest {
             changed::add,
             name -> true,
             names -> false,
-            List::of);
+            List::of,
+            AlertConclusions.StandIns.NONE);
 
     @Test
     void conclusionStandsAsLongAsAnyOfItsMatchesInWhateverOrderTheyEnd() {

@@ -290,14 +290,14 @@ class AlertGroupsTest extends SharedRulesFixture {
     }
 
     @Test
-    void silenceAcknowledgesNoIncidentButTheAcknowledgementOfASilencedAlertDoes() {
+    void silenceOfTheLastAlertThatNotifiesAcknowledgesTheIncident() {
         put(0, "n1", "component", 1);
         put(5, "n2", "component", 1);
         fixture.acknowledge(8, to("log").get(0).alertId(), null);
         silence(10, "n2");
-        assertThat(toLog()).endsWith("FIRED n2 PENDING", "ACKNOWLEDGED n1 SKIPPED");
+        assertThat(toLog()).endsWith("FIRED n2 PENDING", "ACKNOWLEDGED n1 SKIPPED", "ACKNOWLEDGED n2 PENDING");
         fixture.acknowledge(20, to("log").get(1).alertId(), null);
-        assertThat(toLog()).endsWith("ACKNOWLEDGED n2 PENDING");
+        assertThat(toLog()).hasSize(5).endsWith("ACKNOWLEDGED n2 PENDING");
     }
 
     @Test
@@ -307,7 +307,7 @@ class AlertGroupsTest extends SharedRulesFixture {
         fixture.acknowledge(8, to("log").get(0).alertId(), null);
         silence(10, "n2");
         put(20, "n2", "component", 0);
-        assertThat(toLog()).endsWith("ACKNOWLEDGED n1 SKIPPED", "ACKNOWLEDGED n2 PENDING");
+        assertThat(toLog()).endsWith("ACKNOWLEDGED n1 SKIPPED", "ACKNOWLEDGED n2 PENDING", "ACKNOWLEDGED n2 PENDING");
     }
 
     @Test

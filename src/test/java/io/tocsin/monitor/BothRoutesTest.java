@@ -245,11 +245,11 @@ class BothRoutesTest extends SchedulesFixture {
         server(1, CRITICAL);
         due(2);
         silence(10, "bob", 30);
-        assertThat(fixture.notifications).singleElement().satisfies(one -> {
+        assertThat(fixture.notifications).hasSize(2).allSatisfy(one -> {
             assertThat(NotificationText.title(one)).matches("Silenced by bob until \\d\\d:30.*");
             assertThat(NotificationText.lines(one)).contains("Note: new cable");
         });
-        assertThat(due(11)).containsExactly("10 ann/sms ACKNOWLEDGED");
+        assertThat(due(11)).containsExactly("10 ann-pager ACKNOWLEDGED", "10 ann/sms ACKNOWLEDGED");
         assertThat(fixture.monitor().openAlerts()).noneMatch(Alert::acknowledged);
         fixture.restart(at(12));
         silence(15, "bob", 40);

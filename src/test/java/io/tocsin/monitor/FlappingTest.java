@@ -199,7 +199,7 @@ class FlappingTest extends SharedRulesFixture {
         fixture.silence(320, SilenceIndex.of(List.of(silence)));
         assertThat(alert().suppression().kind()).isEqualTo(Suppression.Kind.SILENCE);
         flap(320, 640);
-        assertThat(changes().subList(before, changes().size())).containsExactly("FIRED");
+        assertThat(changes().subList(before, changes().size())).containsExactly("ACKNOWLEDGED", "FIRED");
         assertThat(alert().suppression().kind()).isEqualTo(Suppression.Kind.FLAPPING);
     }
 

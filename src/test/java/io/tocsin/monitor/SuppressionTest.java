@@ -151,7 +151,8 @@ class SuppressionTest extends SharedRulesFixture {
         put(0, 90);
         silence(10, silence(10, 600, "node=n1"));
         put(20, 50);
-        assertThat(sent()).containsExactly("log FIRED", "log RESOLVED");
+        // the log of this fixture keeps incidents, so the silence acknowledges there
+        assertThat(sent()).containsExactly("log FIRED", "log ACKNOWLEDGED", "log RESOLVED");
     }
 
     @Test
@@ -160,7 +161,7 @@ class SuppressionTest extends SharedRulesFixture {
         silence(10, silence(10, 600, "node=n1"));
         fixture.acknowledge(20, alert().id(), null);
         fixture.advance(700);
-        assertThat(sent()).containsExactly("log FIRED", "log ACKNOWLEDGED");
+        assertThat(sent()).containsExactly("log FIRED", "log ACKNOWLEDGED", "log ACKNOWLEDGED");
         assertThat(alert().state()).isEqualTo(AlertState.ACKNOWLEDGED);
         assertThat(alert().suppression()).isNull();
     }
@@ -171,10 +172,10 @@ class SuppressionTest extends SharedRulesFixture {
         fixture.advance(310);
         assertThat(alert().level()).isOne();
         silence(320, silence(320, 3600, "alertname=memory_usage"));
-        assertThat(sent()).containsExactly("log FIRED", "log ESCALATED", "pagerduty ESCALATED");
+        assertThat(sent()).containsExactly("log FIRED", "log ESCALATED", "pagerduty ESCALATED", "log ACKNOWLEDGED");
         fixture.advance(3600);
         assertThat(alert().level()).isZero();
-        assertThat(sent()).hasSize(4).endsWith("log FIRED");
+        assertThat(sent()).hasSize(5).endsWith("log FIRED");
         fixture.advance(3900);
         assertThat(alert().level()).isOne();
     }

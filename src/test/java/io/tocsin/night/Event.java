@@ -65,6 +65,20 @@ sealed interface Event {
 
     record Takeover(Span span, String rota, String person) implements Event {}
 
+    record Absence(Span span, String person) implements Event {}
+
+    /** The Monday of the night is listed under {@code holidays}. */
+    record Holiday(Span span) implements Event {}
+
+    /** The rows and the maintenance window with some hours apply only on the days that a word names, such as {@code mon-fri}. */
+    record Days(Span span, Span hours, String days) implements Event {}
+
+    /** A rota has a second layer for the days that a word names, with its people in the opposite order. */
+    record SecondLayer(Span span, String rota, String days) implements Event {}
+
+    /** The configuration has {@code defaults: 4}. */
+    record NewDefaults(Span span) implements Event {}
+
     /** A person has a second contact method all night, which waits for some seconds. */
     record LaterCall(Span span, String person, int after) implements Event {}
 

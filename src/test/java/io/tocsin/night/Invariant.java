@@ -10,6 +10,7 @@ interface Invariant {
             new NobodyElseIsNotified(),
             new EndsAreTold(),
             new IncidentsEnd(),
+            new SilencesAcknowledgeIncidents(),
             new AnswersStopTheirOwn(),
             new ColleaguesAreCalled(),
             new ReturningProblemsEscalate(),

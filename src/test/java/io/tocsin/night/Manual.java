@@ -46,6 +46,7 @@ final class Manual {
     final List<Event.Firing> firings;
     final Episodes episodes;
     final Readings readings;
+    private final DaysOffManual daysOff;
     private final Map<String, List<String>> rotas;
     private final List<Event.Silence> silences;
     private final List<Event.Takeover> takeovers;
@@ -84,10 +85,13 @@ final class Manual {
         this.firings = night.firings();
         this.episodes = new Episodes(transcript);
         this.readings = new Readings(this);
-        this.rotas = night.installation().rotas();
+        this.daysOff = new DaysOffManual(night);
+        this.rotas = daysOff.rotas();
         this.silences = night.all(Event.Silence.class);
         this.takeovers = night.all(Event.Takeover.class);
-        night.installation().windows().forEach(one -> silences.add(new Event.Silence(one.span(), one.matchers())));
+        night.installation().windows().stream()
+                .filter(daysOff::applies)
+                .forEach(one -> silences.add(new Event.Silence(one.span(), one.matchers())));
         firings.forEach(firing -> ofPrometheus.add(firing.name()));
         firings.forEach(firing -> add(firing.span()));
         night.events().forEach(event -> add(event.span()));
@@ -212,7 +216,7 @@ final class Manual {
                 .filter(sets -> !areSilenced(sets, at))
                 .flatMap(List::stream)
                 .map(labels -> rows(labels, at))
-                .anyMatch(rows -> rows.stream().allMatch(row -> row.steps() == null)
+                .anyMatch(rows -> daysOff.leaveToShippedSteps(rows)
                         || rows.stream()
                                 .anyMatch(row -> !row.receivers().isEmpty()
                                         || row.steps() != null && !row.steps().isEmpty()));
@@ -356,13 +360,15 @@ final class Manual {
         Set<Route> routes = new LinkedHashSet<>();
         for (Map<String, String> labels : labelSets) {
             List<Row> rows = rows(labels, at);
-            boolean asShipped = rows.stream().allMatch(row -> row.steps() == null);
+            boolean asShipped = daysOff.leaveToShippedSteps(rows);
             for (Row row : rows) {
                 List<Row.Step> steps = asShipped ? shipped : row.steps() == null ? List.of() : row.steps();
                 routes.add(new Route(row.hours(), row.receivers(), steps, asShipped, row.groupWait()));
             }
             if (rows.isEmpty()) {
-                List<String> receivers = critical ? List.of("slack", "pagerduty") : List.of("slack");
+                List<String> paged =
+                        daysOff.newDefaults ? List.of("slack", "pagerduty", "oncall") : List.of("slack", "pagerduty");
+                List<String> receivers = critical ? paged : List.of("slack");
                 routes.add(new Route(null, receivers, shipped, true, Row.DEFAULT_GROUP_WAIT));
             }
         }
@@ -376,7 +382,7 @@ final class Manual {
             if (Match.all(row.labels(), labels)
                     && row.unless().stream().noneMatch(exception -> Match.all(exception, labels))
                     && (row.severity() == null || row.severity().equals(labels.get("severity")))
-                    && (row.hours() == null || row.hours().contains(at))) {
+                    && (row.hours() == null || row.hours().contains(at) && daysOff.applies(row))) {
                 rows.add(row);
                 if (!row.continues()) {
                     break;
@@ -392,7 +398,13 @@ final class Manual {
             // the person whose shift it is, is either on call or overridden
             String second = Installation.phone(
                     rotas.get("oncall").get(at < night.installation().handover() ? 1 : 0));
-            return transcript.escalatesToNextPerson && receiver.equals(second) && !leadsTo("oncall", second, at);
+            return transcript.escalatesToNextPerson
+                    && receiver.equals(second)
+                    && !leadsTo("oncall", second, at)
+                    && !daysOff.isAway(Installation.person(second), at);
+        }
+        if (rotaOf(name).isEmpty() && daysOff.isAway(name, at)) {
+            return leadsTo(DaysOffManual.rotaOf(name), receiver, at);
         }
         if (!rotas.containsKey(name)) {
             return receiver.equals(name) || receiver.equals(Installation.phone(name));
@@ -403,13 +415,14 @@ final class Manual {
                 person = shift.person();
             }
         }
-        return receiver.equals(Installation.phone(person));
+        return receiver.equals(Installation.phone(daysOff.inPlaceOf(person, rotas.get(name), at)));
     }
 
-    /** Whether a name stands for someone all night. The next person does not while that person has overridden the shift. */
+    /** Whether a name stands for someone all night. The next person does not while that person has overridden the shift, or one of the two is away. */
     boolean isAlwaysStaffed(String name) {
         return !name.equals(NEXT)
                 || transcript.escalatesToNextPerson
+                        && rotas.get("oncall").stream().noneMatch(daysOff::isEverAway)
                         && takeovers.stream().noneMatch(shift -> shift.rota().equals("oncall"));
     }
 

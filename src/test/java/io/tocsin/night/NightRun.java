@@ -134,6 +134,10 @@ final class NightRun {
             note(at, "takeover", lasting.put("rota", shift.rota()).put("person", shift.person()));
             settings.add(shift);
             useRecipients();
+        } else if (event instanceof Event.Absence absence) {
+            note(at, "away", lasting.put("person", absence.person()));
+            settings.add(absence);
+            useRecipients();
         } else if (event instanceof Event.Edit edit) {
             simulator.reload(withTable(edit.rows(), at), now);
         } else if (event instanceof Event.Reload reload) {
@@ -167,7 +171,7 @@ final class NightRun {
     }
 
     private RuleSet withTable(List<Row> rows, int at) {
-        String text = Row.table(rows);
+        String text = DaysOff.withDays(Row.table(rows), night);
         note(at, "routes", text);
         RouteFiles table = new RouteFiles(Map.of("routing/scenario.csv", text));
         if (table.table().rows().size() != rows.size()) {

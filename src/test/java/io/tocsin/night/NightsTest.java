@@ -158,6 +158,7 @@ class NightsTest {
             case 1, 2 -> HandBacks.night(seed);
             case 3, 7 -> Rhythms.night(seed);
             case 4 -> NightGenerator.nightWithOutage(seed);
+            case 6 -> DaysOff.night(seed);
             case 8 -> PhoneTroubles.night(seed);
             case 9 -> SlowReceivers.night(seed);
             default -> Preferences.night(seed);
@@ -174,6 +175,12 @@ class NightsTest {
     @Slow
     void outagesAreOneProblem() throws Exception {
         simulate(SHIPPED, NightGenerator::nightWithOutage, ASKED == null ? 100 : ASKED);
+    }
+
+    @Test
+    @Slow
+    void daysOffKeepThemToo() throws Exception {
+        simulate(SHIPPED, DaysOff::night, ASKED == null ? 200 : ASKED);
     }
 
     @Test

@@ -8,10 +8,12 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Topology;
 import io.tocsin.model.WayKind;
+import io.tocsin.model.WeekTime;
 import io.tocsin.monitor.MonitorSettings;
 import io.tocsin.monitor.OutputSettings;
 import io.tocsin.monitor.TelemetrySettings;
 import io.tocsin.monitor.plan.RemovedReceiver;
+import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.PersonSettings;
@@ -35,6 +37,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** An installation as the product takes it, and as a scenario declares it, with the silences and takeovers so far. */
@@ -44,7 +47,9 @@ final class ProductSettings {
 
     private static final String NUMBER = "+15555550100";
 
+    private final Night night;
     private final Installation installation;
+    private final List<Absence> absences = new ArrayList<>();
     private final List<Silence> silences = new ArrayList<>();
     private final List<Takeover> takeovers = new ArrayList<>();
 
@@ -57,6 +62,7 @@ final class ProductSettings {
     private Set<String> failing = Set.of();
 
     ProductSettings(Night night) {
+        this.night = night;
         this.installation = night.installation();
         this.receivers = installation.receivers();
         Set<String> withPhone = new HashSet<>(installation.people());
@@ -117,6 +123,40 @@ final class ProductSettings {
                 "takeover " + (takeovers.size() + 1), shift.rota(), shift.person(), from, until, shift.person(), from));
     }
 
+    void add(Event.Absence away) {
+        Span span = away.span();
+        absences.add(new Absence(
+                "absence " + (absences.size() + 1),
+                away.person(),
+                Span.instant(span.from()),
+                Span.instant(span.until()),
+                away.person()));
+    }
+
+    private Set<LocalDate> holidays() {
+        return night.all(Event.Holiday.class).isEmpty()
+                ? Set.of()
+                : Set.of(LocalDate.ofInstant(Span.BEGIN, ZoneOffset.UTC));
+    }
+
+    private int defaults() {
+        return night.all(Event.NewDefaults.class).isEmpty() ? 1 : 4;
+    }
+
+    /** The days of the second layer of a rota; none if it has only one. */
+    private List<String> secondLayer(String rota) {
+        return night.all(Event.SecondLayer.class).stream()
+                .filter(one -> one.rota().equals(rota))
+                .map(Event.SecondLayer::days)
+                .toList();
+    }
+
+    /** The key {@code days} of a window, with only as many of them as matter on a Monday that may be a holiday. */
+    private String day(Installation.Window window) {
+        String days = DaysOff.days(night, window.span());
+        return days == null ? "mon" : days.replace("-fri", "").replace("sat-", "");
+    }
+
     /** Renames a receiver, and returns what monitors are told of that. */
     OutputSettings rename(String receiver) {
         String renamed = Renames.renamed(receiver);
@@ -174,9 +214,22 @@ final class ProductSettings {
         LocalDateTime first = FIRST_SHIFT.atTime(Span.clock(installation.handover()));
         installation.rotas().forEach((name, members) -> {
             OnCallSettings.Layer layer = new OnCallSettings.Layer(members, first, Duration.ofDays(1), true, List.of());
-            rotas.put(name, new OnCallSettings.Rota(name, ZoneOffset.UTC, List.of(layer)));
+            List<OnCallSettings.Layer> layers = new ArrayList<>(List.of(layer));
+            secondLayer(name)
+                    .forEach(days -> layers.add(new OnCallSettings.Layer(
+                            List.of(members.get(1), members.get(0)),
+                            first,
+                            Duration.ofDays(1),
+                            true,
+                            List.of(OnCallSettings.Hours.parse(days)))));
+            rotas.put(name, new OnCallSettings.Rota(name, ZoneOffset.UTC, layers));
         });
-        OnCall onCall = new OnCall(Set.copyOf(receivers), new OnCallSettings(Map.of(), people, rotas, entries));
+        OnCall onCall = new OnCall(
+                Set.copyOf(receivers),
+                new OnCallSettings(Map.of(), people, rotas, entries)
+                        .withHolidays(holidays())
+                        .withDefaults(defaults()));
+        onCall.replaceAbsences(absences);
         onCall.replace(takeovers, Span.BEGIN);
         onCall.replaceWays(stored);
         return onCall.get();
@@ -185,14 +238,16 @@ final class ProductSettings {
     SilenceIndex silences() {
         List<MaintenanceSettings> windows = new ArrayList<>();
         for (Installation.Window window : installation.windows()) {
+            Optional<DayOfWeek> day = WeekTime.dayOrHoliday(day(window));
             windows.add(new MaintenanceSettings(
                     "window-" + (windows.size() + 1),
-                    EnumSet.of(DayOfWeek.MONDAY),
+                    day.map(Set::of).orElse(Set.of()),
                     Span.clock(window.span().from()),
                     Span.clock(window.span().until()),
                     ZoneOffset.UTC,
                     parsed(window.matchers()),
-                    ""));
+                    "",
+                    day.isEmpty() ? holidays() : null));
         }
         return SilenceIndex.of(silences, windows);
     }
@@ -202,20 +257,20 @@ final class ProductSettings {
         JsonObject people = new JsonObject();
         installation.people().forEach(person -> people.put(person, declaration(person)));
         JsonObject rotas = new JsonObject();
-        installation
-                .rotas()
-                .forEach((name, members) -> rotas.put(
-                        name,
-                        new JsonObject()
-                                .put("people", members)
-                                .put("every", "1d")
-                                .put(
-                                        "handover",
-                                        Span.clock(installation.handover()).toString())
-                                .put("from", FIRST_SHIFT.toString())));
+        installation.rotas().forEach((name, members) -> {
+            List<JsonObject> layers = new ArrayList<>(List.of(layer(members)));
+            secondLayer(name)
+                    .forEach(days -> layers.add(
+                            layer(List.of(members.get(1), members.get(0))).put("restrict", days)));
+            rotas.put(name, layers.size() == 1 ? layers.get(0) : JsonObject.of("layers", layers));
+        });
         JsonObject keys = new JsonObject()
                 .put("oncall", new JsonObject().put("people", people).put("rotas", rotas))
                 .put("pagerduty", List.copyOf(installation.pagers()));
+        if (defaults() > 1) {
+            keys.put("defaults", defaults());
+        }
+        holidays().forEach(date -> keys.put("holidays", List.of(date.toString())));
         if (!installation.quorum().isEmpty()) {
             keys.put("clusters", Map.of(Head.DEFAULT_CLUSTER, Map.of("nodes", installation.quorum())));
         }
@@ -224,13 +279,21 @@ final class ProductSettings {
             windows.put(
                     "window-" + (windows.size() + 1),
                     new JsonObject()
-                            .put("days", List.of("mon"))
+                            .put("days", List.of(day(window)))
                             .put("from", Span.clock(window.span().from()).toString())
                             .put("until", Span.clock(window.span().until()).toString())
                             .put("zone", "UTC")
                             .put("matchers", written(window.matchers())));
         }
         return windows.isEmpty() ? keys : keys.put("maintenance", windows);
+    }
+
+    private JsonObject layer(List<String> people) {
+        return new JsonObject()
+                .put("people", people)
+                .put("every", "1d")
+                .put("handover", Span.clock(installation.handover()).toString())
+                .put("from", FIRST_SHIFT.toString());
     }
 
     private JsonObject declaration(String person) {

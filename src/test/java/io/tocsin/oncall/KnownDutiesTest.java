@@ -54,7 +54,7 @@ class KnownDutiesTest {
         for (; now.isBefore(at(end)); now = now.plus(Duration.ofMinutes(30))) {
             Instant today = now.truncatedTo(ChronoUnit.DAYS);
             Instant until = today.plus(Duration.ofDays(10));
-            Map<String, List<Duty>> duties = Duty.byPerson(List.of(rota), takeovers, today, until);
+            Map<String, List<Duty>> duties = Duty.byPerson(List.of(rota), takeovers, TimeOff.NONE, today, until);
             for (String person : List.of("ann", "bob")) {
                 Plan plan = new Plan(
                         person,

@@ -26,7 +26,12 @@ final class ScenarioFixture implements AutoCloseable {
     /** The result of the first case of a file. */
     CaseResult runFile(String text) throws Exception {
         Path file = Files.writeString(folder.resolve(++files + ".scenario.yaml"), text);
-        return new ScenarioRunner(rules).run(ScenarioReader.read(file)).get(0);
+        return runAll(file).get(0);
+    }
+
+    /** The results of all cases of a file. */
+    List<CaseResult> runAll(Path file) throws Exception {
+        return new ScenarioRunner(rules).run(ScenarioReader.read(file));
     }
 
     @Override

@@ -55,6 +55,13 @@ class ScenarioSemanticsTest {
     }
 
     @Test
+    void defaultsAbsencesHolidaysAndSilencesDecideWhoIsPaged() throws Exception {
+        assertThat(scenarios.runAll(Path.of("src/test/resources/io/tocsin/scenario/on-call.scenario.yaml")))
+                .isNotEmpty()
+                .allSatisfy(one -> assertThat(one.failures()).as(one.name()).isEmpty());
+    }
+
+    @Test
     void acknowledgementPreventsTheDeliveryOfAPlannedCall() throws Exception {
         CaseResult result = withLaterCall("""
                 - {at: 1m, ack: {alert_type: Lag, by: ann}}

@@ -85,7 +85,7 @@ final class Tools {
             new Tool(
                     "on_call",
                     "Who is on call",
-                    "Says who is on call now and next in each rota, with the coming shifts and the overrides (takeovers).",
+                    "Says who is on call now and next in each rota, with the coming shifts, the overrides (takeovers) and absences.",
                     List.of(count("days", 7, 92, "How many days of shifts to list.")),
                     get("/oncall"),
                     without("feeds")),

@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
             OnCallCommand.Take.class,
             OnCallCommand.End.class,
             SwapCommand.class,
+            AwayCommand.class,
             FeedCommand.class,
             WaysCommand.class,
             WaysCommand.Phone.class,
@@ -62,7 +63,9 @@ public final class OnCallCommand extends RemoteCommand {
                 reply.note(Json.text(person, "name") + " has no way that works, and is passed over");
             }
         }
-        for (Table more : List.of(takeovers(onCall.path("takeovers")), feeds(onCall.path("feeds")))) {
+        onCall.path("gaps").forEach(gap -> reply.warn(AwayCommand.gap(gap, api().times())));
+        for (Table more : List.of(
+                takeovers(onCall.path("takeovers")), absences(onCall.path("absences")), feeds(onCall.path("feeds")))) {
             if (!more.isEmpty()) {
                 reply.line("");
                 reply.table(more);
@@ -95,6 +98,19 @@ public final class OnCallCommand extends RemoteCommand {
                     time(one, "ends_at"),
                     Json.text(one, "created_by"),
                     Json.text(one, "swap_id").replaceAll("-.*", ""));
+        }
+        return table;
+    }
+
+    private Table absences(JsonNode absences) {
+        Table table = new Table("ABSENCE", "PERSON", "FROM", "UNTIL", "BY");
+        for (JsonNode one : absences) {
+            table.row(
+                    Json.text(one, "id").replaceAll("-.*", ""),
+                    Json.text(one, "person"),
+                    time(one, "starts_at"),
+                    time(one, "ends_at"),
+                    Json.text(one, "created_by"));
         }
         return table;
     }

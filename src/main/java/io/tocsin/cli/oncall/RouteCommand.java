@@ -136,7 +136,7 @@ public final class RouteCommand extends CommandGroup {
                 new PreviewText(reply, answer, shown).print();
                 noteZoneOfAt(answer, shown);
                 if (!remote && answer.findValues("person").stream().anyMatch(JsonNode::isTextual)) {
-                    reply.note("This uses the rotas in the file; add --live to include overrides and edits.");
+                    reply.note("This uses the rotas in the file; add --live to include overrides, absences and edits.");
                 }
             });
             return 0;

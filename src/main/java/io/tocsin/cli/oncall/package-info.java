@@ -4,7 +4,7 @@
  * <h2>Where things are</h2>
  *
  * <ul>
- *   <li>{@link OnCallCommand} has the subcommands of {@code oncall}, except for {@link SwapCommand},
+ *   <li>{@link OnCallCommand} has the subcommands of {@code oncall}, except for {@link SwapCommand}, {@link AwayCommand},
  *       {@link WaysCommand} and {@link FeedCommand}.
  *   <li>{@link RouteCommand} prints the result of {@code route test}, and {@link NotifyCommand} sends test messages.
  * </ul>

@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -160,10 +161,30 @@ final class CheckInRoutes {
                                 Failure.CONFLICT,
                                 "the limit of check-ins is reached; remove one with ./tocsin checkin forget");
                     }
-                    return jobs.isConfigured(name)
+                    String answer = jobs.isConfigured(name)
                             ? ignoredParameters(name, call.parameters())
                             : before.get() == null ? firstAnswer(name, job) : "";
+                    return answer + zoneWarning(name, before.get(), job);
                 });
+    }
+
+    /** Warns at the first call of a job, and at the one that changes its schedule. A warning at every call would be a mail every night. */
+    private String zoneWarning(String name, CheckIn before, CheckIn job) {
+        CheckInSettings plan = jobs.plan(name, job);
+        boolean known = before != null
+                && (before.beganAt() != null || before.results().endedAt() != null)
+                && Objects.equals(jobs.plan(name, before).cron(), plan.cron());
+        if (known || plan.cron() == null || !plan.lacksZone(jobs.timeZone())) {
+            return "";
+        }
+        String zone = jobs.timeZone().getId();
+        String warning = "the schedule of " + name + " is read in UTC, although time_zone is " + zone
+                + "; if its host has that zone, "
+                + (jobs.isConfigured(name)
+                        ? "set collect.checkins." + name + ".zone: " + zone
+                        : "add &zone=" + zone.replace("+", "%2B") + " to its address");
+        log.warn(LogFamily.ACTION, "⚠️ {}", warning);
+        return "Warning: " + warning + "\n";
     }
 
     /** Which parameters have no effect on a job of the configuration, a line each. */

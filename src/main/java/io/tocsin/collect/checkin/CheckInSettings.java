@@ -11,7 +11,9 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * When a job is expected, and what an alert about it says. Each component is null if nothing was said.
@@ -43,6 +45,7 @@ public record CheckInSettings(
     private static final Duration LONGEST_GRACE = Duration.ofHours(1);
     private static final Duration SHORTEST = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofDays(366);
+    private static final Instant ANY_YEAR = Instant.parse("2026-01-01T00:00:00Z");
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration DAY = Duration.ofDays(1);
     private static final int LONGEST_NAME = 200;
@@ -171,6 +174,21 @@ public record CheckInSettings(
 
     private ZoneId zoneId() {
         return zone == null ? ZoneOffset.UTC : ZoneId.of(zone);
+    }
+
+    /**
+     * Whether its {@code cron} is read in UTC for want of a zone, and would mean other times in the zone of the installation. That is
+     * so for {@code 0 3 * * *} in Vienna, and not for a job that runs every ten minutes.
+     */
+    public boolean lacksZone(ZoneId installation) {
+        if (cron == null || zone != null) {
+            return false;
+        }
+        CronExpression times = CronExpression.parse(cron);
+        // steps of 29 hours through a year meet every hour and every day of the week, in summer and in winter
+        return Stream.iterate(ANY_YEAR, at -> at.plus(Duration.ofHours(29)))
+                .limit(300)
+                .anyMatch(at -> !Objects.equals(times.next(at, ZoneOffset.UTC), times.next(at, installation)));
     }
 
     /** The monitored cluster. */

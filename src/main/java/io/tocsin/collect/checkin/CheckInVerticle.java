@@ -15,6 +15,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,6 +82,7 @@ public final class CheckInVerticle extends VerticleBase {
     /** The jobs that have reported here since the last read began; what was read of them is outdated. */
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
+    private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
     private Duration every = EVERY;
     private boolean reading;
     private String readError;
@@ -106,6 +109,16 @@ public final class CheckInVerticle extends VerticleBase {
     /** Expects other jobs from now on; one that is left out keeps the plan that its calls said. Any thread. */
     public void replace(Map<String, CheckInSettings> others) {
         configured = Map.copyOf(others);
+    }
+
+    /** Has it warn a job whose schedule is read in UTC, while the installation has this zone. Call it before the deployment. */
+    public CheckInVerticle inZone(Supplier<ZoneId> zone) {
+        timeZone = zone;
+        return this;
+    }
+
+    ZoneId timeZone() {
+        return timeZone.get();
     }
 
     /** Evaluates all jobs at this interval instead of every 10 s. */

@@ -46,11 +46,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Starts all sources of telemetry, applies changed settings to them and stops them. Its methods block, and are called by one
@@ -94,6 +96,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
      * @param targets where the API asks for the list of scrape targets
      * @param places bounds the series that the sources remember
      * @param problems takes a subject such as {@code scrape job node} and its problem, or null if it has none
+     * @param timeZone gives the key {@code time_zone}
      */
     public record Services(
             Ownership ownership,
@@ -102,7 +105,8 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
             OlderMembers older,
             Port<StatusReport> targets,
             SeriesPlaces places,
-            BiConsumer<String, String> problems) {}
+            BiConsumer<String, String> problems,
+            Supplier<ZoneId> timeZone) {}
 
     /**
      * The shared documents of the sources.
@@ -177,7 +181,7 @@ public final class CollectPart implements AppliancePart<CollectSettings> {
                 routes,
                 context,
                 () -> ownership.owns(Membership.CLUSTER));
-        verticles.deploy(checkInWatch);
+        verticles.deploy(checkInWatch.inZone(services.timeZone()));
         List<Protocol> protocols = new ArrayList<>();
         if (settings.intake().http().enabled()) {
             TelemetryProtocol telemetry =

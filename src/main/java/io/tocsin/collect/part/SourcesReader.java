@@ -8,6 +8,7 @@ import io.tocsin.collect.scrape.DiscoveryKind;
 import io.tocsin.collect.scrape.ScrapeReader;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.Key;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,12 @@ public final class SourcesReader {
      *
      * @param exporters the mappings of exporters, which are read from files of their own
      * @param discoveries the ways in which scrape jobs can find their targets
+     * @param timeZone the key {@code time_zone}, which the schedules of jobs do not follow
      */
     public static SourceSettings read(
-            ConfigSection collect, ExporterSettings exporters, List<DiscoveryKind<?>> discoveries) {
+            ConfigSection collect, ExporterSettings exporters, List<DiscoveryKind<?>> discoveries, ZoneId timeZone) {
         Map<String, CheckInSettings> checkIns = new HashMap<>();
-        collect.section("checkins").entries().forEach((name, entry) -> checkIns.put(name, checkIn(entry)));
+        collect.section("checkins").entries().forEach((name, entry) -> checkIns.put(name, checkIn(entry, timeZone)));
         return collect.with("exporters", exporters)
                 .with("scrape", collect.entries("scrape", job -> ScrapeReader.read(job, discoveries)))
                 .with("queries", collect.entries("queries", QueryReader::read))
@@ -37,7 +39,7 @@ public final class SourcesReader {
     }
 
     /** The values are checked as those in the call of a job are. */
-    private static CheckInSettings checkIn(ConfigSection entry) {
+    private static CheckInSettings checkIn(ConfigSection entry, ZoneId timeZone) {
         CheckInSettings plan = CheckInSettings.NONE.labelled(entry.value(LABELS));
         for (Key key : entry.keys()) {
             if (key.name().equals(LABELS)) {
@@ -52,6 +54,12 @@ public final class SourcesReader {
                     entry.has("every")
                             ? "every and cron are set; set one of them"
                             : "set every, such as 1d, or cron, such as \"0 3 * * mon-fri\"");
+        }
+        if (!entry.has("zone") && plan.lacksZone(timeZone)) {
+            entry.warning(
+                    "cron",
+                    "is read in UTC, although time_zone is " + timeZone + "; set collect.checkins." + entry.name()
+                            + ".zone to the zone of the job's host, such as " + timeZone + " or UTC");
         }
         return plan;
     }

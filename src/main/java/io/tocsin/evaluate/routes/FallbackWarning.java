@@ -1,6 +1,7 @@
 package io.tocsin.evaluate.routes;
 
 import io.tocsin.model.Severity;
+import io.tocsin.oncall.DefaultRoute;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 /** Finds the rows of teams that leave their escalation to the shipped rules, although the rota that these name does not exist. */
 public final class FallbackWarning {
     /** The name that the shipped rules escalate to first. */
-    public static final String ROTA = "oncall";
+    public static final String ROTA = DefaultRoute.ROTA;
 
     /** What is wrong with such a row. */
     public static final String WHAT = "the row has no escalate, so its alerts escalate as shipped to \"" + ROTA

@@ -111,10 +111,9 @@ public final class RouteTable {
      * The rows that apply to an alert that is given by its labels.
      *
      * @param labels as another system sends them; {@code alertname}, {@code cluster} and {@code node} are also its type, cluster and node
-     * @param zone that of hours without one of their own
      */
-    public List<RouteRow> applyingTo(Map<String, String> labels, Severity severity, Instant at, ZoneId zone) {
-        return applyingTo(labels, severity, hours -> hours.include(at, zone));
+    public List<RouteRow> applyingTo(Map<String, String> labels, Severity severity, Instant at, RowSettings settings) {
+        return applyingTo(labels, severity, hours -> hours.include(at, settings));
     }
 
     /** The same with another way to tell whether hours include the present. */
@@ -137,10 +136,10 @@ public final class RouteTable {
         };
     }
 
-    /** The names that the rows of {@link #applyingTo(Map, Severity, Instant, ZoneId)} route to, in their order. */
+    /** The names that the rows of {@link #applyingTo(Map, Severity, Instant, RowSettings)} route to on a day that is no holiday, in their order. */
     public Set<String> receivers(Map<String, String> labels, Severity severity, Instant at, ZoneId zone) {
         Set<String> names = new LinkedHashSet<>();
-        applyingTo(labels, severity, at, zone)
+        applyingTo(labels, severity, at, RowSettings.in(zone))
                 .forEach(row -> names.addAll(row.target().receivers()));
         return names;
     }
@@ -217,8 +216,8 @@ public final class RouteTable {
             if (!other.continues()
                     && other.condition().severities().contains(severity)
                     && hours.areComparableWith(inZone)
-                    && left.intersects(hours.minutes())) {
-                left.andNot(hours.minutes());
+                    && left.intersects(hours.certainMinutes())) {
+                left.andNot(hours.certainMinutes());
                 inZone = hours.isAlways() ? inZone : hours;
                 hiding.add(other);
             }

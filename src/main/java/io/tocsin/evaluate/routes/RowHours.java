@@ -54,34 +54,45 @@ public record RowHours(List<Hours> during, List<Hours> except, ZoneId zone) {
     }
 
     /** Whether they include an instant. */
-    public boolean include(Instant at, ZoneId rulesZone) {
-        return (during.isEmpty() || isIn(during, at, rulesZone)) && !isIn(except, at, rulesZone);
+    public boolean include(Instant at, RowSettings settings) {
+        return (during.isEmpty() || isIn(during, at, settings)) && !isIn(except, at, settings);
     }
 
-    private boolean isIn(List<Hours> hours, Instant at, ZoneId rulesZone) {
-        return around(hours, at, rulesZone).anyMatch(one -> !at.isBefore(one.from()) && at.isBefore(one.to()));
+    private boolean isIn(List<Hours> hours, Instant at, RowSettings settings) {
+        return around(hours, at, settings).anyMatch(one -> !at.isBefore(one.from()) && at.isBefore(one.to()));
     }
 
     /** The next instant after another at which {@link #include} may change; {@link Instant#MAX} for {@link #ALWAYS}. */
-    public Instant nextChange(Instant after, ZoneId rulesZone) {
-        return Stream.concat(around(during, after, rulesZone), around(except, after, rulesZone))
+    public Instant nextChange(Instant after, RowSettings settings) {
+        return Stream.concat(around(during, after, settings), around(except, after, settings))
                 .flatMap(one -> Stream.of(one.from(), one.to()))
                 .filter(after::isBefore)
                 .min(Instant::compareTo)
-                .orElse(Instant.MAX);
+                // the next holiday may be months away
+                .orElse(isAlways() ? Instant.MAX : after.plus(Hours.KNOWN_AHEAD));
     }
 
-    private Stream<Shift> around(List<Hours> hours, Instant at, ZoneId rulesZone) {
-        return hours.stream().flatMap(one -> one.around(at, zone == null ? rulesZone : zone).stream());
+    private Stream<Shift> around(List<Hours> hours, Instant at, RowSettings settings) {
+        return hours.stream()
+                .flatMap(one -> one.around(at, zone == null ? settings.zone() : zone, settings.holidays()).stream());
     }
 
-    /** The minutes of the week that they include, counted from Monday 00:00 in their zone. */
+    /** The minutes of the week that they may include, counted from Monday 00:00 in their zone. Those of holidays count as Sunday's. */
     public BitSet minutes() {
-        BitSet minutes = minutes(during);
+        return minutes(true);
+    }
+
+    /** The minutes that they include both on a Sunday and on a holiday, and those of the other days. */
+    BitSet certainMinutes() {
+        return minutes(false);
+    }
+
+    private BitSet minutes(boolean inDoubt) {
+        BitSet minutes = minutes(during, inDoubt);
         if (during.isEmpty()) {
             minutes.set(0, WEEK);
         }
-        minutes.andNot(minutes(except));
+        minutes.andNot(minutes(except, !inDoubt));
         return minutes;
     }
 
@@ -90,9 +101,12 @@ public record RowHours(List<Hours> during, List<Hours> except, ZoneId zone) {
         return isAlways() || others.isAlways() || Objects.equals(zone, others.zone);
     }
 
-    private static BitSet minutes(List<Hours> all) {
+    private static BitSet minutes(List<Hours> all, boolean withHolidays) {
         BitSet minutes = new BitSet(WEEK);
         for (Hours hours : all) {
+            if (withHolidays && hours.onHolidays()) {
+                addHoliday(hours, minutes);
+            }
             for (DayOfWeek day : hours.days()) {
                 int from = day.ordinal() * DAY + hours.from().toSecondOfDay() / 60;
                 int to = day.ordinal() * DAY
@@ -103,5 +117,20 @@ public record RowHours(List<Hours> during, List<Hours> except, ZoneId zone) {
             }
         }
         return minutes;
+    }
+
+    /** The morning after a holiday can be that of any day. */
+    private static void addHoliday(Hours hours, BitSet minutes) {
+        int to = hours.to().toSecondOfDay() / 60;
+        boolean overnight = !hours.to().isAfter(hours.from());
+        minutes.set(WEEK - DAY + hours.from().toSecondOfDay() / 60, overnight ? WEEK : WEEK - DAY + to);
+        for (int day = 0; overnight && day < WEEK; day += DAY) {
+            minutes.set(day, day + to);
+        }
+    }
+
+    /** Whether they name {@code holiday}. */
+    public boolean nameHolidays() {
+        return Stream.concat(during.stream(), except.stream()).anyMatch(Hours::onHolidays);
     }
 }

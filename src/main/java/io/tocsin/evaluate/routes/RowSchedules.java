@@ -4,7 +4,6 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.Schedule;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,12 +22,12 @@ public final class RowSchedules {
     private static final Duration LOOK_BACK = Duration.ofDays(8);
 
     private final RouteTable table;
-    private final ZoneId zone;
+    private final RowSettings settings;
 
-    /** @param zone that of hours without one of their own */
-    public RowSchedules(RouteTable table, ZoneId zone) {
+    /** For the rows of a table, as a configuration reads them. */
+    public RowSchedules(RouteTable table, RowSettings settings) {
         this.table = table;
-        this.zone = zone;
+        this.settings = settings;
     }
 
     /**
@@ -111,8 +110,10 @@ public final class RowSchedules {
         }
         // a row may also begin to apply by a label that changes with the rise
         boolean appliedBefore = rise.at().isBefore(now)
-                && table.applyingAs(rise.from(), alert, hours -> hours.include(now, zone)).stream()
-                        .anyMatch(row -> row.target().key().equals(key));
+                && settings
+                        .targets(table.applyingAs(rise.from(), alert, hours -> hours.include(now, settings)))
+                        .stream()
+                        .anyMatch(row -> row.key().equals(key));
         return appliedBefore ? alert.firedAt() : rise.at();
     }
 
@@ -128,11 +129,11 @@ public final class RowSchedules {
             Instant asked = at;
             List<Instant> changes = new ArrayList<>(List.of(Instant.MAX));
             List<RouteRow> rows = table.applyingTo(alert, hours -> {
-                changes.add(hours.nextChange(asked, zone));
-                return hours.include(asked, zone);
+                changes.add(hours.nextChange(asked, settings));
+                return hours.include(asked, settings);
             });
             at = changes.stream().min(Instant::compareTo).orElseThrow();
-            if (!condition.test(rows.stream().map(RouteRow::target).toList())) {
+            if (!condition.test(settings.targets(rows))) {
                 since = at.isAfter(now) ? now : at;
             }
         }
@@ -153,9 +154,7 @@ public final class RowSchedules {
     }
 
     private List<RowTarget> targets(Alert alert, Instant at) {
-        return table.applyingTo(alert, hours -> hours.include(at, zone)).stream()
-                .map(RouteRow::target)
-                .toList();
+        return settings.targets(table.applyingTo(alert, hours -> hours.include(at, settings)));
     }
 
     /**

@@ -35,6 +35,11 @@ public record RowTarget(
         return escalation == null ? List.of() : escalation;
     }
 
+    /** The same with {@code never} in place of an empty cell {@code escalate}. */
+    RowTarget withoutDefaultEscalation() {
+        return new RowTarget(rule, receivers, groupWait, groupBy, steps(), delay, heartbeat);
+    }
+
     /** The steps that run, depending on whether the sender of the alert is silent. */
     List<EscalationStep> steps(boolean silent) {
         return heartbeat && silent

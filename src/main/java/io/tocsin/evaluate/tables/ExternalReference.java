@@ -39,7 +39,11 @@ public record ExternalReference(Kind kind, String name, String file, int line, i
         /** A metric that a pattern or a row asks for. */
         METRIC,
         /** The node of a row of exceptions, perhaps with wildcards. */
-        NODE
+        NODE,
+        /** A row that says {@code nobody} and leaves {@code escalate} empty; it has no name. */
+        NOBODY,
+        /** The word {@code holiday} in the hours of a row; it has no name. */
+        HOLIDAY
     }
 
     /** The references of a rule, without actions that it tries only if they are configured. */

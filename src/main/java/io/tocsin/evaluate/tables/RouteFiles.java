@@ -155,6 +155,9 @@ public final class RouteFiles {
         if (!row.condition().hours().isAlways() && row.condition().hours().zone() == null) {
             refer(ExternalReference.Kind.HOUR, List.of(""), line, columns.get(RouteColumn.HOURS));
         }
+        if (row.condition().hours().nameHolidays()) {
+            refer(ExternalReference.Kind.HOLIDAY, List.of(""), line, columns.get(RouteColumn.HOURS));
+        }
         refer(ExternalReference.Kind.ROW, row.target().receivers(), line, columns.get(RouteColumn.RECEIVERS));
         if (row.target().escalation() != null) {
             for (EscalationStep step : row.target().escalation()) {
@@ -222,11 +225,13 @@ public final class RouteFiles {
                 && !onlyInfo
                 && target.receivers().isEmpty()
                 && target.escalation() == null) {
-            report(problem(
-                            row,
-                            "its alerts go to nobody, but the shipped rules still escalate them",
-                            "write never in the column escalate, or the steps that are meant")
-                    .asWarning());
+            // whether its alerts escalate depends on the configuration
+            references.add(new ExternalReference(
+                    ExternalReference.Kind.NOBODY,
+                    "",
+                    row.rule().file(),
+                    row.rule().line(),
+                    1));
         }
         List<RouteRow> escalating = above.stream()
                 .filter(other -> other.target().escalation() != null

@@ -195,9 +195,8 @@ final class NodeLosses {
             labels.put("cluster", loss.life().alert().cluster());
             labels.put("node", loss.node());
             labels.put("subject", Source.name(loss.node(), null));
-            List<RowTarget> rows = session.rules().routes().applyingTo(labels, severity, now, session.zone()).stream()
-                    .map(row -> row.target())
-                    .toList();
+            List<RowTarget> rows = session.rowSettings()
+                    .targets(session.rules().routes().applyingTo(labels, severity, now, session.rowSettings()));
             boolean byDefault = severity != Severity.INFO && !RowRouting.escalate(rows);
             if (byDefault || rows.stream().anyMatch(row -> namesSomebody(row.names()))) {
                 return true;

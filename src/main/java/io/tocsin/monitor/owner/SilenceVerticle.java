@@ -156,7 +156,8 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
         Instant now = clock.get();
         return all.stored().stream().filter(silence -> silence.active(now)).count()
                 + all.windows().stream()
-                        .filter(window -> !window.next(now).from().isAfter(now))
+                        .map(window -> window.next(now))
+                        .filter(next -> next != null && !next.from().isAfter(now))
                         .count();
     }
 
@@ -304,7 +305,9 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                             .forEach(one -> alerts.merge(one.getString("id"), one.getLong("alerts"), Long::sum));
                     Instant now = clock.get();
                     List<JsonObject> all = Stream.concat(
-                                    silences.windows().stream().map(window -> encode(window, now)),
+                                    silences.windows().stream()
+                                            .filter(window -> window.next(now) != null)
+                                            .map(window -> encode(window, now)),
                                     silences.stored().stream().map(silence -> SilenceJson.encode(silence, now)))
                             .map(one -> counts.isEmpty()
                                     ? one

@@ -4,9 +4,12 @@ import io.tocsin.model.Alert;
 import io.tocsin.model.AlertState;
 import io.tocsin.model.Life;
 import io.tocsin.model.Paging;
+import io.tocsin.model.Schedule;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.oncall.TimeOff;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,13 +43,41 @@ public final class Audiences {
         Alert alert = life.alert();
         List<String> names = new ArrayList<>(routes);
         names.addAll(life.tracking().escalatedTo());
-        this.own = new Audience(alert, names, alert.severity(), null, recipients, now);
+        this.own = new Audience(
+                alert,
+                withoutDeparted(names, routes, life.tracking().schedule()),
+                alert.severity(),
+                null,
+                recipients,
+                now);
         this.teams = life.tracking().affected().stream()
-                .map(team ->
-                        new Audience(alert, team.calledNames(), team.route().severity(), team, recipients, now))
+                .map(team -> new Audience(
+                        alert,
+                        withoutDeparted(team.calledNames(), team.route().receivers(), team.schedule()),
+                        team.route().severity(),
+                        team,
+                        recipients,
+                        now))
                 .sorted(Comparator.comparing((Audience one) -> !one.team().running())
                         .thenComparing(one -> one.team().ack() != null)
                         .thenComparing(MOST_SEVERE_FIRST))
+                .toList();
+    }
+
+    /**
+     * Leaves out the people whose absence has begun since a step notified them, if somebody else is there. One who was notified while away
+     * stays, as that was the last resort or a colleague's request.
+     */
+    private Collection<String> withoutDeparted(Collection<String> names, Collection<String> routed, Schedule schedule) {
+        TimeOff timeOff = recipients.timeOff();
+        if (timeOff.absences().isEmpty()
+                || names.stream().noneMatch(name -> recipients.leadsToSomebodyPresent(name, now))) {
+            return names;
+        }
+        return names.stream()
+                .filter(name -> routed.contains(name)
+                        || !timeOff.isAway(name, now)
+                        || timeOff.isAway(name, schedule.escalated().getOrDefault(name, now)))
                 .toList();
     }
 

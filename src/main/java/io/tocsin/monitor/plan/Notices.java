@@ -86,6 +86,14 @@ public final class Notices {
         }
     }
 
+    /** Adds a notice, unless its receiver has one that is sent. For example, a rise of the severity has made a silence match. */
+    void addInPlaceOfSkipped(Notice notice) {
+        Notice earlier = byReceiver.get(notice.receiver());
+        if (earlier == null || earlier.skipped() != null) {
+            put(notice);
+        }
+    }
+
     private void put(Notice notice) {
         byReceiver.put(notice.receiver(), notice);
         if (notice.skipped() == null) {

@@ -10,10 +10,13 @@ import io.tocsin.model.Notification;
 import io.tocsin.model.NotificationState;
 import io.tocsin.model.Route;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Suppression;
+import io.tocsin.store.outbox.DeliveryPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +58,9 @@ public final class SharedIncidents {
 
         /** How many are alike; few entries, however many alerts there are. */
         private final Map<Member, Integer> counts = new HashMap<>();
+
+        /** The receivers at which a silence has acknowledged it, and that have not been paged since. */
+        private final Set<String> silencedAt = new HashSet<>();
 
         private boolean joined;
 
@@ -201,6 +207,9 @@ public final class SharedIncidents {
         if (one.state() != NotificationState.PENDING || !incidentReceivers.contains(one.receiver())) {
             return one;
         }
+        if (DeliveryPlan.callsForAction(one.change())) {
+            group.silencedAt.remove(one.receiver());
+        }
         return switch (one.change()) {
             case FIRED -> namingOthers(one, group);
             case ACKNOWLEDGED, RESOLVED -> answer(one, group);
@@ -214,7 +223,11 @@ public final class SharedIncidents {
         int paging = group.others(
                 one.alertId(), heard.and(member -> member.pages && !member.answered.contains(one.receiver())));
         if (one.change() == ChangeKind.ACKNOWLEDGED) {
-            return unlessOpenFor(paging, one);
+            // one silence for 300 alerts of an incident is one request, so that other pages do not wait behind it
+            boolean done = paging == 0 && Suppression.isSilenceNotice(one) && !group.silencedAt.add(one.receiver());
+            return done
+                    ? one.planned(NotificationState.SKIPPED, "the incident is acknowledged already", one.detail(), null)
+                    : unlessOpenFor(paging, one);
         }
         int others = group.others(one.alertId(), heard);
         int acknowledged = group.others(one.alertId(), heard.and(Member::acknowledged));

@@ -13,10 +13,10 @@ import java.util.TreeSet;
 
 /**
  * Tells the people who were paged that a colleague has silenced their alert. Otherwise the pages would only stop, and they could not
- * know whether to get up.
+ * know whether to get up. It also acknowledges the incidents of the alert, which would go on paging.
  *
  * <p>It goes out as an acknowledgement that only these notifications have. Every receiver, also on a member of an earlier release,
- * therefore sends it quietly and calls nobody. Incidents are left alone, as their service would report an acknowledgement back.
+ * therefore sends it quietly and calls nobody. {@link SharedIncidents} skips it while another alert of the incident notifies.
  */
 public final class SilenceNotices {
     private SilenceNotices() {}
@@ -28,17 +28,31 @@ public final class SilenceNotices {
      * @param incidentReceivers the names of the receivers that keep incidents
      */
     public static void plan(Notices notices, List<Transition> transitions, Set<String> incidentReceivers) {
-        if (!beginsSilence(notices.life, transitions)) {
+        Suppression silence = notices.life.alert().suppression();
+        if (silence == null
+                || silence.kind() != Suppression.Kind.SILENCE
+                || notices.life.alert().state() != AlertState.FIRING) {
             return;
         }
-        Suppression silence = notices.life.alert().suppression();
         Ack ack = new Ack(notices.now, silence.by(), silence.text(), silence.until(), false);
         Notice.News news = new Notice.News(ChangeKind.ACKNOWLEDGED, null, silence.text(), ack);
         Recipients recipients = notices.recipients;
         Set<String> receivers = new TreeSet<>(notices.heard());
         receivers.retainAll(recipients.receivers());
-        receivers.removeAll(incidentReceivers);
         receivers.removeAll(notices.paging().relieved());
+        // an incident also goes on paging while its alert is a consequence, or is in a maintenance window
+        if (transitions.stream()
+                .anyMatch(
+                        one -> one.kind() == ChangeKind.ROUTED && silence.text().equals(one.detail()))) {
+            receivers.stream()
+                    .filter(incidentReceivers::contains)
+                    .forEach(one -> notices.addInPlaceOfSkipped(
+                            new Notice(one, notices.audiences.of(one), news, Notice.Occasion.SILENCE)));
+        }
+        if (!stopsPages(notices.life, transitions)) {
+            return;
+        }
+        receivers.removeAll(incidentReceivers);
         receivers.removeIf(one -> !recipients.isPersonal(one) || recipients.belongsTo(one, silence.by()));
         for (String receiver : receivers) {
             Audience audience = notices.audiences.of(receiver);
@@ -51,14 +65,11 @@ public final class SilenceNotices {
     }
 
     /** A silence keeps the beginning of a suppression that it follows. Of those, only flapping has let people be paged. */
-    private static boolean beginsSilence(Life life, List<Transition> transitions) {
+    private static boolean stopsPages(Life life, List<Transition> transitions) {
         Suppression silence = life.alert().suppression();
-        return silence != null
-                && silence.kind() == Suppression.Kind.SILENCE
-                && life.alert().state() == AlertState.FIRING
-                && transitions.stream()
-                        .anyMatch(one -> one.kind() == ChangeKind.ROUTED
-                                && (one.at().equals(silence.since())
-                                        || life.tracking().history().flaps()));
+        return transitions.stream()
+                .anyMatch(one -> one.kind() == ChangeKind.ROUTED
+                        && (one.at().equals(silence.since())
+                                || life.tracking().history().flaps()));
     }
 }

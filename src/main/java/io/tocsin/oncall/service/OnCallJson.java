@@ -1,6 +1,7 @@
 package io.tocsin.oncall.service;
 
 import io.tocsin.model.Severity;
+import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.DefaultRoute;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Cadence;
@@ -18,6 +19,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -54,6 +57,8 @@ public final class OnCallJson {
                         (route.quietHours() == null ? new JsonObject() : write(route.quietHours()))
                                 .put("warnings", route.warnings())));
         return new JsonObject()
+                .put("holidays", write(settings.holidays()))
+                .put("defaults", settings.defaults())
                 .put("ack_for_ms", ackForMs(settings))
                 .put("default_routes", routes)
                 .put("zones", settings.zones() == null ? null : write(settings.zones()))
@@ -61,6 +66,42 @@ public final class OnCallJson {
                 .put("people", people)
                 .put("quiet_hours", quiet)
                 .put("rotas", array(settings.rotas().values(), OnCallJson::write));
+    }
+
+    /** Dates in their order. */
+    public static JsonArray write(Set<LocalDate> dates) {
+        return array(new TreeSet<>(dates), LocalDate::toString);
+    }
+
+    /** The dates that {@link #write(Set)} has written; none for null. */
+    public static Set<LocalDate> dates(JsonArray json) {
+        return json == null
+                ? Set.of()
+                : texts(json).stream().map(LocalDate::parse).collect(Collectors.toSet());
+    }
+
+    /** An absence, as the store, recordings and the API have it. */
+    public static JsonObject write(Absence absence) {
+        return new JsonObject()
+                .put("id", absence.id())
+                .put("person", absence.person())
+                .put("starts_at", absence.from().toString())
+                .put("ends_at", absence.until().toString())
+                .put("created_by", absence.createdBy());
+    }
+
+    /** The absences of a list that {@link #write(Absence)} has filled; none for null. */
+    public static List<Absence> absences(JsonArray json) {
+        return json == null
+                ? List.of()
+                : objects(
+                        json,
+                        one -> new Absence(
+                                one.getString("id"),
+                                one.getString("person"),
+                                Instant.parse(one.getString("starts_at")),
+                                Instant.parse(one.getString("ends_at")),
+                                one.getString("created_by")));
     }
 
     private static JsonObject write(QuietHours hours) {
@@ -161,20 +202,15 @@ public final class OnCallJson {
                 .put("people", new JsonArray(layer.people()))
                 .put("first", layer.first().toString())
                 .put("begins", layer.begins())
-                .put(
-                        "hours",
-                        array(
-                                layer.hours(),
-                                hours -> new JsonObject()
-                                        .put(
-                                                "days",
-                                                array(
-                                                        hours.days().stream()
-                                                                .sorted()
-                                                                .toList(),
-                                                        DayOfWeek::name))
-                                        .put("from", hours.from().toString())
-                                        .put("to", hours.to().toString())));
+                .put("hours", array(layer.hours(), OnCallJson::write));
+    }
+
+    private static JsonObject write(Hours hours) {
+        JsonObject json = new JsonObject()
+                .put("days", array(new TreeSet<>(hours.days()), DayOfWeek::name))
+                .put("from", hours.from().toString())
+                .put("to", hours.to().toString());
+        return hours.onHolidays() ? json.put("holiday", true) : json;
     }
 
     /** The settings; none if the recording is older than they are. */
@@ -201,6 +237,8 @@ public final class OnCallJson {
         }
         Long ackForMs = json.getLong("ack_for_ms");
         return new OnCallSettings(routedLike, people, rotas, personSettings)
+                .withHolidays(dates(json.getJsonArray("holidays")))
+                .withDefaults(json.getInteger("defaults", 1))
                 .withAckFor(ackForMs == null ? null : Duration.ofMillis(ackForMs))
                 .withRouting(
                         defaultRoutes(json.getJsonObject("default_routes", new JsonObject())),
@@ -249,7 +287,8 @@ public final class OnCallJson {
                                         .map(DayOfWeek::valueOf)
                                         .collect(Collectors.toSet()),
                                 LocalTime.parse(one.getString("from")),
-                                LocalTime.parse(one.getString("to")))),
+                                LocalTime.parse(one.getString("to")),
+                                one.getBoolean("holiday", false))),
                 order(json));
     }
 

@@ -88,11 +88,13 @@ public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
     }
 
     /**
-     * Stores the configured rotas, and puts them in force with the stored contact methods and overrides. Call it before monitors
+     * Stores the configured rotas, and puts them in force with the stored contact methods, absences and overrides. Call it before monitors
      * start, so that their first notification reaches the right person. Blocks.
      */
     public void load() throws StartFailure {
-        PersonStore.load(onCall, documents.all());
+        Map<String, String> all = documents.all();
+        PersonStore.load(onCall, all);
+        Absences.load(onCall, all);
         Deployments.await(Future.fromCompletionStage(StoredRotas.adopt(onCall, documents, clock.instant())), "rotas");
         onCall.replace(store.takeovers().all(), clock.instant());
     }

@@ -5,11 +5,11 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
 /**
- * Tells who is on call, and creates and ends takeovers and feeds of calendars. A change returns what it has changed, which is in
+ * Tells who is on call, and creates and ends takeovers, absences and feeds of calendars. A change returns what it has changed, which is in
  * force on all members that answer by then. An id may be shortened to its unique beginning.
  */
 public interface OnCallRequests {
-    /** {@code {rotas, people, feeds, takeovers}}, with the shifts of the time ahead. */
+    /** {@code {rotas, people, feeds, takeovers, absences, gaps, holidays}}, with the shifts of the time ahead. */
     Future<JsonObject> list(Duration ahead);
 
     /**
@@ -32,6 +32,16 @@ public interface OnCallRequests {
 
     /** Ends both takeovers of a swap, given the id of one, as long as neither has ended. */
     Future<JsonObject> undoSwap(String id);
+
+    /**
+     * Enters an absence. The result has {@code covers}, the shifts that others get, and {@code gaps}, in which everybody is away.
+     *
+     * @param request unchecked: {@code created_by}, {@code until}, and perhaps {@code person} and {@code from}
+     */
+    Future<JsonObject> addAbsence(JsonObject request);
+
+    /** Ends an absence now, or cancels one that has not begun. */
+    Future<JsonObject> endAbsence(String id);
 
     /**
      * A rota in the format iCalendar.

@@ -9,6 +9,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeParser;
+import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCall;
 import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Rota;
@@ -37,7 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Answers the API's queries about who is on call, and creates and ends takeovers and feeds of calendars. A change is stored,
+ * Answers the API's queries about who is on call, and creates and ends takeovers, absences and feeds of calendars. A change is stored,
  * then put in force on all members, then answered. Also serves the ports about the ways of people.
  */
 final class OnCallVerticle extends VerticleBase implements OnCallRequests {
@@ -58,6 +59,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     private Supplier<ZoneId> zone = () -> ZoneOffset.UTC;
     private SharedDocuments shared;
     private Calendars calendars;
+    private Absences absences;
 
     OnCallVerticle(
             OnCall onCall,
@@ -107,6 +109,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     public Future<?> start() {
         shared = new SharedDocuments(vertx, ownership, documents, new InForce(), patience);
         calendars = new Calendars(onCall, documents, shared, context);
+        absences = new Absences(onCall, shared, context);
         ports.requests().serve(context, this);
         PersonStore people = new PersonStore(onCall, documents, shared, context);
         TestMessages messages = ports.testMessages().caller(SendResult.LONGEST);
@@ -117,13 +120,14 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         return shared.start(TimerClock.of(vertx, clock));
     }
 
-    /** Puts rotas, ways and feeds in force on this member, and the takeovers with them, as one hint announces them all. */
+    /** Puts rotas, ways, absences and feeds in force on this member, and the takeovers with them, as one hint announces them all. */
     private final class InForce implements SharedDocuments.Listener {
         @Override
         public void replace(Map<String, String> all) {
             onCall.replace(store.all(), clock.get());
             onCall.replace(new StoredRotas(all.get(RotaLookup.ROTAS)).rotas());
             PersonStore.load(onCall, all);
+            Absences.load(onCall, all);
             calendars.load(all);
         }
 
@@ -132,6 +136,8 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         public void changed(String name, Map<String, String> all) {
             if (name.startsWith(PersonDocument.PREFIX)) {
                 onCall.put(name.substring(PersonDocument.PREFIX.length()), new PersonDocument(all.get(name)).ways());
+            } else if (name.equals(Absences.NAME)) {
+                Absences.load(onCall, all);
             } else {
                 calendars.load(all);
             }
@@ -245,6 +251,17 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
+    public Future<JsonObject> addAbsence(JsonObject request) {
+        Absence absence = absences.read(request, times());
+        return older.require(List.of(Feature.ABSENCES)).compose(supported -> absences.add(absence, clock.get()));
+    }
+
+    @Override
+    public Future<JsonObject> endAbsence(String id) {
+        return shared.refresh().compose(fresh -> absences.end(id, clock.get()));
+    }
+
+    @Override
     public Future<JsonObject> list(Duration ahead) {
         return latest().compose(fresh -> vertx.executeBlocking(() -> describe(ahead)));
     }
@@ -265,6 +282,9 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                 .put("people", people)
                 .put("ack_for_ms", OnCallJson.ackForMs(onCall.settings()))
                 .put("feeds", calendars.list())
+                .put("absences", Absences.list(recipients, now))
+                .put("gaps", Absences.gaps(recipients, now, now.plus(HORIZON)))
+                .put("holidays", OnCallJson.write(onCall.settings().holidays()))
                 .put(
                         "takeovers",
                         new JsonArray(takeovers.stream()

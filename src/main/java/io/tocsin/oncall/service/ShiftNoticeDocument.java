@@ -21,6 +21,22 @@ final class ShiftNoticeDocument {
         people = json.getJsonObject("people");
     }
 
+    /**
+     * One in which nobody knows of a duty until an instant.
+     *
+     * @param onlyCovers whether it is going to have only the duties in place of people who are away
+     */
+    static ShiftNoticeDocument empty(boolean onlyCovers, Instant until) {
+        ShiftNoticeDocument document = new ShiftNoticeDocument(null);
+        document.json.put("only_covers", onlyCovers);
+        document.lookedUntil(until);
+        return document;
+    }
+
+    boolean hasOnlyCovers() {
+        return json.getBoolean("only_covers", false);
+    }
+
     String text() {
         return json.encode();
     }

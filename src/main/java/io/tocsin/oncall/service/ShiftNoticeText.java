@@ -35,10 +35,13 @@ final class ShiftNoticeText {
     private static final int MOST_FOLDED = 1000;
 
     private final Plan plan;
+    private final Function<Duty, String> away;
     private final ZoneId zone;
     private final Instant now;
 
-    ShiftNoticeText(Plan plan, Instant now) {
+    /** @param away gives the person in whose place somebody has a duty, as that person is away; null if there is none */
+    ShiftNoticeText(Plan plan, Function<Duty, String> away, Instant now) {
+        this.away = away;
         this.plan = plan;
         this.zone = plan.night().zone();
         this.now = now;
@@ -128,6 +131,10 @@ final class ShiftNoticeText {
     }
 
     private String changed(Duty duty) {
+        String absent = away.apply(duty);
+        if (absent != null) {
+            return span(duty) + " (" + (absent.equals(plan.person()) ? "you are" : absent + " is") + " away)";
+        }
         return span(duty)
                 + plan.takeovers().stream()
                         .filter(one -> Duty.of(one).overlaps(duty))

@@ -16,6 +16,8 @@ import io.tocsin.oncall.OnCallSettings.Contact;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.PersonSettings.QuietHours;
 import io.tocsin.oncall.PersonWays;
+import io.tocsin.oncall.Schedule;
+import io.tocsin.oncall.TimeOff;
 import io.tocsin.platform.call.Port;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.History;
@@ -46,6 +48,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells people of their shifts and of changes to them, never by a call. A notice is noted in the store before it is sent, so no other
  * member and no restart sends it again; it is lost if the member ends in between.
+ *
+ * <p>While notices are off, people are still told of the shifts that they get because somebody is away, as nobody has asked them.
  */
 final class ShiftNoticeVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(ShiftNoticeVerticle.class);
@@ -79,7 +83,12 @@ final class ShiftNoticeVerticle extends VerticleBase {
 
     /** The duties of all people from the beginning of a day on, and what they follow from. */
     private record Outlook(
-            Map<String, Rota> rotas, List<Takeover> takeovers, Instant until, Map<String, List<Duty>> duties) {}
+            Map<String, Rota> rotas,
+            List<Takeover> takeovers,
+            TimeOff timeOff,
+            boolean onlyCovers,
+            Instant until,
+            Map<String, List<Duty>> duties) {}
 
     /** @param before what the person knew without it */
     private record Notice(String person, String text, KnownDuties before, int failures) {}
@@ -126,18 +135,20 @@ final class ShiftNoticeVerticle extends VerticleBase {
 
     private void look() {
         OnCallSettings settings = onCall.settings();
-        if (looking || !inCharge.getAsBoolean() || cleared && !settings.shiftNotices()) {
+        TimeOff timeOff = onCall.get().timeOff();
+        boolean off = !settings.shiftNotices() && timeOff.absences().isEmpty();
+        if (looking || !inCharge.getAsBoolean() || cleared && off) {
             return;
         }
         looking = true;
-        context.executeBlocking(() -> step(settings, clock.get()))
+        context.executeBlocking(() -> step(settings, timeOff, clock.get()))
                 .compose(this::commit)
                 .onComplete(done -> {
                     looking = false;
-                    cleared = done.succeeded() && !settings.shiftNotices();
+                    cleared = done.succeeded() && off;
                     if (done.succeeded()) {
                         done.result().forEach(this::send);
-                    } else if (!failing && settings.shiftNotices()) {
+                    } else if (!failing && !off) {
                         LOG.warn(
                                 LogFamily.FAILURE,
                                 "⚠️ notices about shifts are delayed: {}",
@@ -148,14 +159,17 @@ final class ShiftNoticeVerticle extends VerticleBase {
     }
 
     /** Blocks. */
-    private Step step(OnCallSettings settings, Instant now) {
+    private Step step(OnCallSettings settings, TimeOff timeOff, Instant now) {
         String read = documents.read(ShiftNoticeDocument.NAME);
-        if (!settings.shiftNotices()) {
+        boolean onlyCovers = !settings.shiftNotices();
+        if (onlyCovers && timeOff.absences().isEmpty()) {
             return new Step(read, null, List.of());
         }
-        updateOutlook(settings.rotas(), now);
-        ShiftNoticeDocument former = new ShiftNoticeDocument(read);
-        ShiftNoticeDocument next = new ShiftNoticeDocument(read);
+        updateOutlook(settings.rotas(), timeOff, onlyCovers, now);
+        boolean begins = read == null || new ShiftNoticeDocument(read).hasOnlyCovers() != onlyCovers;
+        ShiftNoticeDocument former =
+                begins ? ShiftNoticeDocument.empty(onlyCovers, outlook.until) : new ShiftNoticeDocument(read);
+        ShiftNoticeDocument next = new ShiftNoticeDocument(former.text());
         next.lookedUntil(outlook.until);
         Set<String> people = new TreeSet<>(former.people());
         people.addAll(outlook.duties.keySet());
@@ -168,11 +182,11 @@ final class ShiftNoticeVerticle extends VerticleBase {
                     outlook.until,
                     outlook.takeovers,
                     night(person));
-            KnownDuties known = read == null ? KnownDuties.of(plan, now) : former.known(person);
+            KnownDuties known = begins && !onlyCovers ? KnownDuties.of(plan, now) : former.known(person);
             News news = known.news(plan, now);
             next.set(person, news.known());
             if (!news.isEmpty()) {
-                String text = new ShiftNoticeText(plan, now).of(news, history, silences.get());
+                String text = new ShiftNoticeText(plan, this::awayFrom, now).of(news, history, silences.get());
                 notices.add(new Notice(person, text, known, former.failures(person)));
             }
         }
@@ -182,16 +196,30 @@ final class ShiftNoticeVerticle extends VerticleBase {
         return new Step(read, next.text(), notices);
     }
 
-    private void updateOutlook(Map<String, Rota> rotas, Instant now) {
+    private void updateOutlook(Map<String, Rota> rotas, TimeOff timeOff, boolean onlyCovers, Instant now) {
         Instant today = now.truncatedTo(ChronoUnit.DAYS);
         Instant until = today.plus(AHEAD);
         List<Takeover> takeovers = onCall.takeovers();
         if (outlook == null
                 || !outlook.until.equals(until)
                 || !outlook.rotas.equals(rotas)
-                || !outlook.takeovers.equals(takeovers)) {
-            outlook = new Outlook(rotas, takeovers, until, Duty.byPerson(rotas.values(), takeovers, today, until));
+                || !outlook.takeovers.equals(takeovers)
+                || !outlook.timeOff.equals(timeOff)
+                || outlook.onlyCovers != onlyCovers) {
+            Map<String, List<Duty>> duties = onlyCovers
+                    ? Duty.coversByPerson(rotas.values(), takeovers, timeOff, today, until)
+                    : Duty.byPerson(rotas.values(), takeovers, timeOff, today, until);
+            outlook = new Outlook(rotas, takeovers, timeOff, onlyCovers, until, duties);
         }
+    }
+
+    /** The person who would be on call when a duty begins, if that person is away then; null otherwise. */
+    private String awayFrom(Duty duty) {
+        Rota rota = outlook.rotas.get(duty.rota());
+        String usual = rota == null
+                ? null
+                : new Schedule(rota, outlook.takeovers, TimeOff.of(outlook.timeOff.holidays())).at(duty.from());
+        return outlook.timeOff.isAway(usual, duty.from()) ? usual : null;
     }
 
     /** A person who is only a receiver has the time zone of a rota. */

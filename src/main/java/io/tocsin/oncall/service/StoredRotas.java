@@ -73,7 +73,9 @@ public final class StoredRotas {
     public Map<String, String> differences(Collection<Rota> configured, Recipients recipients, Instant now) {
         Map<String, String> texts = new LinkedHashMap<>();
         for (Rota rota : configured) {
-            change(rota, now).text(recipients::reaches).ifPresent(text -> texts.put(rota.name(), text));
+            change(rota, now)
+                    .text(recipients::reaches, recipients.settings().holidays())
+                    .ifPresent(text -> texts.put(rota.name(), text));
         }
         return texts;
     }

@@ -3,6 +3,7 @@ package io.tocsin.oncall.service;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.TimeParser;
+import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Recipients;
@@ -53,7 +54,9 @@ final class SwapRequest {
         List<Shift> shifts = recipients.schedules().get(rota.name()).turns(present, horizon);
         Shift given = shift("give", person, rota, shifts);
         Shift taken = shift("take", other, rota, shifts);
-        return Swap.of(rota.name(), given, taken, createdBy, afterAllOthers(rota));
+        Swap swap = Swap.of(rota.name(), given, taken, createdBy, afterAllOthers(rota));
+        swap.both().forEach(one -> Absences.requirePresent(recipients, one.person(), Duty.of(one), times));
+        return swap;
     }
 
     /** The one that is named, else the only one with both people, else the usual one. */

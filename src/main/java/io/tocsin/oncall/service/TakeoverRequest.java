@@ -5,6 +5,7 @@ import io.tocsin.model.Limit;
 import io.tocsin.model.Takeover;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeParser;
+import io.tocsin.oncall.Duty;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.platform.call.RequestFields;
@@ -14,7 +15,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
+import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
 
@@ -44,6 +45,7 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
                     key("until") + ": " + times.text(endsAt) + " is not within a year after " + times.text(startsAt));
         }
         String person = person(recipients, "person", RequestFields.text(body, "person", MAX_NAME, false), createdBy);
+        Absences.requirePresent(recipients, person, new Duty(rota, startsAt, endsAt), times);
         return new Takeover(UUID.randomUUID().toString(), rota, person, startsAt, endsAt, createdBy, now);
     }
 
@@ -65,9 +67,14 @@ record TakeoverRequest(JsonObject body, OnCallSettings settings, Recipients reci
 
     /** The person named, else the sender: the account or the user before {@code @host}. */
     static String person(Recipients recipients, String field, String given, String createdBy) {
+        return among(
+                recipients.people().stream().filter(recipients::reaches).toList(), recipients, field, given, createdBy);
+    }
+
+    /** The same among some people, whether they can be reached or not. */
+    static String among(
+            Collection<String> allowed, Recipients recipients, String field, String given, String createdBy) {
         String name = given.isEmpty() ? createdBy.replaceFirst("@.*", "") : given;
-        List<String> allowed =
-                recipients.people().stream().filter(recipients::reaches).toList();
         return allowed.stream()
                 .filter(person -> composed(person).equalsIgnoreCase(composed(name)))
                 .findFirst()

@@ -1,5 +1,5 @@
 /**
- * Stores and serves what people change while Tocsin runs: overrides, contact methods and calendar feeds. This package
+ * Stores and serves what people change while Tocsin runs: overrides, absences, contact methods and calendar feeds. This package
  * may not import {@code monitor}, {@code notify} or {@code api}.
  *
  * <h2>Where things are</h2>
@@ -9,6 +9,7 @@
  *   <li>{@link TakeoverRequest} checks who may override a shift, and for how long. {@link OnCallVerticle} creates and
  *       ends the override.
  *   <li>{@link SwapRequest} finds the shifts that two people trade, and {@link Swap} is the pair of overrides for that.
+ *   <li>{@link Absences} checks and stores who is away, and finds the gaps that this leaves.
  *   <li>{@link WayChanges} lets a person choose and test contact methods, and confirm a number.
  *   <li>{@link Calendars} has the events and feeds of calendars.
  *   <li>{@link ShiftNoticeText} words the notices about shifts.

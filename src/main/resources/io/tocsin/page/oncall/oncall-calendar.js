@@ -3,7 +3,7 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { clockText, dayText, spanText, timeText } from '../planned-time.js';
+import { clockText, dayText, spanText, timeText, toField } from '../planned-time.js';
 import { serverNow } from '../server-clock.js';
 
 const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
@@ -30,7 +30,7 @@ export function shiftText({ person, from, until }) {
 /**
  * The calendar.
  * @param {Map<string, object[]>} shifts by rota, as {@link shiftsOf} returns them
- * @param {{weeks: number, people: string[], me: string, marked: string[], choose: Function|null}} options `marked` has keys of shifts, and
+ * @param {{weeks: number, holidays: string[], people: string[], me: string, marked: string[], choose: Function|null}} options `marked` has keys of shifts, and
  *   `choose` gets a shift that is clicked
  */
 export function calendar(shifts, options) {
@@ -40,7 +40,8 @@ export function calendar(shifts, options) {
     const [monday, end] = [day(week * 7), day(week * 7 + 7)];
     return html`<li aria-label="Week of ${dayText(monday)}"><div class="days" aria-hidden="true"><b>${month(monday)}</b>${WEEKDAYS.map((name, i) => {
       const date = day(week * 7 + i);
-      return html`<span class=${date.toDateString() === today.toDateString() ? 'today' : ''}><i>${name}</i> ${date.getDate()} ${i > 0 && date.getDate() === 1 ? month(date) : ''}</span>`;
+      const holiday = options.holidays.includes(toField(date).slice(0, 10));
+      return html`<span class=${date.toDateString() === today.toDateString() ? 'today' : ''}><i>${holiday ? 'Holiday' : name}</i> ${date.getDate()} ${i > 0 && date.getDate() === 1 ? month(date) : ''}</span>`;
     })}</div>${[...shifts].map(([rota, all]) => html`<div class="lane"><bdi class="small">${rota}</bdi>
       <div class="bars">${all.map((shift) => bar(shift, monday, end, options))}</div></div>`)}</li>`;
   })}</ol>`;

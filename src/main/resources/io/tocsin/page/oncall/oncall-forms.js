@@ -1,5 +1,5 @@
 /**
- * The forms that swap two shifts and add an override, and the requests that change who is on call. One form is open at a time.
+ * The forms that swap two shifts, add an override and enter an absence, and the requests that change who is on call. One form is open at a time.
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
@@ -16,7 +16,7 @@ import { userName } from '../user-name.js';
 export const PATH = '/api/v1/oncall';
 const SHOW_RESULT_MS = 20_000;
 
-/** The open form: `{give, take}` with the keys of two shifts, or `{rota, person, now, start, end}`; null if there is none. */
+/** The open form: `{give, take}` with the keys of two shifts, `{rota, person, now, start, end}`, or the latter without a rota for an absence; null if there is none. */
 let form = null;
 /** Counts the forms that were opened, as a date field keeps what was typed into it. */
 let opened = 0;
@@ -95,13 +95,18 @@ export function openOverride(rota, person, shift = null) {
   open({ rota, person, now: !shift?.from, start: shift?.from ? toField(shift.from) : hourOfDay(1, 9), end: shift?.until ? toField(shift.until) : evening }, 'person');
 }
 
+/** Opens the form for an absence, by default of a week from tomorrow. */
+export function openAbsence(person) {
+  open({ person, now: false, start: hourOfDay(1, 0), end: hourOfDay(8, 0) }, 'person');
+}
+
 /**
  * The open form, and the result of the last action.
- * @param {{shifts: Map<string, object[]>, people: string[], me: string}} known
+ * @param {{shifts: Map<string, object[]>, people: string[], everybody: string[], me: string}} known `people` are those who can be reached
  */
 export function openForm(known) {
   return html`${result ? html`<p class="panel pad oncall-result ${result.failed ? 'tone-crit' : ''}" tabindex="-1" role=${result.failed ? 'alert' : 'status'}>${result.text}</p>` : nothing}
-    ${form ? html`<section class="panel pad oncall-form" aria-labelledby="form-title">${'give' in form ? swapForm(known) : overrideForm(known)}</section>` : nothing}`;
+    ${form ? html`<section class="panel pad oncall-form" aria-labelledby="form-title">${'give' in form ? swapForm(known) : 'rota' in form ? overrideForm(known) : absenceForm(known)}</section>` : nothing}`;
 }
 
 function select(name, label, options, choose = (value) => change({ [name]: value })) {
@@ -146,11 +151,16 @@ function onCallText(person, from, until) {
   return `${person} is on call from ${spanText(from, until)}.`;
 }
 
+function spanFields() {
+  const time = (name, label) => html`<label class="field time">${label} (${ZONE})<input type="datetime-local" name=${name} required
+    value=${form[name]} @input=${({ target }) => change({ [name]: target.value })}></label>`;
+  return html`<label class="check-field"><input type="checkbox" name="now" .checked=${form.now} @change=${({ target }) => change({ now: target.checked })}> Start now</label>
+    <div class="choices">${form.now ? nothing : time('start', 'From')}${time('end', 'Until')}</div>`;
+}
+
 function overrideForm({ shifts, people }) {
   const span = readSpan(form.now ? null : form.start, form.end);
   const ready = !span.problem && people.includes(form.person) && shifts.has(form.rota);
-  const time = (name, label) => html`<label class="field time">${label} (${ZONE})<input type="datetime-local" name=${name} required
-    value=${form[name]} @input=${({ target }) => change({ [name]: target.value })}></label>`;
   const submit = (event) => {
     event.preventDefault();
     const { from, until, problem } = readSpan(form.now ? null : form.start, form.end);
@@ -158,10 +168,51 @@ function overrideForm({ shifts, people }) {
   };
   return html`<h2 id="form-title">Add an override</h2><form class="plan" @submit=${submit}><div class="plan-fields">
       <div class="choices">${select('person', 'Person', people.map((name) => [name, name]))}${select('rota', 'Rota', [...shifts.keys()].map((name) => [name, name]))}</div>
-      <label class="check-field"><input type="checkbox" name="now" .checked=${form.now} @change=${({ target }) => change({ now: target.checked })}> Start now</label>
-      <div class="choices">${form.now ? nothing : time('start', 'From')}${time('end', 'Until')}</div></div>
+      ${spanFields()}</div>
     <div class="plan-summary"><p class="plan-span ${span.problem ? 'tone-crit' : ''}" aria-live="polite">${span.problem ?? (ready ? `${onCallText(form.person, span.from, span.until)} ${span.note ?? ''}` : 'Choose a person.')}</p>
       ${buttons('take-over', 'Add override', ready)}</div></form>`;
+}
+
+function absenceForm({ everybody }) {
+  const span = readSpan(form.now ? null : form.start, form.end);
+  const ready = !span.problem && everybody.includes(form.person);
+  const submit = (event) => {
+    event.preventDefault();
+    const { from, until, problem } = readSpan(form.now ? null : form.start, form.end);
+    if (!problem) away(form.person, from, until);
+  };
+  return html`<h2 id="form-title">Add an absence</h2><form class="plan" @submit=${submit}><div class="plan-fields">
+      <div class="choices">${select('person', 'Person', everybody.map((name) => [name, name]))}</div>
+      ${spanFields()}</div>
+    <div class="plan-summary"><p class="plan-span ${span.problem ? 'tone-crit' : ''}" aria-live="polite">${span.problem ?? (ready ? `${awayText(form.person, span.from, span.until)} ${span.note ?? ''}` : 'Choose a person.')}</p>
+      ${buttons('add-absence', 'Add absence', ready)}</div></form>`;
+}
+
+function awayText(person, from, until) {
+  return `${person} is away from ${spanText(from, until)}.`;
+}
+
+/** The warning about a time in which everybody of a rota is away. */
+export function gapText({ rota, person, starts_at: from, ends_at: until }) {
+  return `Nobody else is there in ${rota} from ${spanText(from, until)}, so ${person} is paged although away.`;
+}
+
+const iso = (time) => (time === null ? undefined : new Date(time).toISOString());
+
+function away(person, from, until) {
+  return run(async (name) => {
+    const { covers, gaps } = await post(`${PATH}/absences`, { person, from: iso(from), until: iso(until), created_by: name });
+    const others = [...new Set(covers.map((one) => one.person))];
+    return [awayText(person, from, until), others.length ? `The shifts go to ${others.join(', ')}.` : '', ...gaps.slice(0, 1).map(gapText)].join(' ');
+  });
+}
+
+/** Ends an absence, or cancels one that has not begun. */
+export function endAbsence({ id, person }) {
+  return run(async (name) => {
+    await del(`${PATH}/absences/${encodeURIComponent(id)}?${new URLSearchParams({ ended_by: name })}`);
+    return `The absence of ${person} has ended.`;
+  });
 }
 
 /** The times of both shifts are sent, so the server refuses the swap if the rota is no longer as this page shows it. */
@@ -174,7 +225,6 @@ function swap(give, take) {
 }
 
 function override(rota, person, from, until) {
-  const iso = (time) => (time === null ? undefined : new Date(time).toISOString());
   return run(async (name) => {
     const taken = await post(`${PATH}/takeovers`, { rota, person, from: iso(from), until: iso(until), created_by: name });
     return onCallText(taken.person, from === null ? null : taken.starts_at, taken.ends_at);

@@ -1,12 +1,12 @@
 /**
- * Who is on call now, the calendar of the coming weeks, and the overrides.
+ * Who is on call now, the calendar of the coming weeks, the overrides and the absences.
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { canRespond, relative, session } from '../api.js';
 import { iconLabel } from '../icons.js';
 import { calendar, shiftText, shiftsOf } from './oncall-calendar.js';
-import { PATH, closeForm, end, isSending, markedShifts, openForm, openOverride, openSwap } from './oncall-forms.js';
+import { PATH, closeForm, end, endAbsence, gapText, isSending, markedShifts, openAbsence, openForm, openOverride, openSwap } from './oncall-forms.js';
 import { ZONE, timeText } from '../planned-time.js';
 import { cachedGet } from '../query-cache.js';
 import { linkTo, route, updateQuery } from '../router.js';
@@ -16,6 +16,7 @@ import { savedName } from '../user-name.js';
 const REFRESH_MS = 10_000;
 const FEW_WEEKS = 5;
 const MANY_WEEKS = 13;
+const MOST_GAPS = 3;
 
 /** The shifts of each response by rota, as the page renders every second. */
 const shiftsOfResponse = new WeakMap();
@@ -23,7 +24,7 @@ const shiftsOfResponse = new WeakMap();
 /** The view. */
 export function view() {
   const response = cachedGet(`${PATH}?days=${MANY_WEEKS * 7 + 1}`, REFRESH_MS);
-  const { rotas = [], people = [], takeovers = [] } = response.data ?? {};
+  const { rotas = [], people = [], takeovers = [], absences = [], gaps = [] } = response.data ?? {};
   return html`<div class="title-line"><h1>On call</h1>
       <a class="push" href="#/routes">Who would be notified?</a><a href="#/ways">How to reach me</a></div>
     <div class="stack">
@@ -31,14 +32,17 @@ export function view() {
       ${response.data && !rotas.length ? html`<section class="panel pad"><p class="muted">No rotas. Add one under <code>oncall</code> in the configuration.</p></section>` : nothing}
       ${people.filter(({ receivers }) => !receivers.length).map(({ name }) => html`<p class="tone-warn">
         <a href=${linkTo('ways', name)}>${name}</a> has no way that works, and is passed over.</p>`)}
+      ${gaps.slice(0, MOST_GAPS).map((gap) => html`<p class="tone-warn">${gapText(gap)}</p>`)}
       ${rotas.length ? plan(response.data) : nothing}
       ${takeovers.length ? html`<section class="panel pad" aria-labelledby="overrides-title"><h2 id="overrides-title">Overrides</h2>
         ${overrideTable(takeovers)}</section>` : nothing}
+      ${absences.length ? html`<section class="panel pad" aria-labelledby="absences-title"><h2 id="absences-title">Absences</h2>
+        ${absenceTable(absences)}</section>` : nothing}
     </div>`;
 }
 
 function plan(data) {
-  const { rotas, people, takeovers } = data;
+  const { rotas, people, takeovers, holidays = [] } = data;
   if (!shiftsOfResponse.has(data)) shiftsOfResponse.set(data, new Map(rotas.map((rota) => [rota.name, shiftsOf(rota, takeovers)])));
   const shifts = shiftsOfResponse.get(data);
   const all = [...shifts.values()].flat();
@@ -50,11 +54,12 @@ function plan(data) {
       <dd>${now.person ? iconLabel('healthy', now.person) : iconLabel('unhealthy', 'No one is on call')}
         ${now.ends_at ? `until ${timeText(now.ends_at)}` : ''}${next ? `, then ${next.person ?? 'no one'}` : ''}</dd></div>`)}</dl>
       ${canRespond() ? html`<div class="choices"><button class="button" data-act="open-swap" @click=${() => openSwap(all, me)}>Swap shifts…</button>
-        <button class="button" data-act="open-override" @click=${() => openOverride(ownRota.name, me ?? ownRota.next?.person)}>Add override…</button></div>` : nothing}</section>
-    ${openForm({ shifts, me, people: people.filter(({ receivers }) => receivers.length).map(({ name }) => name) })}
+        <button class="button" data-act="open-override" @click=${() => openOverride(ownRota.name, me ?? ownRota.next?.person)}>Add override…</button>
+        <button class="button" data-act="open-absence" @click=${() => openAbsence(me)}>Add absence…</button></div>` : nothing}</section>
+    ${openForm({ shifts, me, everybody: names, people: people.filter(({ receivers }) => receivers.length).map(({ name }) => name) })}
     <section class="panel pad" aria-labelledby="calendar-title"><div class="title-line"><h2 id="calendar-title">The next ${weeks} weeks</h2>
         <span class="small">${canRespond() ? 'Choose a shift to swap or override it. ' : ''}Times are in ${ZONE}.</span></div>
-      ${calendar(shifts, { weeks, people: names, me, marked: markedShifts(), choose: canRespond() ? (shift) => openSwap(all, me, shift) : null })}
+      ${calendar(shifts, { weeks, holidays, people: names, me, marked: markedShifts(), choose: canRespond() ? (shift) => openSwap(all, me, shift) : null })}
       <div class="choices"><button class="button" @click=${() => updateQuery({ more: weeks === FEW_WEEKS ? 'yes' : '' })}>Show ${weeks === FEW_WEEKS ? MANY_WEEKS : FEW_WEEKS} weeks</button>
         <button class="button" aria-expanded=${route.query.has('list')} @click=${() => updateQuery({ list: route.query.has('list') ? '' : 'yes' })}>Shifts as a list</button>
         <p class="small">Subscribe in a calendar program: ${rotas.map(({ name }) => html`<a href=${relative(`${PATH}/calendars/${encodeURIComponent(name)}.ics`)}>${name}.ics</a> `)}</p></div>
@@ -73,6 +78,15 @@ function overrideTable(takeovers) {
 function endButton(one) {
   const [action, text, label] = one.swap_id ? ['undo-swap', 'Undo swap', `Undo swap of ${one.person}`] : ['end-takeover', 'End', `End the override of ${one.person}`];
   return html`<button class="button" data-act=${action} aria-label="${label} from ${timeText(one.starts_at)}" ?disabled=${isSending()} @click=${() => end(one, !!one.swap_id)}>${text}</button>`;
+}
+
+function absenceTable(absences) {
+  return html`<div class="scroll" tabindex="0" role="region" aria-labelledby="absences-title"><table class="responsive">
+    <thead><tr><th>Person</th><th>From</th><th>Until</th><th>By</th><th><span class="visually-hidden">Actions</span></th></tr></thead>
+    <tbody>${absences.map((one) => html`<tr><td class="title">${one.person}</td>
+      <td data-label="from">${timeText(one.starts_at)}</td><td data-label="until">${timeText(one.ends_at)}</td><td data-label="by">${one.created_by}</td>
+      <td class="right">${canRespond() ? html`<button class="button" data-act="end-absence" aria-label="End the absence of ${one.person} from ${timeText(one.starts_at)}"
+        ?disabled=${isSending()} @click=${() => endAbsence(one)}>End</button>` : nothing}</td></tr>`)}</tbody></table></div>`;
 }
 
 /** Keyboard shortcuts of this view. */

@@ -170,7 +170,7 @@ class RouteFilesTest {
             severity,receivers¶critical,a¶info|warning,b¶,c        § 4:1: the row never applies, as its alerts end at line 2 and line 3
             hours,receivers¶mon-fri,a¶not mon-fri,b¶fri-sat,c      § 4:1: the row never applies, as its alerts end at line 2 and line 3
             labels,receivers¶env=test,log                          § 2:1: warning: its critical alerts would reach only the log
-            labels,receivers¶env=test,nobody                       § 2:1: warning: its alerts go to nobody, but the shipped rules still escalate
+            hours,receivers¶sat-sun,a¶holiday 08:00-12:00,b        § 3:1: the row never applies, as its alerts end at line 2
             receivers,escalate,continue¶a,b after 5m,yes¶c,never,  § 3:1: warning: never has no effect, as its alerts escalate by line 2
             """)
     void mistakeIsNamedWithItsPlace(String text, String expected) {

@@ -223,7 +223,7 @@ class OutagesTest {
         die(servers(1, 9), 90);
         site.silence(600, "node=~s00.");
         site.run(300);
-        assertThat(site.messages("pagerduty")).containsExactly(FIRED);
+        assertThat(site.messages("pagerduty")).containsExactly(FIRED, "acknowledged nodes_down");
     }
 
     @ParameterizedTest

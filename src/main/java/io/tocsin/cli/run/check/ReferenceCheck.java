@@ -14,6 +14,7 @@ import io.tocsin.model.Text;
 import io.tocsin.model.WayKind;
 import io.tocsin.notify.ReceiverSettings;
 import io.tocsin.oncall.DefaultRoute;
+import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.recover.RecoverySettings;
 import java.nio.file.Files;
@@ -97,6 +98,17 @@ public final class ReferenceCheck {
                 if (!otherZones.isEmpty()) {
                     missing.computeIfAbsent(Kind.HOUR + reference.file(), any -> new ArrayList<>())
                             .add(reference);
+                }
+                continue;
+            }
+            if (reference.kind() == Kind.NOBODY || reference.kind() == Kind.HOLIDAY) {
+                OnCallSettings onCall =
+                        loaded == null ? null : loaded.settings().onCall();
+                if (onCall != null
+                        && (reference.kind() == Kind.NOBODY
+                                ? !onCall.nobodyMeansNever()
+                                : onCall.holidays().isEmpty())) {
+                    missing.put(reference.toString(), List.of(reference));
                 }
                 continue;
             }
@@ -216,6 +228,16 @@ public final class ReferenceCheck {
                                 + String.join(" or ", onlyOnDefaultRoutes()),
                         "a receiver's key alerts applies only where no row matches, so name the receiver in this row");
             case NODE -> throw new IllegalStateException("NodeCheck reports nodes");
+            case NOBODY ->
+                warning(
+                        reference,
+                        "its alerts go to nobody, but the shipped rules still escalate them",
+                        "write never in the column escalate, or the steps that are meant; with defaults: 4, an empty cell means never here");
+            case HOLIDAY ->
+                warning(
+                        reference,
+                        "the row names holiday, but no date is one",
+                        "list the dates in holidays, in " + config);
             case HOUR -> otherZone(reference, more);
             case FALLBACK -> warning(reference, FallbackWarning.WHAT, FallbackWarning.HINT);
             case RECOVERY ->

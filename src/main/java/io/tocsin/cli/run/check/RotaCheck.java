@@ -8,14 +8,18 @@ import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.Shift;
+import io.tocsin.oncall.TimeOff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Warns about the section {@code oncall}: times without anyone on call, shifts that the file would change, and unlimited numbers. */
 public final class RotaCheck {
@@ -24,10 +28,10 @@ public final class RotaCheck {
 
     private RotaCheck() {}
 
-    /** A warning for each rota with gaps. */
+    /** A warning for each rota with gaps, and one for each in which a holiday opens some. */
     public static List<RuleProblem> gaps(LoadedConfig loaded, Instant now) {
         return loaded.settings().onCall().rotas().values().stream()
-                .map(rota -> gaps(loaded, rota, now))
+                .flatMap(rota -> Stream.of(gaps(loaded, rota, now), gapsOnHolidays(loaded, rota, now)))
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -68,11 +72,9 @@ public final class RotaCheck {
     }
 
     private static RuleProblem gaps(LoadedConfig loaded, Rota rota, Instant now) {
-        List<Shift> gaps = new Schedule(rota, List.of())
-                .between(now, now.plus(AHEAD)).stream()
-                        .filter(shift -> shift.person() == null)
-                        .toList();
-        if (gaps.isEmpty()) {
+        List<Shift> gaps = gaps(schedule(loaded, rota), now, now.plus(AHEAD));
+        if (gaps.isEmpty()
+                || gaps(new Schedule(rota, List.of()), now, now.plus(AHEAD)).isEmpty()) {
             return null;
         }
         ZoneId zone = rota.zone();
@@ -87,5 +89,50 @@ public final class RotaCheck {
                 "no one is on call in " + rota.name() + " from "
                         + TIME.format(first.from().atZone(zone)) + until + " (" + zone + ")" + more,
                 "add a layer for these hours");
+    }
+
+    /** Looks at all holidays to come, however far away, because the list is usually written once a year. */
+    private static RuleProblem gapsOnHolidays(LoadedConfig loaded, Rota rota, Instant now) {
+        ZoneId zone = rota.zone();
+        Schedule usual = new Schedule(rota, List.of());
+        Schedule actual = schedule(loaded, rota);
+        TreeMap<LocalDate, Shift> opened = new TreeMap<>();
+        for (LocalDate date : loaded.settings().onCall().holidays()) {
+            // the hours that begin on a date can end on the next one
+            gaps(
+                            actual,
+                            date.atStartOfDay(zone).toInstant(),
+                            date.plusDays(2).atStartOfDay(zone).toInstant())
+                    .stream()
+                    .flatMap(gap -> usual.between(gap.from(), gap.to()).stream())
+                    .filter(shift -> shift.person() != null && shift.to().isAfter(now))
+                    .findFirst()
+                    .ifPresent(shift -> opened.put(date, shift));
+        }
+        if (opened.isEmpty()) {
+            return null;
+        }
+        Shift first = opened.firstEntry().getValue();
+        return ReferenceCheck.warning(
+                loaded,
+                "holidays",
+                "the holiday " + opened.firstKey() + " leaves no one on call in " + rota.name() + " from "
+                        + TIME.format(first.from().atZone(zone)) + " to "
+                        + TIME.format(first.to().atZone(zone)) + " (" + zone + ")"
+                        + (opened.size() == 1
+                                ? ""
+                                : ", and " + Text.counted(opened.size() - 1, "more holiday") + " too"),
+                "it counts as a Sunday, so add a layer for these hours with restrict: holiday, or one without restrict");
+    }
+
+    private static Schedule schedule(LoadedConfig loaded, Rota rota) {
+        return new Schedule(
+                rota, List.of(), TimeOff.of(loaded.settings().onCall().holidays()));
+    }
+
+    private static List<Shift> gaps(Schedule schedule, Instant from, Instant to) {
+        return schedule.between(from, to).stream()
+                .filter(shift -> shift.person() == null)
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.tocsin.cli.run.importer;
 import io.tocsin.cli.output.YamlText;
 import io.tocsin.evaluate.routes.RouteRow;
 import io.tocsin.evaluate.routes.RouteTable;
+import io.tocsin.evaluate.routes.RowSettings;
 import io.tocsin.model.Head;
 import io.tocsin.model.Text;
 import java.io.IOException;
@@ -217,7 +218,7 @@ final class RouteProof {
     }
 
     private List<RouteRow> applying(Map<String, String> labels, Instant at) {
-        return table.applyingTo(labels, ExternalAlerts.severity(labels), at, ZoneOffset.UTC);
+        return table.applyingTo(labels, ExternalAlerts.severity(labels), at, RowSettings.in(ZoneOffset.UTC));
     }
 
     private static String names(Collection<String> names) {

@@ -75,6 +75,26 @@ class ReferenceCheckTest {
                 .contains("a.csv:2:1", "the entry visits_total");
     }
 
+    @Test
+    void nobodyIsWarnedOfOnlyWhereItStillEscalates() throws Exception {
+        String table = "labels,receivers\nenv=test,nobody\n";
+        assertThat(warnings("defaults: 3\n", "routing/t.csv", table))
+                .singleElement()
+                .asString()
+                .contains("routing/t.csv:2:1", "the shipped rules still escalate them", "write never");
+        assertThat(warnings("defaults: 4\n", "routing/t.csv", table)).isEmpty();
+    }
+
+    @Test
+    void holidayIsWarnedOfUntilADateIsListed() throws Exception {
+        String table = "hours,receivers,escalate\nholiday,nobody,never\n";
+        assertThat(warnings("time_zone: UTC\n", "routing/t.csv", table))
+                .singleElement()
+                .asString()
+                .contains("no date is one");
+        assertThat(warnings("holidays: [2026-12-25]\n", "routing/t.csv", table)).isEmpty();
+    }
+
     private List<String> warnings(String config, String file, String text) throws Exception {
         Path configFile = Files.writeString(folder.resolve("tocsin.yaml"), config);
         LoadedConfig loaded = ConfigLoader.load(configFile, Map.of(), Map.of(), Overrides.NONE);

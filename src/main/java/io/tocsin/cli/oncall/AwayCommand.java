@@ -1,0 +1,91 @@
+package io.tocsin.cli.oncall;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tocsin.cli.command.ActorOption;
+import io.tocsin.cli.command.ApiClient;
+import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.output.Exit;
+import io.tocsin.cli.output.Json;
+import io.tocsin.cli.output.ServerTimes;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The command {@code oncall away}. */
+@Command(
+        name = "away",
+        description = {
+            "Enter an absence, in which rotas and steps pass a person over.",
+            "Shows who gets the shifts, and warns if everybody is away."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./tocsin oncall away --from 2027-07-05 --until 2027-07-18",
+            "  ./tocsin oncall away --person bob --until \"mon 09:00\"",
+            "  ./tocsin oncall away --end 3f2a"
+        })
+final class AwayCommand extends RemoteCommand {
+    private static final String ABSENCES = "/api/v1/oncall/absences";
+
+    @Option(names = "--from", paramLabel = "TIME", description = "The first day, or a time. Default: now.")
+    private String from;
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "The last day, or a time. Both are in the server's time_zone; see docs/reference/times.md.")
+    private String until;
+
+    @Option(names = "--person", paramLabel = "NAME", description = "Person who is away. Default: you.")
+    private String person;
+
+    @Option(names = "--end", paramLabel = "ID", description = "End the absence with this id now, or cancel it.")
+    private String end;
+
+    @Mixin
+    private ActorOption actor;
+
+    @Override
+    protected int run() {
+        if (end == null ? until == null : until != null || from != null || person != null) {
+            throw Exit.failure("name either the last day of an absence with --until, or only an absence with --end ID");
+        }
+        if (end != null) {
+            String by = ApiClient.encode(actor.name(terminal));
+            JsonNode ended = api().delete(ABSENCES + "/" + ApiClient.encode(end) + "?ended_by=" + by);
+            reply.changed(ended, "ended", "the absence of " + Json.text(ended, "person"));
+            return 0;
+        }
+        ObjectNode body = Json.object().put("until", until).put("created_by", actor.name(terminal));
+        Json.putIfSet(body, "from", from);
+        Json.putIfSet(body, "person", person);
+        JsonNode absence = api().post(ABSENCES, body, "from", "until", "person");
+        reply.print(absence, List.of(Json.text(absence, "id")), () -> print(absence));
+        absence.path("gaps").forEach(gap -> reply.warn(gap(gap, api().times())));
+        return 0;
+    }
+
+    private void print(JsonNode absence) {
+        ServerTimes times = api().times();
+        reply.done(Json.text(absence, "person"), "is away " + span(absence, times));
+        for (JsonNode one : absence.path("covers")) {
+            reply.line(Json.text(one, "person") + " is on call in " + Json.text(one, "rota") + " " + span(one, times));
+        }
+        reply.note("to undo it: ./tocsin oncall away --end "
+                + Json.text(absence, "id").replaceAll("-.*", ""));
+    }
+
+    /** The warning about a time in which everybody of a rota is away. */
+    static String gap(JsonNode gap, ServerTimes times) {
+        return "nobody else is there in " + Json.text(gap, "rota") + " " + span(gap, times) + ", so "
+                + Json.text(gap, "person") + " is paged although away; add an override with ./tocsin oncall take";
+    }
+
+    private static String span(JsonNode one, ServerTimes times) {
+        return "from " + times.minute(Json.text(one, "starts_at")) + " until "
+                + times.minute(Json.text(one, "ends_at"));
+    }
+}

@@ -1,0 +1,202 @@
+package io.tocsin.oncall.service;
+
+import io.tocsin.bus.Failure;
+import io.tocsin.membership.IdPrefix;
+import io.tocsin.model.Limit;
+import io.tocsin.model.TimeParser;
+import io.tocsin.oncall.Absence;
+import io.tocsin.oncall.Duty;
+import io.tocsin.oncall.OnCall;
+import io.tocsin.oncall.Recipients;
+import io.tocsin.oncall.Shift;
+import io.tocsin.platform.call.Refusals;
+import io.tocsin.platform.call.RequestFields;
+import io.tocsin.store.SharedDocuments;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Checks, stores and describes absences. They are one shared document, so a change is in force on all members when it returns. */
+final class Absences {
+    /** The name of the document. */
+    static final String NAME = "absences";
+
+    @Limit("absences that have not ended")
+    private static final int MAX_ABSENCES = 500;
+
+    @Limit("days of an absence")
+    private static final int LONGEST_DAYS = 366;
+
+    /** Ended absences are kept for the calendar, which shows the previous month. */
+    private static final Duration KEPT = Duration.ofDays(62);
+
+    private static final int MAX_NAME = 256;
+
+    private final OnCall onCall;
+    private final SharedDocuments shared;
+    private final Context context;
+
+    Absences(OnCall onCall, SharedDocuments shared, Context context) {
+        this.onCall = onCall;
+        this.shared = shared;
+        this.context = context;
+    }
+
+    /** Puts the absences among all documents about rotas in force. */
+    static void load(OnCall onCall, Map<String, String> documents) {
+        onCall.replaceAbsences(parse(documents.get(NAME)));
+    }
+
+    private static List<Absence> parse(String document) {
+        return OnCallJson.absences(document == null ? null : new JsonArray(document));
+    }
+
+    /**
+     * The absence that a request asks for. A date alone is a whole day by the wall clock, also when the clocks change on it.
+     *
+     * @throws IllegalArgumentException for its sender
+     */
+    Absence read(JsonObject body, TimeParser times) {
+        String createdBy = RequestFields.text(body, "created_by", MAX_NAME, true);
+        String person = TakeoverRequest.among(
+                onCall.get().people(),
+                onCall.get(),
+                "person",
+                RequestFields.text(body, "person", MAX_NAME, false),
+                createdBy);
+        Instant present = times.now().truncatedTo(ChronoUnit.SECONDS);
+        String from = RequestFields.text(body, "from", MAX_NAME, false);
+        Instant start = from.isEmpty() ? present : times.start("from", from).truncatedTo(ChronoUnit.SECONDS);
+        Instant begins = start.isBefore(present) ? present : start;
+        Instant ends = times.end("until", RequestFields.text(body, "until", MAX_NAME, false), begins)
+                .truncatedTo(ChronoUnit.SECONDS);
+        if (!ends.isAfter(begins)) {
+            throw new IllegalArgumentException("until: the absence would end at " + times.text(ends)
+                    + ", which is not after its beginning at " + times.text(begins) + "; allowed: a later time");
+        }
+        if (ends.isAfter(begins.plus(Duration.ofDays(LONGEST_DAYS)))) {
+            throw new IllegalArgumentException(
+                    "until: " + times.text(ends) + " is not within a year after " + times.text(begins));
+        }
+        return new Absence(UUID.randomUUID().toString(), person, begins, ends, createdBy);
+    }
+
+    /** Stores an absence, and returns it with who gets the shifts and with the gaps that are left. */
+    Future<JsonObject> add(Absence absence, Instant now) {
+        return change(now, all -> {
+                    if (notEnded(all, now).size() < MAX_ABSENCES && !all.contains(absence)) {
+                        all.add(absence);
+                    }
+                })
+                .compose(all -> all.contains(absence)
+                        ? context.executeBlocking(() -> withEffects(absence))
+                        : Refusals.failed(
+                                Failure.CONFLICT, "there are " + MAX_ABSENCES + " absences already; end some"));
+    }
+
+    /** Ends the absence whose id begins with a text, and returns it. */
+    Future<JsonObject> end(String id, Instant now) {
+        return IdPrefix.find(notEnded(onCall.get().timeOff().absences(), now), Absence::id, id, "absence")
+                .compose(found -> change(now, all -> all.replaceAll(one -> one.equals(found) ? one.endedAt(now) : one))
+                        .map(OnCallJson.write(found.endedAt(now))));
+    }
+
+    private Future<List<Absence>> change(Instant now, Consumer<List<Absence>> change) {
+        return shared.change(NAME, document -> {
+                    List<Absence> all = new ArrayList<>(parse(document));
+                    // the ended ones have a bound too, and the latest stay
+                    all.removeAll(all.stream()
+                            .filter(one -> !one.until().isAfter(now))
+                            .sorted(Comparator.comparing(Absence::until).reversed())
+                            .skip(MAX_ABSENCES)
+                            .toList());
+                    all.removeIf(one -> one.until().isBefore(now.minus(KEPT)));
+                    change.accept(all);
+                    return new JsonArray(all.stream().map(OnCallJson::write).toList()).encode();
+                })
+                .map(Absences::parse);
+    }
+
+    private static List<Absence> notEnded(List<Absence> all, Instant now) {
+        return all.stream()
+                .filter(one -> one.until().isAfter(now))
+                .sorted(Comparator.comparing(Absence::from))
+                .toList();
+    }
+
+    /** The absences that have not ended, as the API lists them. */
+    static JsonArray list(Recipients recipients, Instant now) {
+        return new JsonArray(notEnded(recipients.timeOff().absences(), now).stream()
+                .map(OnCallJson::write)
+                .toList());
+    }
+
+    /** The parts of a time in which somebody who is away is on call in a rota, as the API lists them. Do not call it on an event loop. */
+    static JsonArray gaps(Recipients recipients, Instant from, Instant to) {
+        JsonArray gaps = new JsonArray();
+        recipients
+                .schedules()
+                .forEach(
+                        (rota, schedule) -> schedule.lastResorts(from, to).forEach(gap -> gaps.add(encode(rota, gap))));
+        return gaps;
+    }
+
+    /** Computes up to a year of shifts. */
+    private JsonObject withEffects(Absence absence) {
+        Recipients with = onCall.get();
+        List<Absence> others = new ArrayList<>(with.timeOff().absences());
+        others.remove(absence);
+        Recipients without =
+                new Recipients(with.receivers(), with.settings(), with.takeovers(), with.failingContacts(), others);
+        JsonArray covers = new JsonArray();
+        JsonArray gaps = new JsonArray();
+        with.schedules().forEach((rota, schedule) -> {
+            for (Shift own : without.schedules().get(rota).between(absence.from(), absence.until())) {
+                if (absence.person().equals(own.person())) {
+                    schedule.between(own.from(), own.to()).stream()
+                            .filter(shift -> !absence.person().equals(shift.person()))
+                            .forEach(shift -> covers.add(encode(rota, shift)));
+                    schedule.lastResorts(own.from(), own.to()).forEach(gap -> gaps.add(encode(rota, gap)));
+                }
+            }
+        });
+        return OnCallJson.write(absence).put("covers", covers).put("gaps", gaps);
+    }
+
+    private static JsonObject encode(String rota, Shift shift) {
+        return JsonObject.of(
+                "rota",
+                rota,
+                "person",
+                shift.person(),
+                "starts_at",
+                shift.from().toString(),
+                "ends_at",
+                shift.to().toString());
+    }
+
+    /**
+     * Refuses to put somebody on call who would be passed over.
+     *
+     * @throws IllegalArgumentException if the person is away during the duty
+     */
+    static void requirePresent(Recipients recipients, String person, Duty duty, TimeParser times) {
+        for (Absence one : recipients.timeOff().absences()) {
+            if (one.person().equals(person) && one.overlaps(duty.from(), duty.to())) {
+                throw new IllegalArgumentException(person + " is away from " + times.text(one.from()) + " until "
+                        + times.text(one.until()) + "; choose another time or person, or first end that absence with"
+                        + " ./tocsin oncall away --end " + one.id().replaceAll("-.*", ""));
+            }
+        }
+    }
+}
