@@ -5,6 +5,7 @@ import io.tocsin.api.alertmanager.SilenceDocument;
 import io.tocsin.api.alertmanager.StatusDocument;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.monitor.port.Queries;
 import io.tocsin.monitor.port.Query;
 import io.tocsin.monitor.port.SilenceRequests;
@@ -14,6 +15,7 @@ import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -59,9 +61,11 @@ final class AlertmanagerRoutes {
                 HttpRoute.get("/api/v2/alerts/groups", Access.VIEWER, ctx -> alerts(ctx, OpenAlerts::groups)),
                 HttpRoute.get("/api/v2/silences", Access.VIEWER, this::silences),
                 HttpRoute.post("/api/v2/silences", Access.RESPONDER, this::addSilence)
+                        .checksScope()
                         .audited("silence"),
                 HttpRoute.get("/api/v2/silence/:id", Access.VIEWER, this::silence),
                 HttpRoute.delete("/api/v2/silence/:id", Access.RESPONDER, this::expireSilence)
+                        .checksScope()
                         .audited("expire_silence"));
     }
 
@@ -127,31 +131,38 @@ final class AlertmanagerRoutes {
         String former = fields.optional("id", 256);
         Future<JsonObject> replaced = former == null || former.isEmpty()
                 ? Future.succeededFuture()
-                : find(former).map(this::changeable);
+                : find(former).map(old -> changeable(old, caller.scope()));
         Responses.send(
                 ctx,
-                replaced.compose(old -> add(request)
+                replaced.compose(old -> add(request, caller.scope())
                         .compose(added -> (old == null
                                         ? Future.succeededFuture()
-                                        : silences.expire(old.getString("id")))
+                                        : silences.expire(old.getString("id"), caller.scope()))
                                 .map(done -> new JsonObject().put("silenceID", added.getString("id"))))));
     }
 
     private void expireSilence(RoutingContext ctx) {
-
+        AccountScope scope = Caller.of(ctx).scope();
         find(ctx.pathParam("id"))
-                .map(this::changeable)
-                .compose(silence -> silences.expire(silence.getString("id")))
+                .map(silence -> changeable(silence, scope))
+                .compose(silence -> silences.expire(silence.getString("id"), scope))
                 .onSuccess(ended -> Responses.write(ctx, 200, "application/json", Buffer.buffer()))
                 .onFailure(ctx::fail);
     }
 
-    private JsonObject changeable(JsonObject silence) {
+    /** Refuses before an edit adds its new silence, which would otherwise stay beside the old one. */
+    private JsonObject changeable(JsonObject silence, AccountScope scope) {
         if (!SilenceDocument.id(silence).equals(silence.getString("id"))) {
             throw new HttpFault(
                     409,
                     silence.getString("id")
                             + " is a maintenance window of the configuration; change it there, under maintenance");
+        }
+        List<LabelMatcher> matchers = silence.getJsonArray("matchers").stream()
+                .map(one -> LabelMatcher.parse(one.toString()))
+                .toList();
+        if (!scope.allowsSilence(matchers, silence.getString("created_by"))) {
+            throw Caller.forbidden(scope.refusalOfSilence(silence.getString("created_by")));
         }
         return silence;
     }
@@ -168,8 +179,8 @@ final class AlertmanagerRoutes {
         return silences.list().map(reply -> reply.getJsonArray("silences"));
     }
 
-    private Future<JsonObject> add(JsonObject request) {
-        return silences.add(request)
+    private Future<JsonObject> add(JsonObject request, AccountScope scope) {
+        return silences.add(request, scope)
                 .recover(fault -> Future.failedFuture(
                         Refusals.code(fault) == Failure.INVALID
                                 ? HttpFault.invalid(SilenceDocument.error(fault.getMessage()))

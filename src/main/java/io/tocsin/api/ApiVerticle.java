@@ -231,6 +231,7 @@ public final class ApiVerticle extends VerticleBase {
                 .routes());
         routes.add(new ChangeRoutes(ports.monitor().commands().caller()).routes());
         routes.add(new CommandRoutes(ports.monitor().commands().caller()).routes());
+        routes.add(new TeamRoutes(ports.monitor().queries().caller()).routes());
         routes.add(new BulkRoutes(
                         ports.monitor().commands(),
                         ports.monitor().silences(),

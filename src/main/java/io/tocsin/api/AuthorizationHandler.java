@@ -9,11 +9,12 @@ import io.tocsin.api.access.Identity;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
+import io.tocsin.silence.AccountScope;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 
-/** Authenticates a request, and checks that its sender has the access that its route needs. */
+/** Authenticates a request, and checks that its sender has the access that its route needs, also by the matchers of its account. */
 final class AuthorizationHandler {
     private final AccessControl access;
     private final AuditWriter auditor;
@@ -46,11 +47,25 @@ final class AuthorizationHandler {
                 ? Future.succeededFuture(known)
                 : access.verify(ctx.request().getHeader(HttpHeaders.AUTHORIZATION), caller.origin())
                         .onSuccess(verified -> auditPassword(caller, verified));
-        return result.map(found -> {
+        return result.compose(found -> {
             caller.identify(found);
             authorize(ctx, caller, route);
-            return null;
+            return route == null || route.touched() == null
+                    ? Future.succeededFuture()
+                    : checkLabels(ctx, caller, route);
         });
+    }
+
+    private static Future<Object> checkLabels(RoutingContext ctx, Caller caller, HttpRoute route) {
+        AccountScope scope = caller.scope();
+        return !scope.isLimited()
+                ? Future.succeededFuture()
+                : route.touched().apply(ctx).map(labels -> {
+                    if (!scope.allows(labels)) {
+                        throw Caller.forbidden(scope.refusal(HttpFault.quoted(ctx.pathParam("id"))));
+                    }
+                    return null;
+                });
     }
 
     /** As at a log-in: an unknown name may be a password in the wrong place. */
@@ -91,6 +106,12 @@ final class AuthorizationHandler {
                     403,
                     call(ctx, route) + " " + needs + "; " + identity.name() + " has "
                             + identity.role().wire());
+        }
+        if (!identity.matchers().isEmpty() && !route.admitsMatchers()) {
+            String needs = "needs an account without matchers";
+            auditRefusal(caller, "role", call(ctx, route), needs);
+            throw new HttpFault(
+                    403, call(ctx, route) + " " + needs + "; " + identity.name() + " has " + caller.scope());
         }
         if (csrfMissing(ctx, identity)) {
             auditRefusal(caller, "csrf", call(ctx, route), "without a valid X-CSRF-Token");

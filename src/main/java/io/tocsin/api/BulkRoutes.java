@@ -16,6 +16,7 @@ import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.store.History;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -54,21 +55,37 @@ final class BulkRoutes {
 
     List<HttpRoute> routes() {
         return List.of(
-                HttpRoute.post("/api/v1/bulk/ack", Access.RESPONDER, this::ack).audited("ack"),
+                HttpRoute.post("/api/v1/bulk/ack", Access.RESPONDER, this::ack)
+                        .checksScope()
+                        .audited("ack"),
                 HttpRoute.post("/api/v1/bulk/resolve", Access.RESPONDER, this::resolve)
+                        .checksScope()
                         .audited("resolve"),
                 HttpRoute.post("/api/v1/bulk/silence", Access.RESPONDER, this::silence)
+                        .checksScope()
                         .audited("silence"));
     }
 
-    /** What became of one alert; {@code fault} is null if the command was carried out. */
-    private record Result(String id, HttpFault fault) {
+    /**
+     * What became of one alert.
+     *
+     * @param fault null if the command was carried out
+     * @param forAllTeams the teams that it was acknowledged for as the person could not be placed; null otherwise
+     */
+    private record Result(String id, HttpFault fault, JsonArray forAllTeams) {
+        Result(String id, HttpFault fault) {
+            this(id, fault, null);
+        }
+
         boolean done() {
             return fault == null;
         }
 
         JsonObject encode() {
             JsonObject json = new JsonObject().put("alert_id", id).put("status", done() ? 200 : fault.status());
+            if (forAllTeams != null) {
+                json.put("for_all_teams", forAllTeams);
+            }
             return done() ? json : json.put("error", fault.getMessage());
         }
     }
@@ -86,8 +103,8 @@ final class BulkRoutes {
     /** Sends all commands at once, so that the store commits them in few groups. */
     private void sendForEach(RoutingContext ctx, List<String> ids, String action, Function<String, Command> command) {
         List<Future<Result>> results = ids.stream()
-                .map(id -> commands.execute(command.apply(id))
-                        .map(alert -> new Result(id, null))
+                .map(id -> commands.execute(Caller.of(ctx).limited(command.apply(id)))
+                        .map(alert -> new Result(id, null, alert.getJsonArray("for_all_teams")))
                         .otherwise(failure -> new Result(id, Responses.fault(ctx, failure)))
                         .onSuccess(result -> audit(ctx, action, result)))
                 .toList();
@@ -107,17 +124,21 @@ final class BulkRoutes {
         BodyFields fields = fields(ctx, CommandKeys.SILENCE, "\"for\": \"2h\", \"created_by\": \"ann\"");
         List<String> ids = ids(ctx, fields);
         JsonObject request = fields.unchecked().put("created_by", Caller.of(ctx).actorIn(fields, "created_by"));
+        AccountScope scope = Caller.of(ctx).scope();
 
         respond(
                 ctx,
-                reads.read(() -> ids.stream().map(this::checkOpen).toList())
-                        .compose(results -> silenceOpen(request, results)));
+                reads.read(() -> ids.stream().map(id -> checkOpen(id, scope)).toList())
+                        .compose(results -> silenceOpen(request, results, scope)));
     }
 
-    private Result checkOpen(String id) {
+    private Result checkOpen(String id, AccountScope scope) {
         Alert alert = history.life(id).map(Life::alert).orElse(null);
         if (alert == null) {
             return new Result(id, HttpFault.notFound("there is no alert " + id));
+        }
+        if (!scope.allowsWhole(alert)) {
+            return new Result(id, Caller.forbidden(scope.refusal(alert)));
         }
         String reason =
                 alert.resolution() == null ? "" : ": " + alert.resolution().because();
@@ -129,14 +150,14 @@ final class BulkRoutes {
     }
 
     /** Creates one silence for the alerts that are open; none if there are none. */
-    private Future<JsonObject> silenceOpen(JsonObject request, List<Result> results) {
+    private Future<JsonObject> silenceOpen(JsonObject request, List<Result> results, AccountScope scope) {
         List<String> open =
                 results.stream().filter(Result::done).map(Result::id).toList();
         if (open.isEmpty()) {
             return Future.succeededFuture(answer(results));
         }
         request.put("matchers", JsonArray.of(LabelMatcher.ofAlerts(open).toString()));
-        return silences.add(request).map(silence -> answer(results).put("silence", silence));
+        return silences.add(request, scope).map(silence -> answer(results).put("silence", silence));
     }
 
     private static BodyFields fields(RoutingContext ctx, CommandKeys keys, String example) {

@@ -4,9 +4,12 @@ import io.tocsin.api.access.AuditEvent;
 import io.tocsin.api.access.Credentials;
 import io.tocsin.api.access.Identity;
 import io.tocsin.api.answer.Responder;
+import io.tocsin.bus.Failure;
+import io.tocsin.monitor.port.Command;
 import io.tocsin.notify.Answer;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.RequestParameters;
+import io.tocsin.silence.AccountScope;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -22,6 +25,7 @@ final class Caller {
     private final String client;
     private final boolean https;
     private Identity identity;
+    private AccountScope scope;
     private String problem;
     private Duration retryAfter;
     private String claimed;
@@ -54,6 +58,23 @@ final class Caller {
 
     Identity identity() {
         return identity;
+    }
+
+    /** What the sender, who is authenticated, may change. */
+    AccountScope scope() {
+        if (scope == null) {
+            scope = AccountScope.of(identity.name(), identity.matchers());
+        }
+        return scope;
+    }
+
+    /** A command that the owner of its cluster carries out only within the {@link #scope}. */
+    Command limited(Command command) {
+        return Command.Limited.to(scope(), command);
+    }
+
+    static HttpFault forbidden(AccountScope.Refused outside) {
+        return new HttpFault(Failure.FORBIDDEN, outside.getMessage());
     }
 
     /** Why the sender could not be authenticated; null if it was. */

@@ -22,8 +22,9 @@ final class ChangeRoutes {
     }
 
     List<HttpRoute> routes() {
-        return List.of(
-                HttpRoute.post("/api/v1/changes", Access.INGEST, this::report).audited("change"));
+        return List.of(HttpRoute.post("/api/v1/changes", Access.INGEST, this::report)
+                .checksScope()
+                .audited("change"));
     }
 
     private void report(RoutingContext ctx) {
@@ -36,6 +37,6 @@ final class ChangeRoutes {
         String by = caller.actingName(fields.optional("reported_by", CommandReader.MAX_NAME), "reported_by");
         caller.auditDetails(
                 cluster + "/" + Rules.some(nodes), message + (caller.detail() == null ? "" : "; " + caller.detail()));
-        Responses.send(ctx, commands.execute(new Command.ReportChange(cluster, nodes, message, by)));
+        Responses.send(ctx, commands.execute(caller.limited(new Command.ReportChange(cluster, nodes, message, by))));
     }
 }

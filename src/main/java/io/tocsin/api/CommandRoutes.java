@@ -10,6 +10,7 @@ import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.RequestParameters;
 import io.tocsin.serve.Responses;
+import io.tocsin.silence.AccountScope;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.List;
@@ -35,18 +36,25 @@ final class CommandRoutes {
     List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack)
+                        .checksScope()
                         .audited("ack"),
                 HttpRoute.post("/api/v1/alerts/:id/unack", Access.RESPONDER, this::unack)
+                        .checksScope()
                         .audited(Answer.UNACK.wire()),
                 HttpRoute.post("/api/v1/alerts/:id/escalate", Access.RESPONDER, this::escalate)
+                        .checksScope()
                         .audited(Answer.NEXT_PERSON.wire()),
                 HttpRoute.post("/api/v1/alerts/:id/resolve", Access.RESPONDER, this::resolve)
+                        .checksScope()
                         .audited("resolve"),
                 HttpRoute.post("/api/v1/clusters/:cluster/nodes/:node/forget", Access.RESPONDER, this::forget)
+                        .checksScope()
                         .audited("forget"),
                 HttpRoute.post("/api/v1/alerts/:id/hands-off", Access.RESPONDER, this::handsOff)
+                        .checksScope()
                         .audited("hands_off"),
                 HttpRoute.post("/api/v1/clusters/:cluster/nodes/:node/hands-off", Access.RESPONDER, this::handsOffNode)
+                        .checksScope()
                         .audited("hands_off"));
     }
 
@@ -62,9 +70,11 @@ final class CommandRoutes {
         String by = Caller.of(ctx).actorIn(fields, "acknowledged_by");
         String written = fields.optional("for", MAX_NAME_LENGTH);
         Duration lasts = Ack.FOREVER.equals(written) ? null : fields.duration("for");
+        String team = fields.optional("for_team", MAX_NAME_LENGTH);
         return id -> {
             Command.Acknowledge ack = new Command.Acknowledge(id, by, message == null ? "" : message, null, null);
-            return written == null ? ack : ack.lasting(lasts);
+            Command lasting = written == null ? ack : ack.lasting(lasts);
+            return team == null ? lasting : new Command.Limited(lasting, AccountScope.ALL, team);
         };
     }
 
@@ -133,7 +143,7 @@ final class CommandRoutes {
     }
 
     private void send(RoutingContext ctx, Command command) {
-        Responses.send(ctx, commands.execute(command));
+        Responses.send(ctx, commands.execute(Caller.of(ctx).limited(command)));
     }
 
     private static String id(RoutingContext ctx) {

@@ -159,7 +159,7 @@ final class LoginRoutes {
             refuse(ctx, account.name(), 403, account.refusal(access.oidc()));
             return;
         }
-        Sessions.Started session = access.sessions().start(account.name(), account.role());
+        Sessions.Started session = access.sessions().start(account.name(), account.role(), account.teams());
         SessionCookie.set(ctx, session, clock.instant());
         auditor.write(Caller.of(ctx)
                 .auditEvent(
@@ -168,7 +168,9 @@ final class LoginRoutes {
                         LOGIN,
                         AuditEvent.Outcome.OK,
                         "session " + session.identity().sessionHash() + ", role "
-                                + account.role().wire() + ", by "
+                                + account.role().wire()
+                                + (account.teams().isEmpty() ? "" : " for " + String.join(", ", account.teams()))
+                                + ", by "
                                 + access.oidc().issuer()));
         redirectTo(ctx, root(ctx));
     }

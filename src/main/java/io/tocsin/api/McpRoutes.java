@@ -32,7 +32,7 @@ final class McpRoutes {
     }
 
     List<HttpRoute> routes() {
-        return List.of(HttpRoute.post("/mcp", Access.VIEWER, this::answer));
+        return List.of(HttpRoute.post("/mcp", Access.VIEWER, this::answer).touchesNoTeam());
     }
 
     private void answer(RoutingContext ctx) {

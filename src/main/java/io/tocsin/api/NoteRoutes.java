@@ -52,9 +52,11 @@ final class NoteRoutes {
                         .parameters("alert_type", "since", "limit", "cursor"),
                 HttpRoute.get("/api/v1/alerts/:id/notes", Access.VIEWER, this::ofAlert),
                 HttpRoute.post("/api/v1/alerts/:id/notes", Access.RESPONDER, this::add)
+                        .touchesNoTeam()
                         .audited("note"),
                 HttpRoute.delete("/api/v1/notes/:id", Access.RESPONDER, this::delete)
                         .parameters("deleted_by")
+                        .touchesNoTeam()
                         .audited("delete_note"));
     }
 

@@ -2,11 +2,14 @@ package io.tocsin.api;
 
 import io.tocsin.api.access.OidcSettings;
 import io.tocsin.api.access.Role;
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.platform.settings.Addresses;
 import io.tocsin.platform.settings.ConfigSection;
+import io.tocsin.silence.AccountScope;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,14 +39,41 @@ final class OidcReader {
             scopes.add(0, "openid");
         }
         String host = Addresses.web(issuer).map(URI::getHost).orElse("");
+        Map<String, List<LabelMatcher>> teams = teams(section);
         return section.byDefault("label", host)
                 .with("scopes", scopes)
-                .with("roles", roles(section.section("roles"), host))
+                .with("teams", teams)
+                .with("roles", roles(section.section("roles"), host, !teams.isEmpty()))
                 .with("roleClaim", section.section("roles").text("claim"))
                 .build(OidcSettings.class);
     }
 
-    private static Map<Role, List<String>> roles(ConfigSection section, String host) {
+    private static Map<String, List<LabelMatcher>> teams(ConfigSection oidc) {
+        Map<String, List<LabelMatcher>> teams = new HashMap<>();
+        oidc.section("teams").entries().forEach((group, entry) -> {
+            List<LabelMatcher> matchers = entry.value("matchers");
+            teams.put(group, matchers);
+            for (String role : List.of(Role.ADMIN.wire(), Role.RESPONDER.wire())) {
+                List<String> unlimited = oidc.section("roles").list(role);
+                if (unlimited.contains(group) || unlimited.contains(OidcSettings.EVERYONE)) {
+                    entry.problem(
+                            "matchers",
+                            "would limit nobody, as roles." + role
+                                    + " gives this group that role for all alerts; remove it there");
+                }
+            }
+            try {
+                if (entry.isValid("matchers")) {
+                    AccountScope.check(matchers);
+                }
+            } catch (IllegalArgumentException invalid) {
+                entry.problem("matchers", invalid.getMessage());
+            }
+        });
+        return teams;
+    }
+
+    private static Map<Role, List<String>> roles(ConfigSection section, String host, boolean hasTeams) {
         Map<Role, List<String>> roles = new EnumMap<>(Role.class);
         for (Role role : List.of(Role.ADMIN, Role.RESPONDER, Role.VIEWER)) {
             List<String> values = section.list(role.wire());
@@ -57,7 +87,7 @@ final class OidcReader {
                                 + " this role, also people of other organizations unless the provider refuses them");
             }
         }
-        if (roles.isEmpty()) {
+        if (roles.isEmpty() && !hasTeams) {
             section.problem(
                     "gives no role to anyone; write which groups have which, such as {admin: [ops], viewer: [\"*\"]}");
         }

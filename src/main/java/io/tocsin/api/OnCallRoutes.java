@@ -52,14 +52,18 @@ final class OnCallRoutes {
                         .parameters("token")
                         .orToken(),
                 HttpRoute.post("/api/v1/oncall/takeovers", Access.RESPONDER, this::take)
+                        .checksScope()
                         .audited("take_over"),
                 HttpRoute.delete("/api/v1/oncall/takeovers/:id", Access.RESPONDER, this::end)
                         .parameters("ended_by")
+                        .checksScope()
                         .audited("end_takeover"),
                 HttpRoute.post("/api/v1/oncall/swaps", Access.RESPONDER, this::swap)
+                        .checksScope()
                         .audited("swap_shifts"),
                 HttpRoute.delete("/api/v1/oncall/swaps/:id", Access.RESPONDER, this::undoSwap)
                         .parameters("ended_by")
+                        .checksScope()
                         .audited("undo_swap"),
                 HttpRoute.post("/api/v1/oncall/absences", Access.RESPONDER, this::addAbsence)
                         .audited("add_absence"),
@@ -67,9 +71,11 @@ final class OnCallRoutes {
                         .parameters("ended_by")
                         .audited("end_absence"),
                 HttpRoute.post("/api/v1/oncall/feeds", Access.RESPONDER, this::addFeed)
+                        .checksScope()
                         .audited("add_feed"),
                 HttpRoute.delete("/api/v1/oncall/feeds/:id", Access.RESPONDER, this::revokeFeed)
                         .parameters("revoked_by")
+                        .checksScope()
                         .audited("revoke_feed"));
     }
 
@@ -103,7 +109,7 @@ final class OnCallRoutes {
         caller.auditDetails(fields.optional("rota", MAX_NAME_LENGTH), caller.detail());
         Responses.send(
                 ctx,
-                onCall.takeOver(takeover)
+                onCall.takeOver(takeover, caller.scope())
                         .onSuccess(taken -> caller.auditDetails(taken.getString("rota"), shift(taken))));
     }
 
@@ -117,7 +123,7 @@ final class OnCallRoutes {
         Caller caller = Caller.of(ctx);
         JsonObject request = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
         caller.auditDetails(fields.optional("rota", MAX_NAME_LENGTH), caller.detail());
-        Responses.send(ctx, onCall.swap(request).onSuccess(swap -> {
+        Responses.send(ctx, onCall.swap(request, caller.scope()).onSuccess(swap -> {
             JsonArray both = swap.getJsonArray("takeovers");
             caller.auditDetails(
                     swap.getString("rota"),
@@ -127,12 +133,15 @@ final class OnCallRoutes {
     }
 
     private void undoSwap(RoutingContext ctx) {
-        Responses.send(ctx, onCall.undoSwap(Caller.endedId(ctx, "ended_by", "swap")));
+        Responses.send(
+                ctx,
+                onCall.undoSwap(
+                        Caller.endedId(ctx, "ended_by", "swap"), Caller.of(ctx).scope()));
     }
 
     private void end(RoutingContext ctx) {
         String id = Caller.endedId(ctx, "ended_by", "takeover");
-        Responses.send(ctx, onCall.endTakeover(id));
+        Responses.send(ctx, onCall.endTakeover(id, Caller.of(ctx).scope()));
     }
 
     private void addAbsence(RoutingContext ctx) {
@@ -159,20 +168,22 @@ final class OnCallRoutes {
         String token = HexFormat.of().formatHex(Tokens.random(TOKEN_BYTES));
         String rota = fields.optional("rota", MAX_NAME_LENGTH);
         String by = caller.actorIn(fields, "created_by");
-        Responses.send(ctx, onCall.addFeed(rota, Sha256.hex(token), by).map(added -> {
-            caller.auditDetails(added.getString("id"), "for rota " + added.getString("rota"));
-            String file = URLEncoder.encode(added.getString("rota"), StandardCharsets.UTF_8) + CALENDAR;
-            String path = CALENDARS + file + "?token=" + token;
-            String base = link.get();
-            added.put("path", path);
-            return base == null
-                    ? added
-                    : added.put("url", (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + path);
-        }));
+        Responses.send(
+                ctx, onCall.addFeed(rota, Sha256.hex(token), by, caller.scope()).map(added -> {
+                    caller.auditDetails(added.getString("id"), "for rota " + added.getString("rota"));
+                    String file = URLEncoder.encode(added.getString("rota"), StandardCharsets.UTF_8) + CALENDAR;
+                    String path = CALENDARS + file + "?token=" + token;
+                    String base = link.get();
+                    added.put("path", path);
+                    return base == null
+                            ? added
+                            : added.put(
+                                    "url", (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + path);
+                }));
     }
 
     private void revokeFeed(RoutingContext ctx) {
         String id = Caller.endedId(ctx, "revoked_by", "feed");
-        Responses.send(ctx, onCall.revokeFeed(id));
+        Responses.send(ctx, onCall.revokeFeed(id, Caller.of(ctx).scope()));
     }
 }

@@ -34,20 +34,27 @@ final class PersonRoutes {
     List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.get(PATH, Access.VIEWER, this::show),
-                HttpRoute.post(PATH + "/ways", Access.RESPONDER, this::choose).audited("choose_ways"),
+                HttpRoute.post(PATH + "/ways", Access.RESPONDER, this::choose)
+                        .touchesNoTeam()
+                        .audited("choose_ways"),
                 HttpRoute.delete(PATH + "/ways", Access.RESPONDER, ctx -> Responses.send(ctx, ways.resetWays(own(ctx))))
+                        .touchesNoTeam()
                         .audited("reset_ways"),
                 HttpRoute.post(PATH + "/phone", Access.RESPONDER, this::sendCode)
+                        .touchesNoTeam()
                         .audited("send_code"),
                 HttpRoute.post(PATH + "/phone/confirm", Access.RESPONDER, this::confirm)
+                        .touchesNoTeam()
                         .audited("confirm_phone"),
                 HttpRoute.delete(
                                 PATH + "/phone",
                                 Access.RESPONDER,
                                 ctx -> Responses.send(ctx, ways.removeNumber(own(ctx))))
+                        .touchesNoTeam()
                         .audited("remove_phone"),
                 HttpRoute.postWithoutBody(
                                 PATH + "/test", Access.RESPONDER, ctx -> Responses.send(ctx, ways.test(own(ctx))))
+                        .touchesNoTeam()
                         .audited("test_ways"));
     }
 

@@ -51,10 +51,13 @@ final class PushRoutes {
     List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.get(PATH, Access.VIEWER, this::list).parameters("person"),
-                HttpRoute.post(PATH + "/devices", Access.RESPONDER, this::add).audited("add_device"),
+                HttpRoute.post(PATH + "/devices", Access.RESPONDER, this::add)
+                        .touchesNoTeam()
+                        .audited("add_device"),
                 HttpRoute.delete(PATH + "/devices/:id", Access.RESPONDER, this::remove)
+                        .touchesNoTeam()
                         .audited("remove_device"),
-                HttpRoute.post(PATH + "/check", Access.VIEWER, this::check),
+                HttpRoute.post(PATH + "/check", Access.VIEWER, this::check).touchesNoTeam(),
                 HttpRoute.post(PATH + "/renew", Access.OPEN, this::renew).body(BodyLimit.of(MAX_RENEWAL_BYTES)));
     }
 

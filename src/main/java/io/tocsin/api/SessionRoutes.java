@@ -6,10 +6,12 @@ import io.tocsin.api.access.AuditWriter;
 import io.tocsin.api.access.Identity;
 import io.tocsin.api.access.PasswordVerifier;
 import io.tocsin.api.access.SessionRevocation;
+import io.tocsin.bus.SilenceJson;
 import io.tocsin.serve.Access;
 import io.tocsin.serve.HttpFault;
 import io.tocsin.serve.HttpRoute;
 import io.tocsin.serve.Responses;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Clock;
@@ -36,7 +38,9 @@ final class SessionRoutes {
         return List.of(
                 HttpRoute.get(PATH, Access.ACCOUNT, this::current),
                 HttpRoute.post(PATH, Access.OPEN, this::login),
-                HttpRoute.delete(PATH, Access.ACCOUNT, this::logout).audited(SessionRevocation.ACTION));
+                HttpRoute.delete(PATH, Access.ACCOUNT, this::logout)
+                        .touchesNoTeam()
+                        .audited(SessionRevocation.ACTION));
     }
 
     private void current(RoutingContext ctx) {
@@ -45,7 +49,7 @@ final class SessionRoutes {
 
     private JsonObject document(Identity identity) {
         boolean session = identity.kind() == Identity.Kind.SESSION;
-        return new JsonObject()
+        JsonObject document = new JsonObject()
                 .put("user", identity.name())
                 .put("role", identity.role().wire())
                 .put("accounts", access.required())
@@ -53,6 +57,13 @@ final class SessionRoutes {
                 .put(
                         "expires_at",
                         identity.until() == null ? null : identity.until().toString());
+        return identity.matchers().isEmpty()
+                ? document
+                : document.put(
+                        "matchers",
+                        new JsonArray(identity.matchers().stream()
+                                .map(SilenceJson::matchers)
+                                .toList()));
     }
 
     private void login(RoutingContext ctx) {

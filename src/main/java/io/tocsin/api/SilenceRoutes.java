@@ -24,10 +24,14 @@ final class SilenceRoutes {
     List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.get("/api/v1/silences", Access.VIEWER, ctx -> Responses.send(ctx, silences.list())),
-                HttpRoute.post("/api/v1/silences", Access.RESPONDER, this::add).audited("silence"),
-                HttpRoute.post("/api/v1/silence-preview", Access.RESPONDER, this::preview),
+                HttpRoute.post("/api/v1/silences", Access.RESPONDER, this::add)
+                        .checksScope()
+                        .audited("silence"),
+                HttpRoute.post("/api/v1/silence-preview", Access.RESPONDER, this::preview)
+                        .checksScope(),
                 HttpRoute.delete("/api/v1/silences/:id", Access.RESPONDER, this::expire)
                         .parameters("expired_by")
+                        .checksScope()
                         .audited("expire_silence"));
     }
 
@@ -36,17 +40,23 @@ final class SilenceRoutes {
         Caller caller = Caller.of(ctx);
         JsonObject silence = fields.unchecked().put("created_by", caller.actorIn(fields, "created_by"));
         caller.auditDetails(String.valueOf(silence.getValue("matchers")), caller.detail());
-        Responses.send(ctx, silences.add(silence));
+        Responses.send(ctx, silences.add(silence, caller.scope()));
     }
 
     private void preview(RoutingContext ctx) {
         Responses.send(
                 ctx,
-                silences.preview(BodyFields.of(ctx, KEYS, "{\"matchers\": [\"node=n3\"]}")
-                        .unchecked()));
+                silences.preview(
+                        BodyFields.of(ctx, KEYS, "{\"matchers\": [\"node=n3\"]}")
+                                .unchecked(),
+                        Caller.of(ctx).scope()));
     }
 
     private void expire(RoutingContext ctx) {
-        Responses.send(ctx, silences.expire(Caller.endedId(ctx, "expired_by", "silence")));
+        Responses.send(
+                ctx,
+                silences.expire(
+                        Caller.endedId(ctx, "expired_by", "silence"),
+                        Caller.of(ctx).scope()));
     }
 }

@@ -12,6 +12,7 @@
  *   <li>{@link ChangeRoutes} takes the changes that deploy scripts report.
  *   <li>{@link CommandRoutes} serves {@code ack}, {@code escalate}, {@code resolve}, {@code forget} and
  *       {@code hands-off}, and {@link BulkRoutes} does so for several alerts.
+ *   <li>{@link TeamRoutes} tells for which causes a person is asked for a team.
  *   <li>{@link ServiceRoutes} serves {@code /-/healthy}, {@code /-/ready} and {@code /metrics}.
  *   <li>{@link AuditRoutes} has the filters of the audit log, and {@link AnswerRoutes} the requests behind a link in a
  *       notification.

@@ -17,8 +17,10 @@ import java.util.Set;
  */
 public final class CommandKeys {
     /** Acknowledges. */
-    public static final CommandKeys ACK =
-            of("acknowledged_by").and("message", "ack_message").and("for", "ack_for");
+    public static final CommandKeys ACK = of("acknowledged_by")
+            .and("message", "ack_message")
+            .and("for", "ack_for")
+            .with("for_team");
 
     /** Withdraws an acknowledgement. */
     public static final CommandKeys UNACK = of("requested_by", "message");

@@ -10,6 +10,9 @@ public final class Failure {
     /** The sender did not prove who it is; the text says what is missing. */
     public static final int UNAUTHENTICATED = 401;
 
+    /** The account may not do this; the text says what it may. */
+    public static final int FORBIDDEN = 403;
+
     /** No such alert, cluster or rule. */
     public static final int NOT_FOUND = 404;
 

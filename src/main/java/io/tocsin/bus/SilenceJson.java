@@ -13,7 +13,7 @@ public final class SilenceJson {
 
     /** The {@code silence} document at an instant. */
     public static JsonObject encode(Silence silence, Instant now) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("id", silence.id())
                 .put("kind", "silence")
                 .put("state", silence.state(now))
@@ -23,6 +23,9 @@ public final class SilenceJson {
                 .put("created_by", silence.createdBy())
                 .put("comment", silence.comment())
                 .put("updated_at", Times.text(silence.updatedAt()));
+        return silence.accountMatchers().isEmpty()
+                ? json
+                : json.put("account_matchers", matchers(silence.accountMatchers()));
     }
 
     /** Matchers as texts such as {@code node="n3"}. */

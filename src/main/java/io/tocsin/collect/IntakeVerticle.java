@@ -58,6 +58,7 @@ public final class IntakeVerticle extends VerticleBase {
                         ctx -> take(ctx, endpoint.decoder())
                                 .onFailure(failure -> ctx.fail(protocol.faults().apply(failure))))
                 .body(null)
+                .touchesNoTeam()
                 .errors(protocol.errors())
                 .rateLimited(endpoint.overRateStatus());
     }

@@ -40,6 +40,9 @@ public enum Feature {
     REPORTED_CHANGES(28, "reporting a change"),
     /** An earlier release would page the person who is away. */
     ABSENCES(28, "absences"),
+    ACCOUNT_MATCHERS(28, "accounts with matchers, or acknowledging for a named team"),
+    /** The query {@code team-choices}. */
+    TEAM_CHOICES_QUERY(28, "this query"),
     /** All that rules, tables and scenarios can say. Raise its version in each release that adds to that. */
     RULE_LANGUAGE(28, "the rules of this release");
 
@@ -66,6 +69,7 @@ public enum Feature {
         return switch (what) {
             case "incident", "silenced", "figures", "receivers", "facts" -> ALERT_QUERIES;
             case "notified" -> NOTIFIED_QUERY;
+            case "team-choices" -> TEAM_CHOICES_QUERY;
             case "routed" -> ROUTING_QUERY;
             case "rule-inputs", "route-test-clusters" -> RULE_QUERIES;
             default -> null;

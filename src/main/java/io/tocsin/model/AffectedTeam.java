@@ -115,6 +115,11 @@ public record AffectedTeam(
         return new AffectedTeam(key, route, false, level, levelSince, schedule, ack, ackedFrom);
     }
 
+    /** The same, no longer running, with an instant as {@link #levelSince}. */
+    public AffectedTeam stoppedSince(Instant at) {
+        return new AffectedTeam(key, route, false, level, at, schedule, ack, ackedFrom);
+    }
+
     /** The same, no longer running, as its consequences went away at an instant. */
     public AffectedTeam interrupted(Instant at) {
         return new AffectedTeam(key, route, false, level, levelSince, schedule, ack, ackedFrom, at);

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  * @param createdBy the person or program that created it
  * @param comment the reason; may be empty
  * @param updatedAt when it was created or ended by hand
+ * @param accountMatchers those of the matchers that limit the account that created it; empty if it has none
  */
 public record Silence(
         String id,
@@ -22,9 +23,23 @@ public record Silence(
         Instant endsAt,
         String createdBy,
         String comment,
-        Instant updatedAt) {
+        Instant updatedAt,
+        List<LabelMatcher> accountMatchers) {
     public Silence {
         matchers = List.copyOf(matchers);
+        accountMatchers = List.copyOf(accountMatchers);
+    }
+
+    /** One without {@link #accountMatchers}. */
+    public Silence(
+            String id,
+            List<LabelMatcher> matchers,
+            Instant startsAt,
+            Instant endsAt,
+            String createdBy,
+            String comment,
+            Instant updatedAt) {
+        this(id, matchers, startsAt, endsAt, createdBy, comment, updatedAt, List.of());
     }
 
     /** Whether it is in force at an instant. */
@@ -39,7 +54,8 @@ public record Silence(
 
     /** The same, over from an instant on. */
     public Silence endedAt(Instant at) {
-        return new Silence(id, matchers, startsAt.isAfter(at) ? at : startsAt, at, createdBy, comment, at);
+        return new Silence(
+                id, matchers, startsAt.isAfter(at) ? at : startsAt, at, createdBy, comment, at, accountMatchers);
     }
 
     /** Its matchers in one line. */

@@ -62,8 +62,9 @@ final class Acknowledgements {
         Life cause = continuing(alert);
         // somebody who has responded for a team is no stranger, whose response would hold for everybody
         while (cause != null
-                && !teams.isEmpty()
-                && !alerts.affected().isOnOwnRoute(cause, source)
+                && source != null
+                && (source.isLimitedFor(cause.alert())
+                        || !teams.isEmpty() && !alerts.affected().isOnOwnRoute(cause, source))
                 && teamsOf(cause, signal.by(), source, consequenceId).isEmpty()) {
             cause = continuing(cause.alert());
         }
@@ -121,10 +122,7 @@ final class Acknowledgements {
      */
     String withdraw(Life life, Signal.Withdraw signal, AnswerSource source, Instant now) {
         Alert alert = life.alert();
-        List<AffectedTeam> teams = teamsOf(life, signal.by(), source, null);
-        Set<Ack> acks = standing(
-                alert,
-                teams.isEmpty() && !alert.acknowledged() ? life.tracking().affected() : teams);
+        Set<Ack> acks = withdrawnBy(life, signal.by(), source);
         if (acks.isEmpty()) {
             TeamAcks others = alert.teamAcks();
             return "alert " + alert.id() + " is not acknowledged"
@@ -132,6 +130,16 @@ final class Acknowledgements {
         }
         withdraw(life, acks, signal, now);
         return null;
+    }
+
+    /** The acknowledgements that end if a person withdraws. */
+    Set<Ack> withdrawnBy(Life life, String by, AnswerSource source) {
+        List<AffectedTeam> teams = teamsOf(life, by, source, null);
+        return standing(
+                life.alert(),
+                teams.isEmpty() && !life.alert().acknowledged()
+                        ? life.tracking().affected()
+                        : teams);
     }
 
     /** Ends some acknowledgements of an alert and its teams. */
@@ -160,6 +168,14 @@ final class Acknowledgements {
      * @param consequenceId the consequence whose message the person responds to; null if it is one of the alert
      */
     List<AffectedTeam> teamsOf(Life life, String by, AnswerSource source, String consequenceId) {
+        if (source.isLimitedFor(life.alert())) {
+            boolean mayAll = source.scope().allows(life.alert());
+            return life.tracking().affected().stream()
+                    .filter(team ->
+                            source.team() == null || team.route().names().contains(source.team()))
+                    .filter(team -> mayAll || alerts.affected().isAllowed(life, team, source.scope()))
+                    .toList();
+        }
         List<AffectedTeam> teams = alerts.affected().answeringTeams(life, source, consequenceId);
         return teams.isEmpty() && source.receivers().isEmpty()
                 ? life.tracking().affected().stream()
@@ -168,19 +184,32 @@ final class Acknowledgements {
                 : teams;
     }
 
+    /** The names of the waiting teams that a person would acknowledge for only because Tocsin cannot place that person. */
+    List<String> teamsOfStranger(Life life, String by, AnswerSource source) {
+        List<AffectedTeam> waiting = life.tracking().affected().stream()
+                .filter(AffectedTeam::waitsForAnswer)
+                .toList();
+        boolean isPlaced = waiting.isEmpty()
+                || source.scope().isLimited()
+                || source.team() != null
+                || alerts.affected().isOnOwnRoute(life, source)
+                || !teamsOf(life, by, source, null).isEmpty();
+        return isPlaced || life.alert().state() != AlertState.FIRING ? List.of() : AffectedTeam.names(waiting);
+    }
+
     private static Set<Ack> acksOf(List<AffectedTeam> teams) {
         Set<Ack> acks = new HashSet<>();
         teams.stream().filter(AffectedTeam::hasOwnAck).forEach(team -> acks.add(team.ack()));
         return acks;
     }
 
-    private boolean hasOneOf(String alertId, Set<Ack> acks) {
+    boolean hasOneOf(String alertId, Set<Ack> acks) {
         Ack ack = alerts.life(alertId).alert().ack();
         return ack != null && acks.contains(ack);
     }
 
     /** The ids of an alert and of all that share their messages with it, and so may have been acknowledged by the same response. */
-    private Set<String> sharingMessages(Life life) {
+    Set<String> sharingMessages(Life life) {
         Set<String> ids = new LinkedHashSet<>();
         addSharing(life.alert().id(), ids);
         return ids;

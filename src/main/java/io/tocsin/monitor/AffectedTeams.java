@@ -14,12 +14,14 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Route;
 import io.tocsin.model.Schedule;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Silence;
 import io.tocsin.model.TeamAcks;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.plan.TeamNotifications;
 import io.tocsin.oncall.PersonSettings;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.AccountScope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -161,6 +163,24 @@ final class AffectedTeams {
     /** Whether an answer comes from the own route of a cause. */
     boolean isOnOwnRoute(Life cause, AnswerSource source) {
         return source.isAmong(cause.alert(), ownNames(cause));
+    }
+
+    /** Whether a receiver, rota or person is on the own route of an alert, or has been. */
+    boolean isRoutedTo(Life life, String name) {
+        return ownNames(life).contains(name) || life.tracking().heard().contains(name);
+    }
+
+    /** Whether a scope allows all consequences of a team. Teams that share a route are one here, so none of them responds for it. */
+    boolean isAllowed(Life cause, AffectedTeam team, AccountScope scope) {
+        ConsequenceIndex.Team members = index.team(cause.alert().id(), team.key());
+        return areAllowed(members == null ? List.of(team.route().consequenceId()) : members.consequences, scope);
+    }
+
+    private boolean areAllowed(Collection<String> alertIds, AccountScope scope) {
+        return alertIds.stream().allMatch(id -> {
+            Life life = alerts.life(id) == null ? alerts.latestOfEpisode(id, session.now()) : alerts.life(id);
+            return life != null && scope.allows(life.alert());
+        });
     }
 
     private Set<String> ownNames(Life cause) {
@@ -371,6 +391,7 @@ final class AffectedTeams {
                         || !isNeeded(members, route)
                         || before == null && sample.tracking().isNormal()) {
                     index.show(sample.alert().id(), 0);
+                    tellOfSilence(members, route, stored);
                     continue;
                 }
                 AffectedTeam team = before == null ? begin(members, route) : before.as(members.key, route);
@@ -397,6 +418,27 @@ final class AffectedTeams {
                 pauseOrResume();
             }
             deadlines.set(alert.key(), next);
+        }
+
+        /**
+         * Tells a team once that an account with matchers has silenced the cause, unless the team is that account's own. The team is stored
+         * with the time of that, so that neither a further consequence nor a restart repeats the message.
+         */
+        private void tellOfSilence(ConsequenceIndex.Team members, AffectedTeam.TeamRoute route, AffectedTeam stored) {
+            Silence silence = alerts.silences().ofLimitedAccount(alert.suppression());
+            if (silence == null
+                    || stored != null
+                            && !stored.running()
+                            && !stored.levelSince().isBefore(alert.suppression().since())
+                    || areAllowed(
+                            members.consequences,
+                            AccountScope.of(silence.createdBy(), List.of(silence.accountMatchers())))) {
+                return;
+            }
+            AffectedTeam team = stored == null ? AffectedTeam.begin(members.key, route, now) : stored;
+            teams.put(members.key, team.as(members.key, route).stoppedSince(now));
+            details.add("its silence also holds back the alerts of " + names(List.of(teams.get(members.key))));
+            alerts.step().silencedForTeam(alert.id(), members.key);
         }
 
         /**

@@ -2,6 +2,7 @@ package io.tocsin.monitor;
 
 import io.tocsin.model.Alert;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.AccountScope;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,23 +14,45 @@ final class AnswerSource {
     private final Set<String> receivers = new HashSet<>();
     private final Recipients recipients;
     private final Instant now;
+    private final AccountScope scope;
+    private final String team;
 
     /**
      * For one answer.
      *
      * @param by the person; the link in a message that is for no one in particular has the name of its receiver here
      * @param receiver the receiver in which the answer was given; null if it is unknown
+     * @param scope what the person's account may change
+     * @param team the receiver or rota of the team that the person has named; null for none
      */
-    AnswerSource(String by, String receiver, Recipients recipients, Instant now) {
+    AnswerSource(String by, String receiver, AccountScope scope, String team, Recipients recipients, Instant now) {
+        this.scope = scope;
+        this.team = team;
         this.recipients = recipients;
         this.now = now;
-        recipients.tried(by).forEach(contact -> receivers.add(contact.receiver()));
+        recipients
+                .tried(receiver == null ? recipients.personMeant(by) : by)
+                .forEach(contact -> receivers.add(contact.receiver()));
         if (recipients.receivers().contains(by)) {
             receivers.add(by);
         }
         if (receiver != null) {
             receivers.add(receiver);
         }
+    }
+
+    AccountScope scope() {
+        return scope;
+    }
+
+    /** Null unless the person has named a team. */
+    String team() {
+        return team;
+    }
+
+    /** Whether a named team or the account's matchers decide for which teams of an alert it speaks, and not the person's name. */
+    boolean isLimitedFor(Alert alert) {
+        return team != null || !scope.allows(alert);
     }
 
     /** The receivers that it may have come from; empty if nothing is known of it. */

@@ -765,6 +765,11 @@ public final class ClusterMonitor implements AutoCloseable {
         return commands.run(command, at);
     }
 
+    /** The waiting teams of a cause, by their receivers and rotas, if Tocsin cannot tell for which a person responds; else empty. */
+    public List<String> teamChoices(Life cause, String person) {
+        return commands.teamChoices(cause, person);
+    }
+
     /**
      * Continues under changed rules with everything that is known: readings, trends, sources, and alerts with their
      * holds, escalation levels and acknowledgements. Alerts that the rules no longer find resolve, new ones open.

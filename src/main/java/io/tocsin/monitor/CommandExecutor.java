@@ -9,8 +9,11 @@ import io.tocsin.monitor.alert.Decision;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.monitor.port.Command;
 import io.tocsin.monitor.port.CommandReader;
+import io.tocsin.silence.AccountScope;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 
 /** Runs commands on the monitor of one cluster, each after the deadlines that were due before it. */
 final class CommandExecutor {
@@ -23,6 +26,11 @@ final class CommandExecutor {
     private final SettleLoop settleLoop;
     private final Acknowledgements acknowledgements;
     private final RequestedEscalations requested;
+
+    /** What a {@link Command.Limited} adds to its command. */
+    private record Limits(AccountScope scope, String team) {
+        static final Limits NONE = new Limits(AccountScope.ALL, null);
+    }
 
     CommandExecutor(ClusterMonitor monitor, AlertEvidence evidence, RecoveryPlanner recoveries, SettleLoop settleLoop) {
         this.monitor = monitor;
@@ -46,10 +54,33 @@ final class CommandExecutor {
             monitor.clockJumped(Duration.ofMillis(jump.sumMs()));
         }
         monitor.advance(at);
-        return command.alertId() == null ? onCluster(command, monitor.now()) : onAlert(command, monitor.now());
+        if (command instanceof Command.Limited limited) {
+            try {
+                return run(limited.command(), new Limits(limited.scope(), limited.team()), monitor.now());
+            } catch (AccountScope.Refused outside) {
+                return CommandResult.forbidden(outside.getMessage());
+            }
+        }
+        return run(command, Limits.NONE, monitor.now());
     }
 
-    private CommandResult onCluster(Command command, Instant now) {
+    private CommandResult run(Command command, Limits limits, Instant now) {
+        return command.alertId() == null ? onCluster(command, limits, now) : onAlert(command, limits, now);
+    }
+
+    /** See {@link Acknowledgements#teamsOfStranger}. */
+    List<String> teamChoices(Life life, String by) {
+        return life.tracking().affected().isEmpty()
+                ? List.of()
+                : acknowledgements.teamsOfStranger(life, name(by), source(by, null, Limits.NONE, monitor.now()));
+    }
+
+    private ScopeCheck scopeCheck() {
+        return new ScopeCheck(monitor.cluster(), monitor.session(), alerts, acknowledgements);
+    }
+
+    private CommandResult onCluster(Command command, Limits limits, Instant now) {
+        scopeCheck().onCluster(command, limits.scope);
         if (command instanceof Command.Forget gone) {
             String reason = gone.reason() == null ? null : message(gone.reason());
             return monitor.forget(gone.node(), reason, name(gone.by()));
@@ -69,7 +100,7 @@ final class CommandExecutor {
         return CommandResult.done(null);
     }
 
-    private CommandResult onAlert(Command command, Instant now) {
+    private CommandResult onAlert(Command command, Limits limits, Instant now) {
         String id = command.alertId();
         if (command instanceof Command.Recovered end
                 && recoveries.ended(id, end.number(), end.outcome(), message(end.detail()), now)) {
@@ -79,27 +110,40 @@ final class CommandExecutor {
         if (life != null) {
             // "./tocsin ack 3f2a" names the next alert as soon as its hold has begun
             Life earlier = life.alert().state() == AlertState.PENDING ? alerts.earlierOf(life, now) : null;
-            return earlier != null && command instanceof Command.Acknowledge ack
-                    ? acknowledgeBetweenReturns(earlier, ack, now)
-                    : onOpen(life, command, now);
+            return onLife(
+                    earlier != null && command instanceof Command.Acknowledge ? earlier : life, command, limits, now);
         }
         Life latest = command.followsReturns() ? alerts.latestOfEpisode(id, now) : null;
-        if (latest != null && latest.alert().open()) {
-            return onOpen(latest, command, now);
-        }
-        return latest != null && command instanceof Command.Acknowledge ack
-                ? acknowledgeBetweenReturns(latest, ack, now)
+        return latest != null && (latest.alert().open() || command instanceof Command.Acknowledge)
+                ? onLife(latest, command, limits, now)
                 : notOpen(id);
     }
 
-    /** @param life the alert of the command, or the one that has taken over its escalation */
-    private CommandResult onOpen(Life life, Command command, Instant now) {
+    /** @param life the alert of the command, the one that has taken over its escalation, or one that waits for a return */
+    private CommandResult onLife(Life life, Command command, Limits limits, Instant now) {
+        if (limits != Limits.NONE) {
+            // an account acts under its own name, and beside a named team no name matters
+            String by = Objects.requireNonNullElse(limits.scope.account(), "");
+            AnswerSource source = source(by, null, limits, now);
+            scopeCheck().onAlert(life, command, by, source);
+            if (limits.team != null
+                    && acknowledgements.teamsOf(life, by, source, null).isEmpty()
+                    && !alerts.affected().isRoutedTo(life, limits.team)) {
+                return CommandResult.unknownTeam(life, limits.team);
+            }
+        }
+        return !life.alert().open() && command instanceof Command.Acknowledge ack
+                ? acknowledgeBetweenReturns(life, ack, limits, now)
+                : onOpen(life, command, limits, now);
+    }
+
+    private CommandResult onOpen(Life life, Command command, Limits limits, Instant now) {
         String id = life.alert().id();
         if (command instanceof Command.Acknowledge ack) {
-            return acknowledge(life, ack, now).comparedWith(life.alert());
+            return acknowledge(life, ack, limits, now).comparedWith(life.alert());
         } else if (command instanceof Command.AcknowledgeForTeam team) {
             return answersForTeam(life, team.ack(), now)
-                    ? acknowledge(life, team.ack(), now)
+                    ? acknowledge(life, team.ack(), limits, now)
                     : CommandResult.refused("the answer is not that of an affected team");
         } else if (command instanceof Command.Unacknowledge withdrawn) {
             Decision decision = alerts.command(life, new Signal.Unacknowledge(name(withdrawn.via())), now);
@@ -113,12 +157,13 @@ final class CommandExecutor {
                     requested.escalate(
                             life,
                             name(next.by()),
+                            source(next.by(), null, limits, now),
                             next.to() == null ? null : name(next.to()),
                             next.unlessTaken(),
                             now));
         } else if (command instanceof Command.Withdraw withdraw) {
             Signal.Withdraw signal = new Signal.Withdraw(name(withdraw.by()), message(withdraw.message()));
-            AnswerSource source = new AnswerSource(signal.by(), null, monitor.recipients(), now);
+            AnswerSource source = source(withdraw.by(), null, limits, now);
             return unlessRefused(life, acknowledgements.withdraw(life, signal, source, now));
         } else if (command instanceof Command.HandsOff off
                 && life.tracking().recovery().handsOff() == null) {
@@ -133,15 +178,16 @@ final class CommandExecutor {
     }
 
     private boolean answersForTeam(Life life, Command.Acknowledge ack, Instant now) {
-        AnswerSource source = new AnswerSource(name(ack.by()), ack.via(), monitor.recipients(), now);
+        AnswerSource source = source(ack.by(), ack.via(), Limits.NONE, now);
         return life.alert().state() == AlertState.FIRING
                 && !alerts.affected().answeringTeams(life, source, null).isEmpty();
     }
 
-    private CommandResult acknowledge(Life life, Command.Acknowledge ack, Instant now) {
+    private CommandResult acknowledge(Life life, Command.Acknowledge ack, Limits limits, Instant now) {
         String id = life.alert().id();
         Signal.Acknowledge signal = signal(ack);
-        AnswerSource source = source(ack, now);
+        AnswerSource source = source(ack, limits, now);
+        List<String> others = source == null ? List.of() : acknowledgements.teamsOfStranger(life, signal.by(), source);
         if (ack.setsDuration() && source != null) {
             acknowledgements.change(
                     life, new Signal.ChangeAck(signal.by(), signal.message(), ack.lasts()), source, now);
@@ -149,12 +195,12 @@ final class CommandExecutor {
         Acknowledgements.Answered answered = acknowledgements.give(alerts.life(id), signal, source, now);
         // somebody who has acknowledged the incident of an earlier alert at PagerDuty has left that of this one paging
         String answeredAt = id.equals(ack.alertId()) ? ack.answeredAt() : null;
-        return forTeams(result(life, answered.decision(), answeredAt), answered);
+        return forTeams(result(life, answered.decision(), answeredAt), answered).forAllOf(others);
     }
 
-    private CommandResult acknowledgeBetweenReturns(Life ended, Command.Acknowledge ack, Instant now) {
+    private CommandResult acknowledgeBetweenReturns(Life ended, Command.Acknowledge ack, Limits limits, Instant now) {
         Acknowledgements.Answered answered =
-                acknowledgements.giveBetweenReturns(ended, signal(ack), source(ack, now), now);
+                acknowledgements.giveBetweenReturns(ended, signal(ack), source(ack, limits, now), now);
         Life after = ((Decision.NothingToStore) answered.decision()).life();
         return forTeams(CommandResult.done(after.alert()), answered);
     }
@@ -167,9 +213,13 @@ final class CommandExecutor {
         return new Signal.Acknowledge(name(ack.by()), message(ack.message()), lasts, ack.auto(), via);
     }
 
-    /** Null for an application that acknowledges by itself, as it belongs to no team. */
-    private AnswerSource source(Command.Acknowledge ack, Instant now) {
-        return ack.auto() ? null : new AnswerSource(name(ack.by()), ack.via(), monitor.recipients(), now);
+    /** Null for an application that acknowledges by itself, as it belongs to no team unless it names one. */
+    private AnswerSource source(Command.Acknowledge ack, Limits limits, Instant now) {
+        return ack.auto() && limits == Limits.NONE ? null : source(ack.by(), ack.via(), limits, now);
+    }
+
+    private AnswerSource source(String by, String via, Limits limits, Instant now) {
+        return new AnswerSource(name(by), via, limits.scope, limits.team, monitor.recipients(), now);
     }
 
     private static CommandResult forTeams(CommandResult result, Acknowledgements.Answered answered) {

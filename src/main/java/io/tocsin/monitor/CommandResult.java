@@ -3,8 +3,10 @@ package io.tocsin.monitor;
 import io.tocsin.bus.AlertJson;
 import io.tocsin.bus.Failure;
 import io.tocsin.model.Ack;
+import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.Alert;
 import io.tocsin.model.DidYouMean;
+import io.tocsin.model.Life;
 import io.tocsin.model.Text;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,6 +34,17 @@ public record CommandResult(Alert alert, JsonObject answer, int code, String rea
         return new CommandResult(alert, answer, 0, null);
     }
 
+    /** The same result, whose reply names the teams that a person has acknowledged for as Tocsin could not place that person. */
+    CommandResult forAllOf(List<String> teams) {
+        return teams.isEmpty() || alert == null
+                ? this
+                : new CommandResult(alert, reply(false).put("for_all_teams", new JsonArray(teams)), 0, null);
+    }
+
+    static CommandResult forbidden(String reason) {
+        return new CommandResult(null, null, Failure.FORBIDDEN, reason);
+    }
+
     /** The same result, whose reply says so if the command has left the alert as it was. */
     CommandResult comparedWith(Alert before) {
         return before.equals(alert) ? new CommandResult(alert, reply(false).put("unchanged", true), 0, null) : this;
@@ -43,6 +56,12 @@ public record CommandResult(Alert alert, JsonObject answer, int code, String rea
 
     static CommandResult unknown(String alertId) {
         return new CommandResult(null, null, Failure.NOT_FOUND, "there is no open alert " + alertId);
+    }
+
+    static CommandResult unknownTeam(Life life, String team) {
+        List<String> teams = AffectedTeam.names(life.tracking().affected());
+        return refused("alert " + life.alert().id() + " is not routed to " + Text.quoted(team, 80)
+                + (teams.isEmpty() ? "" : "; it affects " + String.join(", ", teams)));
     }
 
     static CommandResult unknownNode(String cluster, String node, Collection<String> nodes) {

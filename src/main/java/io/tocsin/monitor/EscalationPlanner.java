@@ -13,6 +13,7 @@ import io.tocsin.model.Severity;
 import io.tocsin.model.Text;
 import io.tocsin.monitor.alert.Signal;
 import io.tocsin.oncall.Recipients;
+import io.tocsin.silence.AccountScope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -434,7 +435,7 @@ final class EscalationPlanner {
     Level askedFor(Progress route, String person, Instant now) {
         List<Candidate> all = candidates(route, now);
         List<Candidate> ofRows = all.stream().filter(one -> one.step != null).toList();
-        AnswerSource source = new AnswerSource(person, null, recipients.get(), now);
+        AnswerSource source = new AnswerSource(person, null, AccountScope.ALL, null, recipients.get(), now);
         List<Candidate> own = ofRows.stream()
                 .filter(one -> source.isAmong(route.alert, one.step.row().names()))
                 .toList();

@@ -15,6 +15,7 @@ import io.tocsin.monitor.plan.NotificationPlanner;
 import io.tocsin.monitor.plan.PagingUpdate;
 import io.tocsin.monitor.plan.SharedIncidents;
 import io.tocsin.monitor.plan.SilenceNotices;
+import io.tocsin.monitor.plan.SilencedCauseNotices;
 import io.tocsin.monitor.plan.StandIns;
 import io.tocsin.monitor.plan.TeamNotifications;
 import io.tocsin.oncall.Recipients;
@@ -90,6 +91,7 @@ final class NotificationPipeline {
             new TeamNotifications(notices, incidentReceivers, isPhone).plan(transitions, step.teamChanges(id));
         }
         NewLabelNotices.plan(notices, step.routesBeforeLabels(id), incidentReceivers);
+        SilencedCauseNotices.plan(notices, step.silencedTeams(id), incidentReceivers);
         SilenceNotices.plan(notices, transitions, incidentReceivers);
         if (!transitions.isEmpty() && StandIns.concern(alert.life, recipients)) {
             new StandIns(notices, incidentReceivers).plan();

@@ -74,13 +74,12 @@ final class RequestedEscalations {
      * @param unlessTaken whether it is refused if it would withdraw the acknowledgement of somebody else
      * @return why it is refused; null if it is done
      */
-    String escalate(Life life, String by, String to, boolean unlessTaken, Instant now) {
+    String escalate(Life life, String by, AnswerSource source, String to, boolean unlessTaken, Instant now) {
         Alert alert = life.alert();
         if (!life.phase().mayBePassedOn()) {
             return "the alert calls for no one at present";
         }
-        List<AffectedTeam> teams =
-                acknowledgements.teamsOf(life, by, new AnswerSource(by, null, recipients.get(), now), null);
+        List<AffectedTeam> teams = acknowledgements.teamsOf(life, by, source, null);
         Set<Ack> acks = Acknowledgements.standing(alert, teams);
         List<String> colleagues = acks.stream()
                 .map(Ack::by)
@@ -96,10 +95,10 @@ final class RequestedEscalations {
                 .sorted(Comparator.comparing(team -> team.route().severity(), Comparator.reverseOrder()))
                 .forEach(team -> requests.add(new Request(alert.id(), team.key(), by, acks, now)));
         requests.removeIf(request -> request.progress() == null);
-        if (teams.isEmpty() || requests.isEmpty() && to != null) {
+        if (!source.isLimitedFor(alert) && (teams.isEmpty() || requests.isEmpty() && to != null)) {
             requests.add(new Request(alert.id(), null, by, acks, now));
         }
-        if (to != null) {
+        if (to != null && !requests.isEmpty()) {
             return requests.get(0).toName(to);
         }
         for (Request request : requests) {

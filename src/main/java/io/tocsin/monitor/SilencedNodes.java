@@ -9,6 +9,7 @@ import io.tocsin.model.Life;
 import io.tocsin.model.Outage;
 import io.tocsin.model.SentLabels;
 import io.tocsin.model.Severity;
+import io.tocsin.model.Silence;
 import io.tocsin.model.Source;
 import io.tocsin.model.Suppression;
 import io.tocsin.silence.MatcherSet;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Applies silences on nodes to alerts about several nodes. A node is silenced if a silence or maintenance window would match its
@@ -173,6 +175,9 @@ final class SilencedNodes {
         if (theirs.containsKey("job") && silenceWith(ANY_MACHINE, cause, alert.node(), silences, now) == null) {
             theirs.remove("job");
         }
+        if (!theirs.isEmpty()) {
+            theirs.keySet().removeAll(labelsOfAccount(silences.ofLimitedAccount(find(cause, silences, now))));
+        }
         if (theirs.isEmpty()) {
             return false;
         }
@@ -183,6 +188,19 @@ final class SilencedNodes {
             return false;
         }
         return find(cause, silences, now) != null;
+    }
+
+    /**
+     * The labels that a silence, which may be null, has only for the sake of its account. {@code node=sw1} announces work on a switch to
+     * all teams, also with {@code team=net} added. {@code team=net} alone still announces nothing to them.
+     */
+    private static Set<String> labelsOfAccount(Silence silence) {
+        if (silence == null) {
+            return Set.of();
+        }
+        Set<String> names =
+                silence.accountMatchers().stream().map(LabelMatcher::name).collect(Collectors.toSet());
+        return silence.matchers().stream().map(LabelMatcher::name).allMatch(names::contains) ? Set.of() : names;
     }
 
     /** What would silence a cause, or one node of a cause that has several, if some labels were replaced; null if nothing. */

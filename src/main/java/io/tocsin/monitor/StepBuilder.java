@@ -101,6 +101,9 @@ final class StepBuilder {
 
     private final Map<String, List<TeamNotifications.Change>> teamChanges = new HashMap<>();
 
+    /** By cause, the keys of the teams that are to hear of its silence. */
+    private final Map<String, Set<String>> silencedTeams = new HashMap<>();
+
     /** The alerts that have got a revision for their stand-ins. */
     private final Set<String> withStandIns = new HashSet<>();
 
@@ -221,6 +224,15 @@ final class StepBuilder {
 
     List<TeamNotifications.Change> teamChanges(String causeId) {
         return teamChanges.getOrDefault(causeId, List.of());
+    }
+
+    /** Notes that a team has to be told of the silence of its cause. */
+    void silencedForTeam(String causeId, String team) {
+        silencedTeams.computeIfAbsent(causeId, any -> new HashSet<>()).add(team);
+    }
+
+    Set<String> silencedTeams(String causeId) {
+        return silencedTeams.getOrDefault(causeId, Set.of());
     }
 
     /** Notes that the rules may route an alert to other receivers than before. */

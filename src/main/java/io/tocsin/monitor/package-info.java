@@ -20,6 +20,7 @@
  *
  * <ul>
  *   <li>{@link SettleLoop} fires the rules until nothing changes, and {@link CommandExecutor} applies a command.
+ *       {@link ScopeCheck} refuses one that touches more than its account may change.
  *   <li>{@link AlertEvidence} knows which evidence keeps an alert open. {@link AlertRegistry} and {@link Deadlines}
  *       know when its holds, resolve delays and escalations are due.
  *   <li>{@link AlertLabels} gives an alert the labels of its nodes.

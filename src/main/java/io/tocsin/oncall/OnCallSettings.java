@@ -351,6 +351,11 @@ public record OnCallSettings(
             }
             return people;
         }
+
+        /** The people whom its layers list. */
+        public Set<String> members() {
+            return people(anybody -> false);
+        }
     }
 
     /**

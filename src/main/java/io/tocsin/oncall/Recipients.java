@@ -393,7 +393,15 @@ public final class Recipients {
 
     /** Whether a receiver notifies this person and no other. */
     public boolean belongsTo(String receiver, String person) {
-        return personOf(receiver).filter(one -> one.equals(person)).isPresent();
+        return personOf(receiver)
+                .filter(one -> one.equals(person)
+                        || person != null && PersonNames.fit(one, person) && one.equals(personMeant(person)))
+                .isPresent();
+    }
+
+    /** The person who signs with a name, such as ann for {@code Ann@laptop}; the name itself unless exactly one person fits. */
+    public String personMeant(String name) {
+        return receivers.contains(name) ? name : PersonNames.meant(name, people());
     }
 
     /** The names that lead to no receiver at an instant. */

@@ -96,7 +96,7 @@ final class SettingsCodec {
     }
 
     private static JsonObject json(Silence silence) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("id", silence.id())
                 .put("matchers", array(silence.matchers(), SettingsCodec::json))
                 .put("starts_at", silence.startsAt().toString())
@@ -104,6 +104,9 @@ final class SettingsCodec {
                 .put("created_by", silence.createdBy())
                 .put("comment", silence.comment())
                 .put("updated_at", silence.updatedAt().toString());
+        return silence.accountMatchers().isEmpty()
+                ? json
+                : json.put("account", JsonObject.of("matchers", array(silence.accountMatchers(), SettingsCodec::json)));
     }
 
     private static Silence silence(JsonObject json) {
@@ -114,7 +117,8 @@ final class SettingsCodec {
                 instant(json, "ends_at"),
                 json.getString("created_by"),
                 json.getString("comment"),
-                instant(json, "updated_at"));
+                instant(json, "updated_at"),
+                json.containsKey("account") ? matchers(json.getJsonObject("account")) : List.of());
     }
 
     private static JsonObject json(LabelMatcher matcher) {

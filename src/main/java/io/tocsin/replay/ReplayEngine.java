@@ -299,7 +299,8 @@ public final class ReplayEngine implements AutoCloseable {
         }
         Command read = CommandReader.recorded(body);
         boolean done = monitor.execute(read, command.at()).reason() == null;
-        if (read.isFromUser() && !(read instanceof Command.ReportChange)) {
+        Command plain = read instanceof Command.Limited limited ? limited.command() : read;
+        if (plain.isFromUser() && !(plain instanceof Command.ReportChange)) {
             outcome.command(done);
         }
     }

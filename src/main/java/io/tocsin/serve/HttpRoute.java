@@ -1,17 +1,23 @@
 package io.tocsin.serve;
 
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * One row of the table of {@link Routes}: method, path, who may call it, limits and handler.
  *
  * <pre>{@code
- * HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack).audited("ack")
+ * HttpRoute.post("/api/v1/alerts/:id/ack", Access.RESPONDER, this::ack).checksScope().audited("ack")
  * }</pre>
+ *
+ * <p>A row that changes something says how it treats an account with matchers, by {@link #touchesNoTeam}, {@link #checksScope} or
+ * {@link #touches}. Otherwise such an account is refused.
  *
  * <p>A handler runs on the event loop of the server. It answers through {@link Responses}, and refuses by throwing an {@link
  * HttpFault} or passing one to {@code ctx.fail}. A row must not be changed once it is added.
@@ -29,6 +35,8 @@ public final class HttpRoute {
     private int overRateStatus;
     private boolean takesToken;
     private boolean streams;
+    private boolean admitsMatchers;
+    private Function<RoutingContext, Future<Map<String, String>>> touched;
 
     private HttpRoute(String path, Access access, Handler<RoutingContext> handler, HttpMethod... methods) {
         this.methods = List.of(methods);
@@ -107,6 +115,35 @@ public final class HttpRoute {
     public HttpRoute streaming() {
         streams = true;
         return this;
+    }
+
+    /** Changes nothing that belongs to a team, so the matchers of an account do not limit it. A note is an example. */
+    public HttpRoute touchesNoTeam() {
+        admitsMatchers = true;
+        return this;
+    }
+
+    /** Has a handler that passes the scope of the account on to whoever carries the command out, who knows what it touches. */
+    public HttpRoute checksScope() {
+        admitsMatchers = true;
+        return this;
+    }
+
+    /** Changes one thing, whose labels the matchers of an account must match before the handler runs. */
+    public HttpRoute touches(Function<RoutingContext, Future<Map<String, String>>> labels) {
+        admitsMatchers = true;
+        touched = labels;
+        return this;
+    }
+
+    /** Whether an account with matchers may call it at all: it only reads, needs no account, or has said what it touches. */
+    public boolean admitsMatchers() {
+        return admitsMatchers || access.anonymous() || methods.contains(HttpMethod.GET);
+    }
+
+    /** See {@link #touches}; null without that call. */
+    public Function<RoutingContext, Future<Map<String, String>>> touched() {
+        return touched;
     }
 
     /** Its method, and HEAD after GET. */

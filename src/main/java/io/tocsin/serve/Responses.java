@@ -29,8 +29,13 @@ import org.slf4j.LoggerFactory;
 /** Writes responses and turns failures into statuses and error texts. */
 public final class Responses {
     private static final Logger log = LoggerFactory.getLogger(Responses.class);
-    private static final Set<Integer> FORWARDED =
-            Set.of(Failure.INVALID, Failure.NOT_FOUND, Failure.CONFLICT, Failure.UNPROCESSABLE, Failure.BUSY);
+    private static final Set<Integer> FORWARDED = Set.of(
+            Failure.INVALID,
+            Failure.FORBIDDEN,
+            Failure.NOT_FOUND,
+            Failure.CONFLICT,
+            Failure.UNPROCESSABLE,
+            Failure.BUSY);
 
     private static final String WARNINGS = "tocsin.warnings";
 

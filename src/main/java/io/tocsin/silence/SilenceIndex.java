@@ -157,6 +157,14 @@ public final class SilenceIndex {
                 || windows.stream().anyMatch(window -> window.settings.name().equals(id) && window.at(now) != null);
     }
 
+    /** The silence behind a suppression, which may be null, if an account with matchers has created it; otherwise null. */
+    public Silence ofLimitedAccount(Suppression suppression) {
+        Compiled found = suppression == null || suppression.kind() != Suppression.Kind.SILENCE
+                ? null
+                : silences.get(suppression.id());
+        return found == null || found.silence().accountMatchers().isEmpty() ? null : found.silence();
+    }
+
     /** All silences and maintenance windows that suppress an alert at an instant. */
     public List<Suppression> all(Alert alert, Instant now) {
         if (isEmpty()) {

@@ -6,6 +6,7 @@
  *
  * <ul>
  *   <li>{@link SilenceIndex} finds the silences of an alert, and {@link MatcherSet} applies several matchers together.
+ *   <li>{@link AccountScope} decides what an account with matchers may change.
  *   <li>{@link MaintenanceSettings} has the days and times on which a maintenance window recurs, and
  *       {@link MaintenanceReader} reads them.
  * </ul>

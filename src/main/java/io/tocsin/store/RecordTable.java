@@ -29,6 +29,9 @@ record RecordTable<T>(
         Duration kept,
         Function<T, List<Object>> values,
         StatementBatch.RowReader<T> reader) {
+    /** Begins the line of a matcher that a silence has from its account. Every release reads it as an ordinary matcher. */
+    private static final String OF_ACCOUNT = " ";
+
     static final RecordTable<Silence> SILENCES = new RecordTable<>(
             "silence",
             "silence",
@@ -38,7 +41,9 @@ record RecordTable<T>(
             Duration.ofDays(30),
             one -> List.of(
                     one.id(),
-                    one.matchers().stream().map(LabelMatcher::toString).collect(Collectors.joining("\n")),
+                    one.matchers().stream()
+                            .map(matcher -> (one.accountMatchers().contains(matcher) ? OF_ACCOUNT : "") + matcher)
+                            .collect(Collectors.joining("\n")),
                     MicrosColumn.of(one.startsAt()),
                     MicrosColumn.of(one.endsAt()),
                     one.createdBy(),
@@ -54,7 +59,11 @@ record RecordTable<T>(
                     Rows.instant(row, 4),
                     row.getString(5),
                     row.getString(6),
-                    Rows.instant(row, 7)));
+                    Rows.instant(row, 7),
+                    Stream.of(row.getString(2).split("\n"))
+                            .filter(line -> line.startsWith(OF_ACCOUNT))
+                            .map(LabelMatcher::parse)
+                            .toList()));
 
     static final RecordTable<Takeover> TAKEOVERS = new RecordTable<>(
             "takeover",

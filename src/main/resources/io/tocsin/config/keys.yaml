@@ -169,6 +169,14 @@ configuration:
               admin: {list: true, example: [ops-admins], about: values that give the role admin}
               responder: {list: true, example: [ops], about: values that give the role responder}
               viewer: {list: true, example: ["*"], about: values that give the role viewer}
+          teams:
+            about: "values of that claim that give the role responder only for their own alerts, see docs/operations/teams.md"
+            entry: web-team
+            names: any
+            keys:
+              matchers:
+                {type: matcher, list: true, example: [team=web], nonempty: "set matchers such as [team=web]",
+                 about: what its users may change}
 
   rules:
     about: The rules, see docs/rules.md.

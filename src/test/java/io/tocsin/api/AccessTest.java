@@ -154,6 +154,42 @@ class AccessTest {
         }
     }
 
+    /** What such a route lets an account do is tried on a real appliance, in {@code TeamRightsTest}. */
+    @Test
+    void everyChangingRouteSaysHowItTreatsMatchersAndTheseTakeNoRoleAway() throws Exception {
+        accounts.addToken(TestAccounts.tokenLine("web", "responder") + " match:team=web");
+        accounts.addToken(TestAccounts.tokenLine("deploy", "ingest") + " match:team=web");
+        api.start(accounts.http());
+        for (String call : served()) {
+            HttpRoute route = api.calls().get(call.replace("HEAD", "GET"));
+            assertThat(route.admitsMatchers())
+                    .as("%s needs touchesNoTeam, checksScope or touches, unless it is for admins", call)
+                    .isEqualTo(route.access() != Access.ADMIN || call.matches("(GET|HEAD) .*"));
+            if (route.streams() || route.touched() != null) {
+                continue;
+            }
+            String own = call.replace("{person}", "web");
+            assertThat(request(own, token("web")).statusCode() != 403)
+                    .as("%s as a responder with matchers", call)
+                    .isEqualTo(expectedToBeAllowed(Role.RESPONDER, call));
+            assertThat(request(own, token("deploy")).statusCode() != 403)
+                    .as("%s as ingest with matchers", call)
+                    .isEqualTo(expectedToBeAllowed(Role.INGEST, call));
+        }
+    }
+
+    @Test
+    void changingRouteThatSaysNothingRefusesAnAccountWithMatchers() throws Exception {
+        accounts.addToken(TestAccounts.tokenLine("web", "responder") + " match:team=web");
+        api.start(accounts.http());
+        api.routes.add(List.of(
+                HttpRoute.post("/later", Access.RESPONDER, ctx -> ctx.response().end())));
+
+        assertThat(request("POST /later", token("responder")).statusCode()).isEqualTo(200);
+        assertThat(error(request("POST /later", token("web"))))
+                .isEqualTo("POST /later needs an account without matchers; web has team=\"web\"");
+    }
+
     /** The permissions, stated independently of the table. */
     private static boolean expectedToBeAllowed(Role role, String call) {
         if (PUBLIC.contains(call.replace("HEAD", "GET")) || call.endsWith("/api/v1/session")) {

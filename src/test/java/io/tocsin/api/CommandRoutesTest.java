@@ -58,8 +58,8 @@ class CommandRoutesTest {
         assertThat(api.post(ACK, body).bodyAsJsonObject().getJsonArray("warnings"))
                 .containsExactly(
                         "for: ignored, as ack_for is set and means the same",
-                        "ticket: unknown key, ignored; allowed: acknowledged_by, message, for",
-                        "acknowledged_at: unknown key, ignored; allowed: acknowledged_by, message, for");
+                        "ticket: unknown key, ignored; allowed: acknowledged_by, message, for, for_team",
+                        "acknowledged_at: unknown key, ignored; allowed: acknowledged_by, message, for, for_team");
         assertThat(api.commands)
                 .containsExactly(
                         new Command.Acknowledge(ID, "ann", "on it", null, null).lasting(Duration.ofHours(1)),

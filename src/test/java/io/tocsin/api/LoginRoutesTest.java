@@ -8,6 +8,7 @@ import io.tocsin.api.access.AccountsSettings;
 import io.tocsin.api.access.OidcSettings;
 import io.tocsin.api.access.Role;
 import io.tocsin.fake.OidcServer;
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Secret;
 import io.tocsin.store.AuditLog;
 import io.vertx.core.http.HttpMethod;
@@ -134,6 +135,39 @@ class LoginRoutesTest {
 
         api.now = api.now.plus(Duration.ofHours(12));
         assertThat(get(browser, "/api/v1/session").body()).contains("the session has expired");
+    }
+
+    @Test
+    void groupOfATeamGivesTheRoleResponderOnlyForItsMatchers() throws Exception {
+        OidcSettings plain = oidc(provider.issuer(), null, ROLES);
+        start(new OidcSettings(
+                plain.issuer(),
+                plain.clientId(),
+                plain.clientSecret(),
+                plain.label(),
+                null,
+                plain.scopes(),
+                null,
+                plain.userClaim(),
+                plain.roleClaim(),
+                ROLES,
+                Map.of(
+                        "web", List.of(LabelMatcher.equal("team", "web")),
+                        "net", List.of(LabelMatcher.equal("team", "net")),
+                        "db", List.of(LabelMatcher.equal("team", "db")))));
+
+        provider.nextClaims(user("ann", "staff", "web", "db"));
+        get(browser, "/login/oidc");
+        JsonObject session = new JsonObject(get(browser, "/api/v1/session").body());
+        assertThat(session.getString("role")).isEqualTo("responder");
+        assertThat(session.getJsonArray("matchers").encode().replace("\\\"", ""))
+                .isEqualTo("[[\"team=db\"],[\"team=web\"]]");
+
+        provider.nextClaims(user("bob", "ops", "web"));
+        get(browser, "/login/oidc");
+        assertThat(new JsonObject(get(browser, "/api/v1/session").body()).getMap())
+                .containsEntry("user", "bob")
+                .doesNotContainKey("matchers");
     }
 
     /** Okta tells groups there, for example. */

@@ -22,7 +22,7 @@ public final class CapturedTerminal {
         return terminal(env, watched, width, clock, null);
     }
 
-    Terminal terminal(Map<String, String> env, boolean watched, int width, Clock clock, InputStream keyboard) {
+    public Terminal terminal(Map<String, String> env, boolean watched, int width, Clock clock, InputStream keyboard) {
         return new Terminal(print(out), print(err), env, watched, watched, width, clock, keyboard);
     }
 

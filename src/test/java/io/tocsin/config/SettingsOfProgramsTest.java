@@ -1,6 +1,7 @@
 package io.tocsin.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tocsin.api.access.OidcSettings;
 import io.tocsin.api.access.Role;
@@ -11,10 +12,12 @@ import io.tocsin.collect.metrics.ExporterSettings.Computed;
 import io.tocsin.collect.metrics.ExporterSettings.Term;
 import io.tocsin.collect.scrape.ScrapeSettings;
 import io.tocsin.connect.ClientTlsSettings;
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Secret;
 import io.tocsin.notify.webhook.WebhookSettings;
 import io.tocsin.store.PostgresSettings;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -101,6 +104,22 @@ class SettingsOfProgramsTest {
                         OidcSettings.ROLE_CLAIM,
                         Map.of(Role.ADMIN, List.of("ops"))))
                 .isEqualTo(read.http().accounts().oidc());
+    }
+
+    @Test
+    void teamsOfOpenIdConnect() throws ConfigProblems {
+        Map<String, String> keys = new HashMap<>(Map.of(
+                "accounts.oidc.issuer", "https://example.org",
+                "accounts.oidc.client_id", "tocsin",
+                "accounts.oidc.teams.web.matchers", "team=web"));
+        assertThat(read(keys).http().accounts().oidc().teams())
+                .isEqualTo(Map.of("web", List.of(LabelMatcher.equal("team", "web"))));
+
+        keys.put("accounts.oidc.roles.responder", "web");
+        assertThatThrownBy(() -> read(keys)).hasMessageContaining("would limit nobody");
+        keys.remove("accounts.oidc.roles.responder");
+        keys.put("accounts.oidc.teams.web.matchers", "team=~(");
+        assertThatThrownBy(() -> read(keys)).hasMessageContaining("teams.web.matchers");
     }
 
     @Test

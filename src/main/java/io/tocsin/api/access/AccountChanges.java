@@ -1,5 +1,6 @@
 package io.tocsin.api.access;
 
+import io.tocsin.model.LabelMatcher;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
@@ -14,8 +15,9 @@ public final class AccountChanges {
      * An account without its password or token.
      *
      * @param expires when it expires; null for never
+     * @param matchers what limits it, such as {@code team="web"}; empty if nothing does
      */
-    public record Summary(String name, String role, Instant expires) {}
+    public record Summary(String name, String role, Instant expires, List<String> matchers) {}
 
     /**
      * A mistake in a file of accounts.
@@ -62,23 +64,37 @@ public final class AccountChanges {
         }
         return accounts.stream()
                 .map(account -> new Summary(
-                        account.name(), account.role().wire(), account instanceof Token token ? token.expires() : null))
+                        account.name(),
+                        account.role().wire(),
+                        account instanceof Token token ? token.expires() : null,
+                        texts(account.matchers())))
                 .toList();
     }
 
+    private static List<String> texts(List<LabelMatcher> matchers) {
+        return matchers.stream().map(LabelMatcher::toString).toList();
+    }
+
     /**
-     * Checks a name and a role.
+     * Checks a name, a role and matchers, and returns the matchers as they are stored.
      *
      * @throws IllegalArgumentException naming what was found and what is allowed
      */
-    public static void check(String name, String role) {
+    public static List<String> check(String name, String role, List<String> matchers) {
         AccountNames.checked(name);
-        Role.of(role);
+        return texts(AccountMatchers.checked(Role.of(role), AccountMatchers.parse(matchers)));
     }
 
-    /** Adds a user. */
-    public static void addUser(Path file, String name, String role, String password) {
-        AccountFile.users(file).add(new User(name, Role.of(role), Passwords.hash(password)), "user");
+    /** Adds a user, with matchers such as {@code team=web} or none. */
+    public static void addUser(Path file, String name, String role, String password, String... matchers) {
+        User user = new User(name, Role.of(role), Passwords.hash(password), AccountMatchers.parse(List.of(matchers)));
+        AccountFile.users(file).add(user, "user");
+    }
+
+    /** Gives a user other matchers, or none. The user's sessions go on with them. */
+    public static void changeMatchers(Path file, String name, List<String> matchers) {
+        List<LabelMatcher> parsed = AccountMatchers.parse(matchers);
+        AccountFile.users(file).replace(name, user -> new User(name, user.role(), user.hash(), parsed));
     }
 
     /** Whether a file has a valid line for a user, whatever mistakes its other lines have. */
@@ -89,7 +105,7 @@ public final class AccountChanges {
     /** Gives a user another password, which ends the user's sessions. */
     public static void changePassword(Path file, String name, String password) {
         String hash = Passwords.hash(password);
-        AccountFile.users(file).replace(name, user -> new User(name, user.role(), hash));
+        AccountFile.users(file).replace(name, user -> new User(name, user.role(), hash, user.matchers()));
     }
 
     /** Removes a user; false if there is none of this name. */
@@ -97,10 +113,11 @@ public final class AccountChanges {
         return AccountFile.users(file).remove(name);
     }
 
-    /** Adds a token and returns its secret, which is stored nowhere. */
-    public static String createToken(Path file, String name, String role, Instant expires) {
+    /** Adds a token, with matchers or none, and returns its secret, which is stored nowhere. */
+    public static String createToken(Path file, String name, String role, Instant expires, String... matchers) {
         String secret = Token.newSecret(AccountNames.checked(name));
-        AccountFile.tokens(file).add(Token.of(secret, name, Role.of(role), expires), "token");
+        AccountFile.tokens(file)
+                .add(Token.of(secret, name, Role.of(role), expires, AccountMatchers.parse(List.of(matchers))), "token");
         return secret;
     }
 

@@ -40,14 +40,21 @@ record Accounts(Map<String, User> users, Map<String, Token> tokens) {
                 changes.add(new Change(
                         kind + " " + name,
                         "role " + account.role().wire() + " → " + now.role().wire()));
+            } else if (!account.matchers().equals(now.matchers())) {
+                changes.add(new Change(
+                        kind + " " + name,
+                        "matchers " + AccountMatchers.text(account.matchers()) + " → "
+                                + AccountMatchers.text(now.matchers())));
             } else if (!account.equals(now)) {
                 changes.add(new Change(kind + " " + name, kind.equals("user") ? "new password" : "replaced"));
             }
         });
         after.forEach((name, account) -> {
             if (!before.containsKey(name)) {
+                String limits =
+                        account.matchers().isEmpty() ? "" : ", matchers " + AccountMatchers.text(account.matchers());
                 changes.add(new Change(
-                        kind + " " + name, "added, role " + account.role().wire()));
+                        kind + " " + name, "added, role " + account.role().wire() + limits));
             }
         });
     }

@@ -111,7 +111,7 @@ final class BasicCredentials {
     }
 
     private static Credentials.Result authenticated(User user) {
-        return new Credentials.Result(new Identity(user.name(), user.role(), Identity.Kind.PASSWORD, null, null), null);
+        return new Credentials.Result(user.identity(Identity.Kind.PASSWORD, null, null), null);
     }
 
     /** User and password; null if the header cannot be read. */

@@ -69,7 +69,7 @@ public final class Credentials {
             return Result.failed("Authorization: the token expired at " + token.expires()
                     + "; create another with ./tocsin token create");
         }
-        return new Result(new Identity(name, token.role(), Identity.Kind.TOKEN, null, token.expires()), null);
+        return new Result(token.identity(Identity.Kind.TOKEN, null, token.expires()), null);
     }
 
     private Result session(String cookie) {

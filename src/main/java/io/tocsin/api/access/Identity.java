@@ -1,7 +1,9 @@
 package io.tocsin.api.access;
 
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Sha256;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * The authenticated sender of a request.
@@ -11,10 +13,21 @@ import java.time.Instant;
  * @param kind how the request was authenticated
  * @param session the id of the session; null for other kinds
  * @param until when the session or token expires; null for never
+ * @param matchers lists of matchers, one of which all that it changes has to satisfy; empty if nothing limits it
  */
-public record Identity(String name, Role role, Kind kind, String session, Instant until) {
+public record Identity(
+        String name, Role role, Kind kind, String session, Instant until, List<List<LabelMatcher>> matchers) {
     /** Every sender where there are no accounts. */
     static final Identity ANONYMOUS = new Identity(null, Role.ADMIN, Kind.ANONYMOUS, null, null);
+
+    public Identity {
+        matchers = List.copyOf(matchers);
+    }
+
+    /** One without matchers. */
+    public Identity(String name, Role role, Kind kind, String session, Instant until) {
+        this(name, role, kind, session, until, List.of());
+    }
 
     /** How a request was authenticated. */
     public enum Kind {

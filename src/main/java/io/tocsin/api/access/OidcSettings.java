@@ -1,10 +1,13 @@
 package io.tocsin.api.access;
 
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Secret;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Section {@code accounts.oidc}: log-in at an OpenID Connect provider.
@@ -19,6 +22,7 @@ import java.util.Map;
  * @param userClaim the claim with the name of the user
  * @param roleClaim the claim that decides the role; a dotted path for one within another, such as {@code realm_access.roles}
  * @param roles the values of {@code roleClaim} that give a role; {@code *} stands for every user
+ * @param teams the values of {@code roleClaim} that give the role responder only for what matches, each with its matchers
  */
 public record OidcSettings(
         String issuer,
@@ -30,7 +34,8 @@ public record OidcSettings(
         Path ca,
         String userClaim,
         String roleClaim,
-        Map<Role, List<String>> roles) {
+        Map<Role, List<String>> roles,
+        Map<String, List<LabelMatcher>> teams) {
     /** The default of {@link #scopes}. */
     public static final List<String> SCOPES = List.of("openid", "profile", "email");
 
@@ -51,10 +56,29 @@ public record OidcSettings(
         Map<Role, List<String>> copy = new EnumMap<>(Role.class);
         roles.forEach((role, values) -> copy.put(role, List.copyOf(values)));
         roles = copy;
+        Map<String, List<LabelMatcher>> sorted = new TreeMap<>();
+        teams.forEach((group, matchers) -> sorted.put(group, List.copyOf(matchers)));
+        teams = Collections.unmodifiableMap(sorted);
     }
 
-    /** Changes with whatever decides who may log in and as what. */
+    /** Without {@link #teams}. */
+    public OidcSettings(
+            String issuer,
+            String clientId,
+            Secret clientSecret,
+            String label,
+            String redirect,
+            List<String> scopes,
+            Path ca,
+            String userClaim,
+            String roleClaim,
+            Map<Role, List<String>> roles) {
+        this(issuer, clientId, clientSecret, label, redirect, scopes, ca, userClaim, roleClaim, roles, Map.of());
+    }
+
+    /** Changes with whatever decides who may log in and as what. An earlier release computes it without teams, and so refuses their sessions. */
     String fingerprint() {
-        return String.join("\n", issuer, clientId, userClaim, roleClaim, roles.toString());
+        return String.join("\n", issuer, clientId, userClaim, roleClaim, roles.toString())
+                + (teams.isEmpty() ? "" : "\n" + teams);
     }
 }

@@ -1,14 +1,19 @@
 package io.tocsin.api.access;
 
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Tokens;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Signed session cookies, so that no member stores sessions. The signature covers the user, the expiry and the password
  * hash under the key that all members share: a new password or a removed account ends the session. A user of OpenID Connect
- * has no account here, so the cookie contains the role, and other settings of the provider end the session.
+ * has no account here, so the cookie contains the role and the teams, and other settings of the provider end the session.
  */
 public final class Sessions {
     private static final int ID_BYTES = 16;
@@ -17,10 +22,14 @@ public final class Sessions {
     /** Begins the cookies of users of OpenID Connect; no name of an account begins with it. */
     private static final String CLAIMED = "|";
 
+    /** Follows the role in such a cookie, before a number with one bit for each of the configured teams. */
+    private static final String TEAMS = ":";
+
     private final byte[] key;
     private final Duration length;
     private final Supplier<Instant> clock;
     private final String provider;
+    private final Map<String, List<LabelMatcher>> teams;
 
     /** @param oidc the OpenID Connect provider; null for none */
     Sessions(byte[] key, Duration length, Supplier<Instant> clock, OidcSettings oidc) {
@@ -28,6 +37,7 @@ public final class Sessions {
         this.length = length;
         this.clock = clock;
         this.provider = oidc == null ? null : oidc.fingerprint();
+        this.teams = oidc == null ? Map.of() : oidc.teams();
     }
 
     /**
@@ -39,32 +49,52 @@ public final class Sessions {
     public record Started(String cookie, Identity identity) {}
 
     Started start(User user) {
-        Identity identity = fresh(user.name(), user.role());
+        Identity identity = user.identity(Identity.Kind.SESSION, newId(), end());
         return started(
                 identity,
                 user.name() + "|" + identity.session() + "|" + identity.until().getEpochSecond(),
                 user.hash());
     }
 
-    /** Starts the session of a user whom the OpenID Connect provider has authenticated. */
-    public Started start(String name, Role role) {
-        Identity identity = fresh(name, role);
+    /**
+     * Starts the session of a user whom the OpenID Connect provider has authenticated.
+     *
+     * @param groups those of the {@linkplain OidcSettings#teams teams} whose matchers limit the user; empty if none do
+     */
+    public Started start(String name, Role role, List<String> groups) {
+        List<String> known = List.copyOf(teams.keySet());
+        BigInteger bits = BigInteger.ZERO;
+        for (String group : groups) {
+            bits = bits.setBit(known.indexOf(group));
+        }
+        Identity identity = new Identity(name, role, Identity.Kind.SESSION, newId(), end(), matchers(bits));
         // the name is last, as it may contain the separator
         return started(
                 identity,
                 CLAIMED
                         + String.join(
                                 "|",
-                                role.wire(),
+                                role.wire() + (groups.isEmpty() ? "" : TEAMS + bits.toString(Character.MAX_RADIX)),
                                 identity.session(),
                                 Long.toString(identity.until().getEpochSecond()),
                                 name),
                 provider);
     }
 
-    private Identity fresh(String name, Role role) {
-        Instant until = Instant.ofEpochSecond(clock.get().plus(length).getEpochSecond());
-        return new Identity(name, role, Identity.Kind.SESSION, Tokens.encode(Tokens.random(ID_BYTES)), until);
+    private List<List<LabelMatcher>> matchers(BigInteger bits) {
+        List<List<LabelMatcher>> all = List.copyOf(teams.values());
+        return IntStream.range(0, all.size())
+                .filter(bits::testBit)
+                .mapToObj(all::get)
+                .toList();
+    }
+
+    private static String newId() {
+        return Tokens.encode(Tokens.random(ID_BYTES));
+    }
+
+    private Instant end() {
+        return Instant.ofEpochSecond(clock.get().plus(length).getEpochSecond());
     }
 
     private Started started(Identity identity, String content, String proof) {
@@ -98,16 +128,19 @@ public final class Sessions {
         if (user == null || !Tokens.equal(signature(payload, user.hash()), cookie.substring(dot + 1))) {
             return null;
         }
-        return identity(user.name(), user.role(), parts[1], parts[2]);
+        return user.identity(Identity.Kind.SESSION, parts[1], instant(parts[2]));
     }
 
-    private static Identity claimed(String content) {
+    private Identity claimed(String content) {
         String[] parts = content.substring(CLAIMED.length()).split("\\|", 4);
-        return identity(parts[3], Role.of(parts[0]), parts[1], parts[2]);
+        String[] rights = parts[0].split(TEAMS);
+        BigInteger bits = rights.length == 1 ? BigInteger.ZERO : new BigInteger(rights[1], Character.MAX_RADIX);
+        return new Identity(
+                parts[3], Role.of(rights[0]), Identity.Kind.SESSION, parts[1], instant(parts[2]), matchers(bits));
     }
 
-    private static Identity identity(String name, Role role, String id, String until) {
-        return new Identity(name, role, Identity.Kind.SESSION, id, Instant.ofEpochSecond(Long.parseLong(until)));
+    private static Instant instant(String epochSecond) {
+        return Instant.ofEpochSecond(Long.parseLong(epochSecond));
     }
 
     /** A value that only members can compute, for another use than sessions. */

@@ -1,19 +1,21 @@
 package io.tocsin.api.access;
 
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.Sha256;
 import io.tocsin.model.Text;
 import io.tocsin.model.Tokens;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 
 /**
- * A program with access: a line {@code NAME ROLE sha256:HASH [expires=TIME]} in the file of tokens. Its secret is
+ * A program with access: a line {@code NAME ROLE sha256:HASH [expires=TIME] [match:MATCHER…]} in the file of tokens. Its secret is
  * {@code tocsin_NAME.SECRET} with 256 random bits, for which a fast hash is safe.
  *
  * @param hash the SHA-256 of the secret, hexadecimal
  * @param expires when it expires; null for never
  */
-record Token(String name, Role role, String hash, Instant expires) implements Account {
+record Token(String name, Role role, String hash, Instant expires, List<LabelMatcher> matchers) implements Account {
     private static final String PREFIX = "tocsin_";
     private static final String SHA = "sha256:";
     private static final String EXPIRES = "expires=";
@@ -21,12 +23,15 @@ record Token(String name, Role role, String hash, Instant expires) implements Ac
 
     Token {
         AccountNames.checked(name);
+        matchers = AccountMatchers.checked(role, matchers);
     }
 
-    static Token of(String[] words) {
+    static Token of(String[] line) {
+        String[] words = AccountMatchers.before(line);
         if (words.length != 3 && words.length != 4) {
             throw new IllegalArgumentException(
-                    "has " + words.length + " words; expected NAME ROLE sha256:HASH, and expires=TIME if it expires");
+                    "has " + words.length
+                            + " words; expected NAME ROLE sha256:HASH, expires=TIME if it expires, and then any matchers, such as match:team=web");
         }
         if (!words[2].matches(SHA + "[0-9a-f]{64}")) {
             throw new IllegalArgumentException(
@@ -36,7 +41,8 @@ record Token(String name, Role role, String hash, Instant expires) implements Ac
                 words[0],
                 Role.of(words[1]),
                 words[2].substring(SHA.length()),
-                words.length == 4 ? expires(words[3]) : null);
+                words.length == 4 ? expires(words[3]) : null,
+                AccountMatchers.in(line));
     }
 
     private static Instant expires(String word) {
@@ -47,8 +53,9 @@ record Token(String name, Role role, String hash, Instant expires) implements Ac
         } catch (DateTimeParseException none) {
             // refused below, like any other word
         }
-        throw new IllegalArgumentException(Text.quoted(word, 40)
-                + " is not an expiry; expected expires=TIME, such as expires=2027-01-31T00:00:00Z");
+        throw new IllegalArgumentException(
+                Text.quoted(word, 40)
+                        + " is not an expiry; expected expires=TIME, such as expires=2027-01-31T00:00:00Z, or a matcher, such as match:team=web");
     }
 
     /** A new secret for a token of this name. */
@@ -56,8 +63,8 @@ record Token(String name, Role role, String hash, Instant expires) implements Ac
         return PREFIX + name + "." + Tokens.encode(Tokens.random(BYTES));
     }
 
-    static Token of(String secret, String name, Role role, Instant expires) {
-        return new Token(name, role, Sha256.hex(secret), expires);
+    static Token of(String secret, String name, Role role, Instant expires, List<LabelMatcher> matchers) {
+        return new Token(name, role, Sha256.hex(secret), expires, matchers);
     }
 
     /** The token's name in a secret; null if the text is no secret. */
@@ -76,7 +83,8 @@ record Token(String name, Role role, String hash, Instant expires) implements Ac
 
     @Override
     public String line() {
-        return name + " " + role.wire() + " " + SHA + hash + (expires == null ? "" : " " + EXPIRES + expires);
+        return name + " " + role.wire() + " " + SHA + hash + (expires == null ? "" : " " + EXPIRES + expires)
+                + AccountMatchers.words(matchers);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.tocsin.monitor.port.Commands;
 import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.notify.Answer;
 import io.tocsin.platform.call.Refusals;
+import io.tocsin.silence.AccountScope;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -119,7 +120,9 @@ public final class Answers {
 
     private Future<JsonObject> addSilence(Alert alert, Responder by) {
         JsonArray matchers = matchers(alert);
-        return silences.add(JsonObject.of("matchers", matchers, "for", Text.duration(SILENCE), "created_by", by.name()))
+        return silences.add(
+                        JsonObject.of("matchers", matchers, "for", Text.duration(SILENCE), "created_by", by.name()),
+                        AccountScope.ALL)
                 .onComplete(done -> audit(Answer.SILENCE, matchers.encode(), by, done.cause()));
     }
 

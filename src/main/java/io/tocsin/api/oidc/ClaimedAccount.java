@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Who logs in, according to the claims of the provider.
@@ -16,8 +17,9 @@ import java.util.stream.Collectors;
  * @param name the name of the user
  * @param role the highest role that the claims give; null for none
  * @param found what the claim with the role contains, for people
+ * @param teams the groups whose matchers limit the user, who has the role responder only by them; otherwise empty
  */
-public record ClaimedAccount(String name, Role role, String found) {
+public record ClaimedAccount(String name, Role role, String found, List<String> teams) {
     @Limit("characters of a user name from OpenID Connect")
     static final int MAX_NAME_LENGTH = 64;
 
@@ -37,7 +39,10 @@ public record ClaimedAccount(String name, Role role, String found) {
                 .findFirst()
                 .orElse(null);
         String found = groups.isEmpty() ? "missing or empty" : Text.clean(Text.cut(String.join(", ", groups), SHOWN));
-        return new ClaimedAccount(name(claims, settings), role, found);
+        List<String> teams = role != null && role.includes(Role.RESPONDER)
+                ? List.of()
+                : settings.teams().keySet().stream().filter(groups::contains).toList();
+        return new ClaimedAccount(name(claims, settings), teams.isEmpty() ? role : Role.RESPONDER, found, teams);
     }
 
     /** Whether the claims have all that decides name and role. */
@@ -91,9 +96,10 @@ public record ClaimedAccount(String name, Role role, String found) {
 
     /** Why a user without a role cannot log in: the claim, its values and those that give a role. */
     public String refusal(OidcSettings settings) {
-        String needed = HIGHEST_FIRST.stream()
+        Stream<String> ofRoles = HIGHEST_FIRST.stream()
                 .filter(each -> settings.roles().containsKey(each))
-                .flatMap(each -> settings.roles().get(each).stream())
+                .flatMap(each -> settings.roles().get(each).stream());
+        String needed = Stream.concat(ofRoles, settings.teams().keySet().stream())
                 .distinct()
                 .collect(Collectors.joining(", "));
         return name + " has no role here: the claim " + settings.roleClaim() + " is " + found + "; expected one of "

@@ -59,7 +59,16 @@ abstract class AccountSubcommand extends Subcommand {
     }
 
     static ObjectNode document(Summary account) {
-        return Json.object().put("name", account.name()).put("role", account.role());
+        ObjectNode document = Json.object().put("name", account.name()).put("role", account.role());
+        if (!account.matchers().isEmpty()) {
+            account.matchers().forEach(document.putArray("matchers")::add);
+        }
+        return document;
+    }
+
+    /** The role of an account with its matchers, such as {@code responder for team="web"}. */
+    static String rights(Summary account) {
+        return account.role() + MatchOption.limit(account.matchers());
     }
 
     /** The configuration; empty if it has mistakes, which do not matter to a command that was given its file. */

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -57,13 +58,18 @@ public final class TokenCommand extends CommandGroup {
                 description = "Lifetime, such as 90d. Default: no expiry.")
         private String expires;
 
+        @Mixin
+        private MatchOption match;
+
         @Override
         int runChecked() {
             Path file = tokensFile();
             Instant expiry = expiry();
-            String token = AccountChanges.createToken(file, name, role, expiry);
-            reply.print(() -> withExpiry(new Summary(name, role, expiry)).put("token", token), () -> reply.line(token));
-            reply.note("created token " + name + " with role " + role
+            Summary account = new Summary(name, role, expiry, AccountChanges.check(name, role, match.matchers()));
+            String token = AccountChanges.createToken(
+                    file, name, role, expiry, account.matchers().toArray(String[]::new));
+            reply.print(() -> withExpiry(account).put("token", token), () -> reply.line(token));
+            reply.note("created token " + name + " with role " + rights(account)
                     + (expiry == null ? "" : ", valid until " + times().minute(expiry.toString()))
                     + "; only its hash is stored, in " + file);
             return 0;
@@ -97,7 +103,7 @@ public final class TokenCommand extends CommandGroup {
             List<Summary> tokens = AccountChanges.tokens(tokensFile());
             Table table = new Table("NAME", "ROLE", "EXPIRES");
             ServerTimes times = times();
-            tokens.forEach(token -> table.row(token.name(), token.role(), expiry(token.expires(), times)));
+            tokens.forEach(token -> table.row(token.name(), rights(token), expiry(token.expires(), times)));
             return list(tokens, TokenCommand::withExpiry, table);
         }
 

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             UserCommand.Add.class,
             UserCommand.ListUsers.class,
+            UserCommand.Match.class,
             UserCommand.Password.class,
             UserCommand.Remove.class
         },
@@ -60,16 +61,20 @@ public final class UserCommand extends CommandGroup {
                 description = "Read the password from the first line of FILE instead of asking.")
         private Path passwordFile;
 
+        @Mixin
+        private MatchOption match;
+
         @Override
         int runChecked() {
             Path file = usersFile();
-            AccountChanges.check(name, role);
+            List<String> matchers = AccountChanges.check(name, role, match.matchers());
             if (AccountChanges.users(file).stream().anyMatch(one -> one.name().equals(name))) {
                 throw Exit.failure("user " + name + " already exists in " + file
                         + "; ./tocsin user password changes its password");
             }
-            AccountChanges.addUser(file, name, role, PasswordPrompt.password(passwordFile, name));
-            reply.note("added user " + name + " with role " + role + " to " + file);
+            AccountChanges.addUser(
+                    file, name, role, PasswordPrompt.password(passwordFile, name), matchers.toArray(String[]::new));
+            reply.note("added user " + name + " with role " + role + MatchOption.limit(matchers) + " to " + file);
             return 0;
         }
     }
@@ -84,8 +89,48 @@ public final class UserCommand extends CommandGroup {
         int runChecked() {
             List<Summary> users = AccountChanges.users(usersFile());
             Table table = new Table("NAME", "ROLE");
-            users.forEach(user -> table.row(user.name(), user.role()));
+            users.forEach(user -> table.row(user.name(), rights(user)));
             return list(users, AccountSubcommand::document, table);
+        }
+    }
+
+    /** The command {@code user match}. */
+    @Command(
+            name = "match",
+            description = {
+                "Let a user change only what matches, or everything again.",
+                "Exits with 1 if the user does not exist."
+            },
+            footer = {"", "Examples:", "  ./tocsin user match ann team=web", "  ./tocsin user match ann --all"})
+    static final class Match extends AccountSubcommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "User name.")
+        private String name;
+
+        @Parameters(
+                index = "1..*",
+                paramLabel = "MATCHER",
+                description =
+                        "Condition on a label, such as team=web. These replace the present ones, and all must match.")
+        private List<String> matchers = List.of();
+
+        @Option(names = "--all", description = "Remove the user's matchers.")
+        private boolean all;
+
+        @Override
+        int runChecked() {
+            if (all != matchers.isEmpty()) {
+                throw Exit.failure("name either matchers, such as team=web, or --all");
+            }
+            Path file = usersFile();
+            if (!AccountChanges.hasUser(file, name)) {
+                throw Exit.negative("no user " + name + " in " + file);
+            }
+            AccountChanges.changeMatchers(file, name, matchers);
+            reply.note(
+                    all
+                            ? name + " has no matchers now"
+                            : name + " may now change only what matches " + String.join(" ", matchers));
+            return 0;
         }
     }
 

@@ -3,6 +3,8 @@ package io.tocsin.cli.alerts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.ActorOption;
+import io.tocsin.cli.command.AlertIds;
+import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.command.RemoteCommand;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
@@ -43,6 +45,13 @@ public final class AckCommand extends RemoteCommand {
                             + " that stands. Default: oncall.ack_for, or no limit.")
     private String duration;
 
+    @Option(
+            names = "--team",
+            paramLabel = "NAME",
+            description = "Acknowledge a cause only for the team with this receiver or rota. Default: the team"
+                    + " that your name tells. If it tells none, a terminal asks, and a script acknowledges for all.")
+    private String team;
+
     @Mixin
     private AlertSelection selection;
 
@@ -60,10 +69,18 @@ public final class AckCommand extends RemoteCommand {
                 throw Exit.failure("--for: " + e.getMessage());
             }
         }
+        if (team != null) {
+            body.put("for_team", team);
+        }
         if (!selection.isOne(ids)) {
             return selection.apply(AlertSelection.Action.ACK, ids, body, api(), reply);
         }
-        JsonNode alert = api().post(alertPath(ids.get(0)) + "/ack", body);
+        String id = AlertIds.complete(terminal, api(), ids.get(0));
+        if (team == null && terminal.canAsk()) {
+            TeamQuestion.ask(List.of(id), body, api(), reply);
+        }
+        JsonNode alert = api().post("/api/v1/alerts/" + ApiClient.encode(id) + "/ack", body);
+        TeamQuestion.sayIfForAll(id, alert, reply);
         String until = api().times().minute(Json.text(alert, "ack_expires_at"));
         List<String> teams = new ArrayList<>();
         alert.path("acknowledged_for").forEach(name -> teams.add(name.asText()));

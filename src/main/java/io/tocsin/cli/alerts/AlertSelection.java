@@ -111,6 +111,12 @@ final class AlertSelection {
         if (hasFilter() && !confirmed) {
             confirm(action, ids.size(), reply.terminal());
         }
+        if (action == Action.ACK
+                && !confirmed
+                && !command.has("for_team")
+                && reply.terminal().canAsk()) {
+            TeamQuestion.ask(ids, command, api, reply);
+        }
         Results results = new Results(action, ids.size());
         try {
             for (int from = 0; from < ids.size(); from += LabelMatcher.MAX_ALERTS) {
@@ -211,6 +217,7 @@ final class AlertSelection {
             if (!reply.output().json()) {
                 refusals.stream().limit(MAX_LISTED).forEach(reply::warn);
                 printMore(refusals.size(), reply);
+                all.forEach(result -> TeamQuestion.sayIfForAll(Json.text(result, "alert_id"), result, reply));
             }
             List<String> ids = action == Action.SILENCE ? Json.texts(silences, "id") : done;
             reply.print(document, ids, () -> reply.styled(summary(reply.ansi(), times)));

@@ -137,6 +137,11 @@ public final class SilenceCommand extends CommandGroup {
                     : "";
             String end = start + "until " + times.minute(Json.text(silence, "ends_at"));
             reply.changed(silence, "silenced", end + "  " + alerts(silence) + Json.text(silence, "id"));
+            if (silence.has("account_matchers")) {
+                List<String> added = new ArrayList<>();
+                silence.path("account_matchers").forEach(matcher -> added.add(matcher.asText()));
+                reply.note("it covers only " + String.join(" ", added) + ", as your account does");
+            }
             if (silence.path("alerts").asInt(-1) == 0 && namesNodes()) {
                 warnOfUnknownNodes(body);
             }

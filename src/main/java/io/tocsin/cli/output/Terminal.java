@@ -1,11 +1,10 @@
 package io.tocsin.cli.output;
 
-import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -76,11 +75,20 @@ public record Terminal(
 
     /** Asks a question; only {@code y} and {@code yes} confirm. Requires {@link #canAsk}. */
     public boolean confirms(String question) {
-        err.print(question + " [y/N] ");
+        return ask(question + " [y/N]").matches("(?i)y|yes");
+    }
+
+    /** Asks a question, and returns the line that is typed, without blanks at its ends. Requires {@link #canAsk}. */
+    public String ask(String question) {
+        err.print(question + " ");
         err.flush();
         try {
-            String answer = new BufferedReader(new InputStreamReader(keyboard, StandardCharsets.UTF_8)).readLine();
-            return answer != null && answer.strip().matches("(?i)y|yes");
+            // byte by byte, as a buffer would take the answer to the next question too
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            for (int next = keyboard.read(); next >= 0 && next != '\n'; next = keyboard.read()) {
+                line.write(next);
+            }
+            return line.toString(StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
             throw Exit.failure("the answer cannot be read: " + e.getMessage());
         }

@@ -65,14 +65,16 @@ final class CheckInRoutes {
         List<HttpRoute> routes = new ArrayList<>(List.of(
                 HttpRoute.get(ALL, Access.VIEWER, json(this::list)),
                 HttpRoute.delete(ALL + "/:id", Access.RESPONDER, json(this::forget))
+                        .touches(this::labels)
                         .audited("forget_checkin"),
                 HttpRoute.postWithoutBody(ALL + "/:id/token", Access.RESPONDER, json(this::newToken))
+                        .touches(this::labels)
                         .audited("checkin_token")));
         for (String path : List.of(ONE, ONE + "/:signal")) {
             for (HttpRoute route : List.of(
                     HttpRoute.get(path, Access.INGEST, this::checkIn),
                     HttpRoute.post(path, Access.INGEST, this::checkIn))) {
-                routes.add(route.body(OutputText.BODY).orToken().rateLimited(429));
+                routes.add(route.body(OutputText.BODY).orToken().touchesNoTeam().rateLimited(429));
             }
         }
         return routes;
@@ -249,6 +251,19 @@ final class CheckInRoutes {
                 .put("due_at", CheckIn.text(state.dueAt()))
                 .put("deadline", CheckIn.text(state.deadline()))
                 .put("output", OpenRuns.joined(results.output(), job.open().log()));
+    }
+
+    /** The labels of a job as the matchers of an account see them. */
+    private Future<Map<String, String>> labels(RoutingContext ctx) {
+        String name = name(ctx);
+        return counted(ctx, store::read).map(all -> {
+            CheckInSettings plan = jobs.plan(name, all.get(name));
+            Map<String, String> labels = new TreeMap<>(plan.labels());
+            labels.put(CheckInVerticle.ALERT_TYPE, name);
+            labels.putIfAbsent("cluster", plan.clusterName());
+            labels.putIfAbsent("node", Objects.requireNonNullElse(plan.node(), ""));
+            return labels;
+        });
     }
 
     private Future<JsonObject> forget(RoutingContext ctx) {

@@ -224,7 +224,8 @@ final class QueryRouter implements Queries {
                         RuleInputReport.merge(
                                 answers, ownership.self() == null ? List.of() : ownership.members(), directory.known());
                     case "tally" -> LaneQueries.sumOpenAlerts(answers);
-                    case "figures", "incident", "notified", "silenced", "receivers", "recipients" -> joined(answers);
+                    case "figures", "incident", "notified", "silenced", "receivers", "recipients", "team-choices" ->
+                        joined(answers);
                     case "rules" -> RuleCounters.merge(answers);
                     default ->
                         throw new IllegalArgumentException("the query " + query.getString("what") + " needs a cluster");

@@ -8,6 +8,7 @@ import io.tocsin.model.Silence;
 import io.tocsin.model.Text;
 import io.tocsin.model.TimeParser;
 import io.tocsin.platform.call.RequestFields;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.silence.MatcherSet;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -40,10 +41,11 @@ final class SilenceRequest {
      *
      * @param clusters the known clusters, to tell whether it would silence everything
      * @param zone that of times that name none
+     * @throws AccountScope.Refused if its matchers contradict those of the account
      */
-    static Silence read(JsonObject body, Collection<String> clusters, ZoneId zone, Instant now) {
+    static Silence read(JsonObject body, AccountScope scope, Collection<String> clusters, ZoneId zone, Instant now) {
         return new SilenceRequest(body, new TimeParser(zone, now))
-                .silence(clusters, now.truncatedTo(ChronoUnit.MILLIS));
+                .silence(scope, clusters, now.truncatedTo(ChronoUnit.MILLIS));
     }
 
     /** The checked matchers of a request. */
@@ -82,8 +84,11 @@ final class SilenceRequest {
         return needed;
     }
 
-    private Silence silence(Collection<String> clusters, Instant now) {
-        List<LabelMatcher> matchers = matchers(body);
+    private Silence silence(AccountScope scope, Collection<String> clusters, Instant now) {
+        List<LabelMatcher> asked = matchers(body);
+        List<LabelMatcher> ofAccount =
+                scope.forSilence(asked).stream().distinct().toList();
+        List<LabelMatcher> matchers = AccountScope.together(asked, ofAccount);
         if (!Boolean.TRUE.equals(body.getValue("all"))
                 && MatcherSet.of(matchers).needsConfirmation(clusters)) {
             throw new IllegalArgumentException(
@@ -106,7 +111,8 @@ final class SilenceRequest {
                 endsAt,
                 text("created_by", MAX_NAME, true),
                 text(key("message"), MAX_COMMENT, false),
-                now);
+                now,
+                ofAccount);
     }
 
     private Instant end(Instant startsAt) {

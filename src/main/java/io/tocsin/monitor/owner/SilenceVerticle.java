@@ -21,6 +21,7 @@ import io.tocsin.platform.call.Port;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.RequestFields;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.silence.MaintenanceSettings;
 import io.tocsin.silence.MatcherSet;
 import io.tocsin.silence.Silences;
@@ -130,7 +131,7 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                                 "silence",
                                 "created_by",
                                 CommandKeys.SILENCE.with("matchers", "all"),
-                                this::add));
+                                request -> add(request, AccountScope.ALL)));
         vertx.eventBus()
                 .<Object>consumer(
                         Address.COMMAND_EXPIRE_SILENCE,
@@ -189,9 +190,14 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     }
 
     @Override
-    public Future<JsonObject> add(JsonObject request) {
+    public Future<JsonObject> add(JsonObject request, AccountScope scope) {
         Instant now = clock.get();
-        Silence silence = SilenceRequest.read(request, directory.known(), zone.get(), now);
+        Silence silence;
+        try {
+            silence = SilenceRequest.read(request, scope, directory.known(), zone.get(), now);
+        } catch (AccountScope.Refused outside) {
+            return failed(Failure.FORBIDDEN, outside.getMessage());
+        }
         return older.require(SilenceRequest.features(silence.matchers()))
                 .compose(supported -> Future.fromCompletionStage(store.addWithin(silence, MAX_SILENCES, now), context))
                 .compose(stored -> stored
@@ -209,8 +215,16 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     }
 
     @Override
-    public Future<JsonObject> preview(JsonObject request) {
-        List<LabelMatcher> matchers = SilenceRequest.matchers(request);
+    public Future<JsonObject> preview(JsonObject request, AccountScope scope) {
+        List<LabelMatcher> asked = SilenceRequest.matchers(request);
+        try {
+            return preview(AccountScope.together(asked, scope.forSilence(asked)));
+        } catch (AccountScope.Refused outside) {
+            return failed(Failure.FORBIDDEN, outside.getMessage());
+        }
+    }
+
+    private Future<JsonObject> preview(List<LabelMatcher> matchers) {
         return older.require(SilenceRequest.features(matchers))
                 .compose(supported -> query(Query.matching(matchers, MAX_LISTED)))
                 .map(lanes -> lanes.stream().allMatch(lane -> lane.containsKey("nodes"))
@@ -232,11 +246,11 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
     private Future<JsonObject> expireAsRequested(JsonObject request) {
         String id = RequestFields.text(request, "silence_id", MAX_NAME, true);
         RequestFields.text(request, "expired_by", MAX_NAME, true);
-        return expire(id);
+        return expire(id, AccountScope.ALL);
     }
 
     @Override
-    public Future<JsonObject> expire(String id) {
+    public Future<JsonObject> expire(String id, AccountScope scope) {
         Instant now = clock.get();
         if (silences.windows().stream().anyMatch(window -> window.name().equals(id))) {
             return failed(
@@ -244,6 +258,11 @@ public final class SilenceVerticle extends VerticleBase implements SilenceReques
                     id + " is a maintenance window of the configuration; change it there, under maintenance");
         }
         return find(id).compose(silence -> {
+            if (!scope.allowsSilence(silence.matchers(), silence.createdBy())) {
+                return failed(
+                        Failure.FORBIDDEN,
+                        scope.refusalOfSilence(silence.createdBy()).getMessage());
+            }
             if (!silence.endsAt().isAfter(now)) {
                 return Future.succeededFuture(SilenceJson.encode(silence, now));
             }

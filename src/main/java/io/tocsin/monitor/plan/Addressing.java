@@ -152,7 +152,7 @@ public final class Addressing {
                     case REPLACEMENT, MOVED_UP -> true;
                     case REMINDER -> first;
                     // an escalation or a rise does not postpone what an earlier change has not sent yet
-                    case CHANGE, REQUEST, SUPPRESSED, SILENCE ->
+                    case CHANGE, REQUEST, SUPPRESSED, SILENCE, SILENCED_CAUSE ->
                         first || kind != ChangeKind.ESCALATED && kind != ChangeKind.RAISED;
                 };
     }
@@ -179,7 +179,7 @@ public final class Addressing {
     private static boolean isRouted(Notice notice, boolean first) {
         Audience audience = notice.audience();
         String receiver = notice.receiver();
-        if (audience == null || notice.occasion().followsUp()) {
+        if (audience == null || notice.occasion().followsUp() || notice.occasion() == Occasion.SILENCED_CAUSE) {
             return true;
         }
         return notice.occasion() != Occasion.SILENCE

@@ -41,6 +41,8 @@ record Notice(String receiver, Audience audience, News news, Occasion occasion, 
         SUPPRESSED,
         /** A colleague has silenced the alert. It is only for a receiver that the alert has reached. */
         SILENCE,
+        /** Another team has silenced the cause of the receiver's alerts, of which the receiver may not have heard. */
+        SILENCED_CAUSE,
         /** The interval of a contact method is over. */
         REMINDER,
         /** It takes the place of a notification that has not reached a person, or would reach the wrong one or come too late. */

@@ -1,8 +1,10 @@
 package io.tocsin.monitor.port;
 
+import io.tocsin.bus.SilenceJson;
 import io.tocsin.membership.Feature;
 import io.tocsin.model.Limit;
 import io.tocsin.model.RecoveryLog;
+import io.tocsin.silence.AccountScope;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -256,6 +258,57 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * A command that may do less than it would alone. It is another command on the wire, so that an older member refuses it and does
+     * not carry it out for everybody.
+     *
+     * @param scope what the account of its sender may change
+     * @param team the receiver or rota of the team for which an acknowledgement is given; null if the name of the person tells it
+     */
+    record Limited(Command command, AccountScope scope, String team) implements Command {
+        /** A command within a scope; the command itself if the scope allows everything. */
+        public static Command to(AccountScope scope, Command command) {
+            if (!scope.isLimited()) {
+                return command;
+            }
+            return command instanceof Limited named
+                    ? new Limited(named.command, scope, named.team)
+                    : new Limited(command, scope, null);
+        }
+
+        @Override
+        public String cluster() {
+            return command.cluster();
+        }
+
+        @Override
+        public String alertId() {
+            return command.alertId();
+        }
+
+        @Override
+        public boolean followsReturns() {
+            return command.followsReturns();
+        }
+
+        @Override
+        public JsonObject json() {
+            JsonObject json = command.json();
+            JsonArray matchers = new JsonArray(
+                    scope.alternatives().stream().map(SilenceJson::matchers).toList());
+            return json.mergeIn(encode(
+                    "limited",
+                    "command",
+                    json.getString("what"),
+                    "account",
+                    scope.account(),
+                    "account_matchers",
+                    matchers,
+                    "for_team",
+                    team));
+        }
+    }
+
     /** What Tocsin itself tells a monitor. */
     sealed interface Report extends Command {}
 
@@ -358,6 +411,9 @@ public sealed interface Command {
 
     /** What the owner of a cluster needs to carry out this command; null if every release does, or if Tocsin itself gives it. */
     default Feature needs() {
+        if (this instanceof Limited) {
+            return Feature.ACCOUNT_MATCHERS;
+        }
         if (this instanceof NextPerson next) {
             return next.to() == null ? Feature.ESCALATE_NOW : Feature.ESCALATE_TO;
         }

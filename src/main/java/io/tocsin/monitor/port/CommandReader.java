@@ -1,7 +1,9 @@
 package io.tocsin.monitor.port;
 
+import io.tocsin.model.LabelMatcher;
 import io.tocsin.model.RecoveryLog;
 import io.tocsin.model.Text;
+import io.tocsin.silence.AccountScope;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -38,8 +40,39 @@ public final class CommandReader {
     }
 
     private Command read() {
+        if (!"limited".equals(body.getString("what"))) {
+            Command command = read(body.getString("what"));
+            // an application on the bus names its team in an ordinary acknowledgement
+            return command instanceof Command.Acknowledge && team() != null
+                    ? new Command.Limited(command, AccountScope.ALL, team())
+                    : command;
+        }
+        Command command = read(name("command"));
+        require(command.isFromUser(), "command: not a command of a user");
+        return new Command.Limited(command, scope(), team());
+    }
+
+    private String team() {
+        return body.getValue("for_team") == null ? null : Text.clean(name("for_team"));
+    }
+
+    private AccountScope scope() {
+        require(
+                body.getValue("account_matchers") instanceof JsonArray all
+                        && all.stream().allMatch(JsonArray.class::isInstance),
+                "account_matchers: expected lists of matchers");
+        List<List<LabelMatcher>> alternatives = body.getJsonArray("account_matchers").stream()
+                .map(list -> ((JsonArray) list)
+                        .stream()
+                                .map(one -> LabelMatcher.parse(String.valueOf(one)))
+                                .toList())
+                .toList();
+        return alternatives.isEmpty() ? AccountScope.ALL : AccountScope.of(name("account"), alternatives);
+    }
+
+    private Command read(String what) {
         String cluster = text("cluster");
-        return switch (body.getString("what")) {
+        return switch (what) {
             case "ack" -> acknowledgement();
             case "team_ack" -> new Command.AcknowledgeForTeam(acknowledgement());
             case "unack" -> new Command.Unacknowledge(alertId(), name("via"));

@@ -76,6 +76,11 @@ public record Query<R>(Class<R> result, JsonObject json) {
                 .with("alert_types", new JsonArray(types));
     }
 
+    /** {@code [{alert_id, teams}]} of the causes that a person would acknowledge for all teams, as Tocsin cannot place that name. */
+    public static Query<JsonArray> teamChoices(String name) {
+        return of(JsonArray.class, "team-choices").with("name", name);
+    }
+
     /** {@code [{id, alerts}]} of each lane: how many alerts each silence suppresses. */
     public static Query<JsonArray> silenced() {
         return of(JsonArray.class, "silenced");

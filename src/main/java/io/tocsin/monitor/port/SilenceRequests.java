@@ -1,5 +1,6 @@
 package io.tocsin.monitor.port;
 
+import io.tocsin.silence.AccountScope;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
@@ -12,12 +13,13 @@ public interface SilenceRequests {
      * Creates a silence and returns it.
      *
      * @param request unchecked, as {@link io.tocsin.bus.Address#COMMAND_SILENCE} describes it
+     * @param scope that of the sender, whose matchers the silence gets
      */
-    Future<JsonObject> add(JsonObject request);
+    Future<JsonObject> add(JsonObject request, AccountScope scope);
 
     /** {@code {matchers, alerts, open}}: how many of the open alerts {@link #add} would silence. */
-    Future<JsonObject> preview(JsonObject request);
+    Future<JsonObject> preview(JsonObject request, AccountScope scope);
 
-    /** Ends the silence whose id begins like this, and returns it. */
-    Future<JsonObject> expire(String id);
+    /** Ends the silence whose id begins like this, and returns it. It is refused if the scope does not allow it. */
+    Future<JsonObject> expire(String id, AccountScope scope);
 }

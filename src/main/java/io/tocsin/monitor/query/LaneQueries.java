@@ -53,6 +53,7 @@ public final class LaneQueries {
                         : clusterOfAlert(monitors.values(), query.getString("alert_id"));
             case "incident" -> ofIncident(monitors.values(), query.getString("incident_id"));
             case "notified" -> NotifiedAlerts.of(monitors.values(), query);
+            case "team-choices" -> teamChoices(monitors.values(), query.getString("name", ""));
             case "tally" -> countOpenAlerts(monitors.values());
             case "silenced" -> SilencedAlerts.of(monitors.values(), query);
             case "figures" -> PresentFigures.of(monitors, query);
@@ -77,6 +78,19 @@ public final class LaneQueries {
     private static JsonObject nodes(ClusterMonitor monitor, JsonObject query) {
         String node = query.getString("node");
         return query.getBoolean("checks", false) ? CheckResults.of(monitor, node) : NodeMatrix.of(monitor, node);
+    }
+
+    private static JsonArray teamChoices(Collection<ClusterMonitor> monitors, String name) {
+        JsonArray causes = new JsonArray();
+        for (ClusterMonitor monitor : monitors) {
+            for (Life life : monitor.registry().openLives()) {
+                List<String> teams = monitor.teamChoices(life, name);
+                if (!teams.isEmpty()) {
+                    causes.add(JsonObject.of("alert_id", life.alert().id(), "teams", new JsonArray(teams)));
+                }
+            }
+        }
+        return causes;
     }
 
     /** The cluster of an open alert; null if the alert is not open here. */

@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The calendars of rotas, and their feeds: secret addresses for programs that cannot log in. Only the hash of a feed's token
@@ -104,9 +105,10 @@ final class Calendars {
                                 Failure.CONFLICT, "there are " + MAX_FEEDS + " calendar feeds already; revoke some"));
     }
 
-    /** Removes the feed whose id begins with a text, and returns it. */
-    Future<JsonObject> revoke(String id) {
+    /** Removes the feed whose id begins with a text, and returns it; {@code allowed} fails for a rota that may not be changed. */
+    Future<JsonObject> revoke(String id, Function<String, Future<Void>> allowed) {
         return IdPrefix.find(feeds, feed -> feed.getString("id"), id, "calendar feed")
+                .compose(feed -> allowed.apply(feed.getString("rota")).map(feed))
                 .compose(feed -> change(all -> all.remove(feed)).map(shown(feed)));
     }
 

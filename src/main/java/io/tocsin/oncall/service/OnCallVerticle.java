@@ -18,6 +18,7 @@ import io.tocsin.oncall.Schedule;
 import io.tocsin.oncall.Shift;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.clock.TimerClock;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.store.DocumentStore;
 import io.tocsin.store.OlderMembers;
 import io.tocsin.store.RecordStore;
@@ -155,22 +156,32 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
-    public Future<JsonObject> takeOver(JsonObject request) {
+    public Future<JsonObject> takeOver(JsonObject request, AccountScope scope) {
         Takeover takeover = new TakeoverRequest(request, onCall.settings(), onCall.get(), times()).read();
         return onCall.takeovers().size() >= MAX_TAKEOVERS
                 ? failed(Failure.CONFLICT, "there are " + MAX_TAKEOVERS + " takeovers already; end some")
                 : older.require(List.of(Feature.OVERRIDES))
-                        .compose(supported -> save(takeover))
+                        .compose(supported -> allowed(takeover.rota(), scope))
+                        .compose(allowed -> save(takeover))
                         .map(saved -> encode(takeover));
     }
 
     @Override
-    public Future<JsonObject> endTakeover(String id) {
+    public Future<JsonObject> endTakeover(String id, AccountScope scope) {
         // another member may have created it a moment ago
         return shared.refresh()
                 .compose(fresh -> IdPrefix.find(onCall.takeovers(), Takeover::id, id, "takeover"))
+                .compose(found -> allowed(found.rota(), scope).map(found))
                 .map(this::ended)
                 .compose(ended -> save(ended).map(saved -> encode(ended)));
+    }
+
+    /** Fails unless an account may change a rota. To cover a shift in it is not enough. */
+    private Future<Void> allowed(String name, AccountScope scope) {
+        Rota rota = onCall.settings().rotas().get(name);
+        return scope.allowsRota(rota == null ? Set.of() : rota.members())
+                ? Future.succeededFuture()
+                : failed(Failure.FORBIDDEN, scope.refusalOfRota(name).getMessage());
     }
 
     /** The store ignores a change that is older than what it has, and that of a swap may lie a moment ahead. */
@@ -189,7 +200,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
-    public Future<JsonObject> swap(JsonObject request) {
+    public Future<JsonObject> swap(JsonObject request, AccountScope scope) {
         return older.require(List.of(Feature.OVERRIDES))
                 .compose(supported -> shared.refresh())
                 .compose(fresh -> {
@@ -203,6 +214,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                             .recover(fault -> fault instanceof IllegalArgumentException
                                     ? failed(Failure.INVALID, fault.getMessage())
                                     : Future.failedFuture(fault))
+                            .compose(swap -> allowed(swap.first().rota(), scope).map(swap))
                             .compose(swap -> saveUnlessChanged(swap, known.takeovers()));
                 });
     }
@@ -224,10 +236,12 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
-    public Future<JsonObject> undoSwap(String id) {
+    public Future<JsonObject> undoSwap(String id, AccountScope scope) {
         return shared.refresh()
                 .compose(fresh ->
                         IdPrefix.find(Swap.among(onCall.takeovers()).entrySet(), Map.Entry::getKey, id, "swap"))
+                .compose(
+                        found -> allowed(found.getValue().first().rota(), scope).map(found))
                 .map(found -> new Swap(
                         ended(found.getValue().first()), ended(found.getValue().second())))
                 .compose(ended -> Future.fromCompletionStage(store.saveAllIf(ended.both(), any -> true), context)
@@ -351,15 +365,16 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
-    public Future<JsonObject> addFeed(String rota, String tokenHash, String by) {
+    public Future<JsonObject> addFeed(String rota, String tokenHash, String by, AccountScope scope) {
         var known = TakeoverRequest.rota(onCall.settings(), rota);
         return older.require(List.of(Feature.CALENDAR_FEEDS))
-                .compose(supported -> calendars.add(known, tokenHash, by, clock.get()));
+                .compose(supported -> allowed(known, scope))
+                .compose(allowed -> calendars.add(known, tokenHash, by, clock.get()));
     }
 
     @Override
-    public Future<JsonObject> revokeFeed(String id) {
-        return shared.refresh().compose(fresh -> calendars.revoke(id));
+    public Future<JsonObject> revokeFeed(String id, AccountScope scope) {
+        return shared.refresh().compose(fresh -> calendars.revoke(id, rota -> allowed(rota, scope)));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.tocsin.model.ChangeKind;
 import io.tocsin.model.Incident;
 import io.tocsin.model.Notification;
 import io.tocsin.model.Reason;
+import io.tocsin.model.Suppression;
 import io.tocsin.model.WayKind;
 import io.tocsin.model.Wire;
 import java.util.Optional;
@@ -88,9 +89,11 @@ public enum ChangeFilter implements Wire {
         if (acknowledges && ack != null && way.receiver(ack.by()).equals(one.receiver())) {
             return ack.by() + " has acknowledged it";
         }
-        // for a team that is affected late or brought in by a label, the SMS is the only word of its outage
+        // for a team that is affected late, brought in by a label or silenced by another, the SMS is the only word of
+        // its outage
         boolean onlyWord = this == SMS
                 && (Incident.isTaken(one)
+                        || one.routed() && Suppression.isSilenceNotice(one)
                         || one.detail() != null && one.detail().startsWith(BY_NEW_LABEL));
         boolean needless = acknowledges ? one.first() && !onlyWord : this == CALLS && !asks(one);
         return needless ? "nobody is woken for this change" : message(one, unknown);

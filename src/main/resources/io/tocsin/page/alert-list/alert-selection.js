@@ -5,7 +5,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { ackDurations } from '../alert/alert-actions.js';
-import { canAcknowledge, canResolve } from '../alert/alert-actions.js';
+import { canAcknowledge, canResolve, teamOf } from '../alert/alert-actions.js';
 import { countAlerts, isSilenced, SEVERITIES } from './alert-filter.js';
 import { canRespond, post } from '../api.js';
 import { capitalize, formatCount, formatTime, inLocalTime, pluralize } from '../format.js';
@@ -114,8 +114,9 @@ async function act(name, ids) {
   const leftOut = [[ids.length - open.length, 'resolved'], [open.length - alerts.length, action.others]];
   const form = await confirm(action, alerts, leftOut);
   const user = form && await userName();
-  if (!user) return;
-  await send(name, alerts.map(({ id }) => id), action.body(user, form.get('note')?.trim(), form.get('duration')));
+  const team = user && (name === 'ack' ? await teamOf(alerts, user) : {});
+  if (!team) return;
+  await send(name, alerts.map(({ id }) => id), { ...action.body(user, form.get('note')?.trim(), form.get('duration')), ...team });
   // what is left to do stays selected
   selected.clear();
   outcome.failed.forEach(({ alert_id: id }) => selected.add(id));

@@ -54,8 +54,9 @@ export function canResolve({ id, state }) {
 export async function acknowledge(alert, { message = '', duration = '' } = {}) {
   if (!canAcknowledge(alert)) return;
   const name = await userName();
-  if (!name || !canAcknowledge(alert)) return;
-  const body = { acknowledged_by: name, ack_message: message, ...(duration ? { ack_for: duration } : {}) };
+  const team = name && await teamOf([alert], name);
+  if (!team || !canAcknowledge(alert)) return;
+  const body = { acknowledged_by: name, ack_message: message, ...team, ...(duration ? { ack_for: duration } : {}) };
   errors.delete(alert.id);
   unsent.set(alert.id, {
     sendAt: Date.now() + UNDO_MS,
@@ -63,6 +64,12 @@ export async function acknowledge(alert, { message = '', duration = '' } = {}) {
     command: { id: alert.id, action: 'ack', user: name, body },
   });
   requestRender();
+}
+
+/** The keys that name the user's team in an acknowledgement; null if the user cancels. A failure to ask does not prevent it. */
+export async function teamOf(alerts, name) {
+  const ids = alerts.filter(({ incident }) => incident?.consequences.length).map(({ id }) => id);
+  return ids.length ? import('./team-choice.js').then(({ chooseTeam }) => chooseTeam(ids, name)).catch(() => ({})) : {};
 }
 
 /**

@@ -41,6 +41,10 @@ class AccountFileTest {
             ann responder secret         | the third word is not a bcrypt hash
             ann respnder HASH            | "respnder" is not a role; allowed: ingest, viewer, responder, admin
             _ann viewer HASH             | "_ann" is not a valid name
+            ann admin HASH match:team=a  | an admin may do everything, and so takes no matchers
+            ann viewer HASH match:team   | matcher: found "team"; allowed: name=value
+            ann viewer HASH match:a=1 match:a=2 | no alert can satisfy all of a="1" a="2"
+            ann viewer HASH match:a=1 b=2 | has 5 words
             ann viewer HASH more         | has 4 words
             """)
     void wrongLineOfAUserIsReported(String line, String what) throws Exception {
@@ -170,7 +174,7 @@ class AccountFileTest {
     void onlyTheHashOfATokenIsStored() throws Exception {
         String secret = Token.newSecret("shop");
         Instant end = Instant.parse("2027-01-31T00:00:00Z");
-        Token token = Token.of(secret, "shop", Role.INGEST, end);
+        Token token = Token.of(secret, "shop", Role.INGEST, end, List.of());
         Path file = folder.resolve("tokens");
         AccountFile.tokens(file).add(token, "token");
 

@@ -13,6 +13,7 @@ import io.tocsin.monitor.lane.ClusterDirectory;
 import io.tocsin.monitor.lane.FixedOwnership;
 import io.tocsin.monitor.port.SilenceRequests;
 import io.tocsin.platform.call.TestPorts;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.silence.Silences;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Future;
@@ -72,10 +73,12 @@ class SilenceVerticleTest {
     }
 
     private JsonObject add(String end, String value) {
-        return silences.add(new JsonObject()
-                        .put("matchers", JsonArray.of("node=n1"))
-                        .put(end, value)
-                        .put("created_by", "ann"))
+        return silences.add(
+                        new JsonObject()
+                                .put("matchers", JsonArray.of("node=n1"))
+                                .put(end, value)
+                                .put("created_by", "ann"),
+                        AccountScope.ALL)
                 .await();
     }
 
@@ -91,12 +94,12 @@ class SilenceVerticleTest {
             int older, int upgraded, String matcher, String what) {
         JsonObject request = JsonObject.of("matchers", JsonArray.of(matcher), "for", "1h", "created_by", "ann");
         otherSchema = older;
-        assertThatThrownBy(() -> silences.add(request).await())
+        assertThatThrownBy(() -> silences.add(request, AccountScope.ALL).await())
                 .hasMessageStartingWith("the member old:5701 runs an earlier release, which does not support " + what);
         assertThat(store.stored()).isEmpty();
 
         otherSchema = upgraded;
-        silences.add(request).await();
+        silences.add(request, AccountScope.ALL).await();
         assertThat(store.stored()).hasSize(1);
     }
 
@@ -128,11 +131,11 @@ class SilenceVerticleTest {
                 .put("matchers", JsonArray.of("instance="))
                 .put("for", "1h")
                 .put("created_by", "ann");
-        assertThatThrownBy(() -> silences.add(request).await())
+        assertThatThrownBy(() -> silences.add(request, AccountScope.ALL).await())
                 .hasMessageContaining("lacks a label; confirm this with --all");
         assertThat(store.stored()).isEmpty();
 
-        silences.add(request.put("all", true)).await();
+        silences.add(request.put("all", true), AccountScope.ALL).await();
         assertThat(store.stored()).hasSize(1);
     }
 
@@ -175,9 +178,10 @@ class SilenceVerticleTest {
         Silences second = deploy(vertx, ownership.of("b"), TestPorts.create());
         store.listable = false;
 
-        String id = first.silences.caller().add(request()).await().getString("id");
+        String id =
+                first.silences.caller().add(request(), AccountScope.ALL).await().getString("id");
         assertThat(second.get().isInForce(id, NOW)).isTrue();
-        first.silences.caller().expire(id).await();
+        first.silences.caller().expire(id, AccountScope.ALL).await();
         assertThat(second.get().isInForce(id, NOW)).isFalse();
     }
 
@@ -195,7 +199,8 @@ class SilenceVerticleTest {
     void silenceThatThisMemberHasNotSeenIsEndedByTheBeginningOfItsId() {
         storeSilence("0123456789abcdef");
 
-        assertThat(silences.expire("01234567").await().getString("state")).isEqualTo("expired");
+        assertThat(silences.expire("01234567", AccountScope.ALL).await().getString("state"))
+                .isEqualTo("expired");
     }
 
     @Test
@@ -204,8 +209,9 @@ class SilenceVerticleTest {
             storeSilence("s" + i);
         }
 
-        List<Future<JsonObject>> answers =
-                Stream.generate(() -> silences.add(request())).limit(8).toList();
+        List<Future<JsonObject>> answers = Stream.generate(() -> silences.add(request(), AccountScope.ALL))
+                .limit(8)
+                .toList();
         Future.join(answers).otherwiseEmpty().await();
 
         assertThat(store.stored()).hasSize(10_000);

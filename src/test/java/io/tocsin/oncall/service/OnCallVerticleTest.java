@@ -12,6 +12,7 @@ import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.TestPorts;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -44,7 +45,7 @@ class OnCallVerticleTest {
     }
 
     private JsonObject takeOver() {
-        return requests.takeOver(JsonObject.of("for", "1h", "created_by", "bob"))
+        return requests.takeOver(JsonObject.of("for", "1h", "created_by", "bob"), AccountScope.ALL)
                 .await();
     }
 
@@ -78,7 +79,7 @@ class OnCallVerticleTest {
                 .as("also without the store")
                 .isEqualTo("bob");
         store.unreadable = false;
-        requests.endTakeover(taken.getString("id")).await();
+        requests.endTakeover(taken.getString("id"), AccountScope.ALL).await();
         assertThat(states)
                 .allSatisfy(one ->
                         assertThat(one.get().of(null, Set.of("oncall"), NOW)).containsOnlyKeys("ann"));

@@ -12,6 +12,7 @@ import io.tocsin.oncall.OnCallSettings.Layer;
 import io.tocsin.oncall.OnCallSettings.Rota;
 import io.tocsin.platform.call.Refusals;
 import io.tocsin.platform.call.TestPorts;
+import io.tocsin.silence.AccountScope;
 import io.tocsin.store.MemoryRecords;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -76,7 +77,7 @@ class SwapTest {
     }
 
     private JsonObject swap(String fields) {
-        return requests.swap(new JsonObject("{" + fields + "}").put("created_by", "ann"))
+        return requests.swap(new JsonObject("{" + fields + "}").put("created_by", "ann"), AccountScope.ALL)
                 .await();
     }
 
@@ -100,7 +101,8 @@ class SwapTest {
     void swapIsInForceOnAllMembersUntilItIsUndone(String fields, String weeks) {
         JsonObject swap = swap(fields);
         assertWeeks(weeks);
-        requests.undoSwap(swap.getString("id").substring(0, 8)).await();
+        requests.undoSwap(swap.getString("id").substring(0, 8), AccountScope.ALL)
+                .await();
         assertWeeks(REGULAR);
     }
 
@@ -120,7 +122,7 @@ class SwapTest {
         // ann now has two weeks in a row, and the clock has not moved
         String second = swap("\"with\": \"cem\"").getString("id");
         assertWeeks("ann cem ann bob bob");
-        requests.undoSwap(second).await();
+        requests.undoSwap(second, AccountScope.ALL).await();
         assertWeeks("ann ann cem bob bob");
     }
 

@@ -20,6 +20,7 @@ import io.tocsin.oncall.service.Ways;
 import io.tocsin.platform.clock.ManualClock;
 import io.tocsin.platform.clock.TimerClock;
 import io.tocsin.replay.Replays;
+import io.tocsin.silence.AccountScope;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -131,17 +132,17 @@ public final class TestPorts {
             }
 
             @Override
-            public Future<JsonObject> add(JsonObject request) {
+            public Future<JsonObject> add(JsonObject request, AccountScope scope) {
                 return answer("add", request);
             }
 
             @Override
-            public Future<JsonObject> preview(JsonObject request) {
+            public Future<JsonObject> preview(JsonObject request, AccountScope scope) {
                 return answer("preview", request);
             }
 
             @Override
-            public Future<JsonObject> expire(String id) {
+            public Future<JsonObject> expire(String id, AccountScope scope) {
                 return answer("expire", JsonObject.of("silence_id", id));
             }
 
