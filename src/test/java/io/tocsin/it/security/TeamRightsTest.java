@@ -53,7 +53,7 @@ class TeamRightsTest {
             when $m : Metric(value > 0)
             then insertLogical(Finding.of($m.name(), $m).critical("bad")); end
             rule "the switch is the cause" @notify_affected
-            when $c : Alert(alertType == "switch") $a : Alert(alertType == "server")
+            when $c : Alert(alertType == "switch", $in : cluster) $a : Alert(alertType == "server", cluster == $in)
             then insertLogical(new Consequence($a.id(), $c.id())); end
             """;
 
