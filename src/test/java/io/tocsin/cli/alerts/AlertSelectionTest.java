@@ -39,9 +39,11 @@ class AlertSelectionTest {
                 .contains("web-1: disk 9 is full")
                 .endsWith("and 2 more\nAcknowledge these 12 alerts? [y/N] ");
         assertThat(result.out()).contains("acknowledged", "12 alerts");
-        assertThat(api.requests).hasSize(2);
+        assertThat(api.requests).hasSize(3);
         assertThat(api.requests.get(0)).contains("state=firing&", "node=web-1", "alert_type=disk_usage");
-        assertThat(api.requests.get(1)).contains("on it", "[" + each(0, 12, i -> "\"a" + i + "-1\"") + "]");
+        // this member is of an earlier release, and does not know the call
+        assertThat(api.requests.get(1)).contains("/api/v1/team-choices?name=");
+        assertThat(api.requests.get(2)).contains("on it", "[" + each(0, 12, i -> "\"a" + i + "-1\"") + "]");
     }
 
     @ParameterizedTest
