@@ -77,6 +77,7 @@ class TeamRightsTest {
         Files.writeString(rules.resolve("own.drl"), RULES);
         Files.writeString(rules.resolve("routing/teams.csv"), TABLE);
         token("root", "admin");
+        token("script", "responder");
         token("ann", "responder", "--match", "team=web");
         token("dan", "responder", "--match", "team=db");
         token("Dan", "responder", "--match", "team=db");
@@ -233,7 +234,7 @@ class TeamRightsTest {
         alert("heat", "db-3", "db");
 
         PackagedJar.Result added = as("ann", "silence", "add", "alertname=heat", "--for", "1h");
-        assertThat(added.out()).contains("1 alert");
+        assertThat(added.out()).contains("1 open alert");
         assertThat(added.err()).contains("it covers only team=\"web\"");
         assertThat(http("dan").get("/api/v1/silences").json().getJsonArray("silences").stream())
                 .map(one -> ((JsonObject) one).getJsonArray("account_matchers"))
@@ -258,7 +259,8 @@ class TeamRightsTest {
         assertThat(paper.err()).contains("This also affects db, web.");
         assertThat(paper.out()).contains("for db; it goes on for the others");
 
-        assertThat(as("root", "ack", cause).err()).contains("is acknowledged for all teams, also for web");
+        // root would go on responding for db
+        assertThat(as("script", "ack", cause).err()).contains("is acknowledged for all teams, also for web");
     }
 
     @Test
