@@ -66,9 +66,11 @@ final class OnCallRoutes {
                         .checksScope()
                         .audited("undo_swap"),
                 HttpRoute.post("/api/v1/oncall/absences", Access.RESPONDER, this::addAbsence)
+                        .checksScope()
                         .audited("add_absence"),
                 HttpRoute.delete("/api/v1/oncall/absences/:id", Access.RESPONDER, this::endAbsence)
                         .parameters("ended_by")
+                        .checksScope()
                         .audited("end_absence"),
                 HttpRoute.post("/api/v1/oncall/feeds", Access.RESPONDER, this::addFeed)
                         .checksScope()
@@ -152,12 +154,16 @@ final class OnCallRoutes {
         caller.auditDetails(fields.optional("person", MAX_NAME_LENGTH), caller.detail());
         Responses.send(
                 ctx,
-                onCall.addAbsence(request)
+                onCall.addAbsence(request, caller.scope())
                         .onSuccess(added -> caller.auditDetails(added.getString("id"), shift(added))));
     }
 
     private void endAbsence(RoutingContext ctx) {
-        Responses.send(ctx, onCall.endAbsence(Caller.endedId(ctx, "ended_by", "absence")));
+        Responses.send(
+                ctx,
+                onCall.endAbsence(
+                        Caller.endedId(ctx, "ended_by", "absence"),
+                        Caller.of(ctx).scope()));
     }
 
     /** The token leaves this class only in the answer; the store gets its hash. */

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Checks, stores and describes absences. They are one shared document, so a change is in force on all members when it returns. */
 final class Absences {
@@ -105,8 +106,9 @@ final class Absences {
     }
 
     /** Ends the absence whose id begins with a text, and returns it. */
-    Future<JsonObject> end(String id, Instant now) {
+    Future<JsonObject> end(String id, Instant now, Function<String, Future<Void>> allowed) {
         return IdPrefix.find(notEnded(onCall.get().timeOff().absences(), now), Absence::id, id, "absence")
+                .compose(found -> allowed.apply(found.person()).map(found))
                 .compose(found -> change(now, all -> all.replaceAll(one -> one.equals(found) ? one.endedAt(now) : one))
                         .map(OnCallJson.write(found.endedAt(now))));
     }

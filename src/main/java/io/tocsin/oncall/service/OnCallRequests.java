@@ -40,10 +40,10 @@ public interface OnCallRequests {
      *
      * @param request unchecked: {@code created_by}, {@code until}, and perhaps {@code person} and {@code from}
      */
-    Future<JsonObject> addAbsence(JsonObject request);
+    Future<JsonObject> addAbsence(JsonObject request, AccountScope scope);
 
     /** Ends an absence now, or cancels one that has not begun. */
-    Future<JsonObject> endAbsence(String id);
+    Future<JsonObject> endAbsence(String id, AccountScope scope);
 
     /**
      * A rota in the format iCalendar.

@@ -176,6 +176,20 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                 .compose(ended -> save(ended).map(saved -> encode(ended)));
     }
 
+    /** Fails unless an account is that of a person, or may change every rota that the person's absence changes. */
+    private Future<Void> allowedPerson(String person, AccountScope scope) {
+        if (!scope.isLimited() || person.equals(scope.account())) {
+            return Future.succeededFuture();
+        }
+        List<Future<Void>> rotas = onCall.settings().rotas().values().stream()
+                .filter(rota -> rota.members().contains(person))
+                .map(rota -> allowed(rota.name(), scope))
+                .toList();
+        return rotas.isEmpty()
+                ? failed(Failure.FORBIDDEN, scope.account() + " shares no rota with " + person)
+                : Future.all(rotas).mapEmpty();
+    }
+
     /** Fails unless an account may change a rota. To cover a shift in it is not enough. */
     private Future<Void> allowed(String name, AccountScope scope) {
         Rota rota = onCall.settings().rotas().get(name);
@@ -265,14 +279,16 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     }
 
     @Override
-    public Future<JsonObject> addAbsence(JsonObject request) {
+    public Future<JsonObject> addAbsence(JsonObject request, AccountScope scope) {
         Absence absence = absences.read(request, times());
-        return older.require(List.of(Feature.ABSENCES)).compose(supported -> absences.add(absence, clock.get()));
+        return older.require(List.of(Feature.ABSENCES))
+                .compose(supported -> allowedPerson(absence.person(), scope))
+                .compose(allowed -> absences.add(absence, clock.get()));
     }
 
     @Override
-    public Future<JsonObject> endAbsence(String id) {
-        return shared.refresh().compose(fresh -> absences.end(id, clock.get()));
+    public Future<JsonObject> endAbsence(String id, AccountScope scope) {
+        return shared.refresh().compose(fresh -> absences.end(id, clock.get(), person -> allowedPerson(person, scope)));
     }
 
     @Override

@@ -196,6 +196,9 @@ class TeamRightsTest {
         onlyDb("DELETE /api/v1/oncall/takeovers/{id}", onlyDb("POST /api/v1/oncall/takeovers", "", cover), none);
         JsonObject swap = JsonObject.of("person", "dan", "with", "eve");
         onlyDb("DELETE /api/v1/oncall/swaps/{id}", onlyDb("POST /api/v1/oncall/swaps", "", swap), none);
+        JsonObject away = JsonObject.of(
+                "person", "eve", "until", Instant.now().plusSeconds(86_400).toString());
+        onlyDb("DELETE /api/v1/oncall/absences/{id}", onlyDb("POST /api/v1/oncall/absences", "", away), none);
         JsonObject feed = JsonObject.of("rota", "db-oncall");
         onlyDb("DELETE /api/v1/oncall/feeds/{id}", onlyDb("POST /api/v1/oncall/feeds", "", feed), none);
 
