@@ -377,6 +377,7 @@ public final class Appliance implements AutoCloseable {
         OnCallPart people = new OnCallPart(
                 vertx, onCall, store, members.ownership(), ports.onCall(), monitor::storedSilences, clock);
         people.readTimesIn(this::timeZone);
+        people.warnOfGapsIn(() -> monitor.rules().routes().namesByRow());
         people.load();
         start(monitor, PartSettings::monitor);
         deploy(replays());

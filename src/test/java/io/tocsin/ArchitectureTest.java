@@ -272,7 +272,7 @@ class ArchitectureTest {
             notify | store | Outbox LeaseHeldException FencedException RecordStore ServiceIncident PhoneStore MessageLog SentMessage DocumentKind DocumentStore SharedDocuments DeliveryPlan ChangeFilter DeliveryTraits OutageMessage MergedTriggers History Store StoreException | it delivers what was decided and records how it went
             notify | monitor.plan |                                      | it plans no notification
             api    | store | History Diagnostics AlertStatistics StoreException AuditLog Note NoteStore RecordStore UsedLink StoreSettings | it reads, and writes down what was done and nothing else
-            api    | silence | MatcherSet                                   | it filters alerts as silences do
+            api    | silence | MatcherSet AccountScope                      | it filters alerts as silences do, and passes on what an account may change
             cli.admin.backup | store | StoreFiles StoreSettings StoreException | it moves the files of a database and never reads them
             scenario | store | Transaction ClusterSnapshot       | a scenario keeps nothing on disk
             cli.rules.replay | store | Transaction ClusterSnapshot             | a replay keeps nothing on disk

@@ -73,7 +73,8 @@ final class RouteRows {
     /** Null if the alert is routed as if there were no table. */
     private RowRouting routing(Alert alert, long now) {
         RowRouting ofOutage = OutageRouting.concerns(alert)
-                ? OutageRouting.of(alert, table, labelsOfNode, asked -> include(asked, Instant.ofEpochMilli(now)))
+                ? OutageRouting.of(
+                        alert, table, settings, labelsOfNode, asked -> include(asked, Instant.ofEpochMilli(now)))
                 : null;
         if (ofOutage != null) {
             return ofOutage;

@@ -192,7 +192,7 @@ configuration:
          docs/guides/share-rules.md"}
       zone:
         {type: zone, default: UTC, skippable: true, reload: true, about: "of the hours in rules, routing tables, rotas and maintenance
-         windows; with defaults: 3, the default is time_zone"}
+         windows; with defaults: 3 or higher, the default is time_zone"}
       stuck_after:
         {type: duration, default: 10s, min: 1s, skippable: true, about: a rule that has not returned for this long is
          quarantined and its thread replaced}
@@ -202,7 +202,7 @@ configuration:
 
   time_zone:
     {type: zone, example: Europe/Vienna, otherwise: rules.zone, skippable: true, reload: true, about: "of times in commands and messages, and
-     with defaults: 3 of all hours that name no zone, except the schedules of cron jobs;
+     with defaults: 3 or higher of all hours that name no zone, except the schedules of cron jobs;
      in a message, that of the receiver, its person or its rota comes first"}
 
   holidays:
@@ -394,7 +394,7 @@ configuration:
           every: {type: duration, default: 10s, min: 1s, about: interval}
           timeout:
             {type: duration, min: 1ms, example: 2s, about: up to every,
-             otherwise: "2s; 10s with nagios, or with http and defaults: 3; every if shorter"}
+             otherwise: "2s; 10s with nagios, or with http and defaults: 3 or higher; every if shorter"}
           labels:
             {type: map, example: {team: db}, pattern: '[a-zA-Z_]\w*', about: "of its alerts and its node, see docs/guides/labels.md",
              invalid: "is not a label name; allowed: letters, digits and _"}

@@ -19,7 +19,7 @@ class ApiError extends Error {
   }
 }
 
-/** The current session: `{user, role, accounts, csrf}`; null until it is loaded. */
+/** The current session: `{user, role, accounts, csrf, matchers}`; null until it is loaded. */
 export let session = null;
 
 const ROLES = ['viewer', 'responder', 'admin'];
@@ -27,6 +27,14 @@ const ROLES = ['viewer', 'responder', 'admin'];
 /** Whether the user may acknowledge and resolve alerts. */
 export function canRespond() {
   return session !== null && ROLES.indexOf(session.role) >= ROLES.indexOf('responder');
+}
+
+/** The module that applies the matchers of an account, once one has logged in. */
+let scope = null;
+
+/** Whether the user may respond, and the account's matchers allow a thing of a kind: `alert`, `response`, `node` or `silence`. */
+export function mayChange(kind, thing) {
+  return canRespond() && (!session.matchers || !scope || scope[kind](session, thing));
 }
 
 /** Whether the user may change how the appliance works, such as sending test messages. */
@@ -43,6 +51,7 @@ export function loginRequired() {
 export async function loadSession() {
   try {
     session = await get('/api/v1/session');
+    if (session.matchers) scope = await import('./account-scope.js').catch(() => null);
   } catch (e) {
     if (e.status === 404) {
       session = { user: null, role: 'admin', accounts: false, csrf: null };

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tocsin.bus.Failure;
 import io.tocsin.model.AlertState;
+import io.tocsin.model.Incident;
 import io.tocsin.model.LabelMatcher;
+import io.tocsin.model.NotificationState;
 import io.tocsin.model.Silence;
 import io.tocsin.model.Suppression;
 import io.tocsin.monitor.port.Command;
+import io.tocsin.oncall.Absence;
 import io.tocsin.oncall.OnCallSettings;
 import io.tocsin.oncall.Recipients;
 import io.tocsin.silence.AccountScope;
@@ -205,6 +208,44 @@ class TeamScopeTest extends SchedulesFixture {
                 .filteredOn(Suppression::isSilenceNotice)
                 .allMatch(one -> ChangeFilter.MESSAGES.skips(one, "unknown").isEmpty());
         assertThat(sent(59)).containsExactly("1 db ACKNOWLEDGED switch", "2 shop ACKNOWLEDGED switch");
+    }
+
+    @Test
+    void teamThatHasOnlyIncidentsGetsOneThatIsAcknowledgedAndEndsWithTheCause() {
+        Recipients all = fixture.monitor().recipients();
+        fixture.reconfigure(0, all, new OutputSettings(Map.of(), Set.of(), Set.of("db", "net"), Map.of()));
+        netSilences(0, "node=sw1");
+        put(0, "switch", "sw1", "net", CRITICAL);
+        put(1, "server", "db-1", "db", CRITICAL);
+        put(2, "server", "db-2", "db", CRITICAL);
+        assertThat(fixture.notifications)
+                .filteredOn(one -> one.receiver().equals("db") && one.state() != NotificationState.SKIPPED)
+                .singleElement()
+                .matches(one -> Incident.isTaken(one)
+                        && ChangeFilter.PAGERDUTY.skips(one, "unknown").isEmpty());
+        put(9, "server", "db-1", "db", 0);
+        put(9, "server", "db-2", "db", 0);
+        put(10, "switch", "sw1", "net", 0);
+        assertThat(sent(70)).containsExactly("1 db ACKNOWLEDGED switch", "10 db RESOLVED switch");
+    }
+
+    @Test
+    void personOfAnAffectedTeamWhoIsAwayIsPassedOverAlsoIfThatBeginsMeanwhile() {
+        start("labels,receivers,escalate\nteam=net,net,never\nteam=db,ann bob,ann after 5m every 5m\n", "net");
+        Set<String> receivers = fixture.monitor().recipients().receivers();
+        Absence away = new Absence("1", "ann", MonitorFixture.at(8 * 60), MonitorFixture.at(86_400), "ann");
+        fixture.configure(new Recipients(receivers, PEOPLE, List.of(), Map.of(), List.of(away)), 0);
+        switchFails("db");
+        assertThat(sent(12)).containsExactly("6 ann-phone ESCALATED switch", "11 bob-phone ESCALATED switch");
+
+        put(13, "server", "db-1", "db", 0);
+        put(13, "switch", "sw1", "net", 0);
+        sent(120);
+        put(120, "switch", "sw2", "net", CRITICAL);
+        put(121, "server", "db-2", "db", CRITICAL);
+        assertThat(sent(127))
+                .containsExactly(
+                        "120 net FIRED switch", "121 bob-phone FIRED switch", "126 bob-phone ESCALATED switch");
     }
 
     @Test

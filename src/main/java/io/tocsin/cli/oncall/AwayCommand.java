@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tocsin.cli.command.ActorOption;
 import io.tocsin.cli.command.ApiClient;
 import io.tocsin.cli.command.RemoteCommand;
+import io.tocsin.cli.command.Reply;
 import io.tocsin.cli.output.Exit;
 import io.tocsin.cli.output.Json;
 import io.tocsin.cli.output.ServerTimes;
@@ -64,7 +65,7 @@ final class AwayCommand extends RemoteCommand {
         Json.putIfSet(body, "person", person);
         JsonNode absence = api().post(ABSENCES, body, "from", "until", "person");
         reply.print(absence, List.of(Json.text(absence, "id")), () -> print(absence));
-        absence.path("gaps").forEach(gap -> reply.warn(gap(gap, api().times())));
+        warnOfGaps(absence, api().times(), reply);
         return 0;
     }
 
@@ -78,10 +79,19 @@ final class AwayCommand extends RemoteCommand {
                 + Json.text(absence, "id").replaceAll("-.*", ""));
     }
 
-    /** The warning about a time in which everybody of a rota is away. */
-    static String gap(JsonNode gap, ServerTimes times) {
-        return "nobody else is there in " + Json.text(gap, "rota") + " " + span(gap, times) + ", so "
-                + Json.text(gap, "person") + " is paged although away; add an override with ./tocsin oncall take";
+    /** Warns of the times in a response in which everybody of a rota, or of a row of a routing table, is away. */
+    static void warnOfGaps(JsonNode response, ServerTimes times, Reply reply) {
+        for (JsonNode gap : response.path("gaps")) {
+            reply.warn(gap(gap, "rota", times) + "; add an override with ./tocsin oncall take");
+        }
+        for (JsonNode gap : response.path("row_gaps")) {
+            reply.warn(gap(gap, "row", times) + "; name a rota or a further person in that row");
+        }
+    }
+
+    private static String gap(JsonNode gap, String place, ServerTimes times) {
+        return "nobody else is there in " + Json.text(gap, place) + " " + span(gap, times) + ", so "
+                + Json.text(gap, "person") + " is paged although away";
     }
 
     private static String span(JsonNode one, ServerTimes times) {

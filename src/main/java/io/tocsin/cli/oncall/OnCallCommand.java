@@ -63,7 +63,7 @@ public final class OnCallCommand extends RemoteCommand {
                 reply.note(Json.text(person, "name") + " has no way that works, and is passed over");
             }
         }
-        onCall.path("gaps").forEach(gap -> reply.warn(AwayCommand.gap(gap, api().times())));
+        AwayCommand.warnOfGaps(onCall, api().times(), reply);
         for (Table more : List.of(
                 takeovers(onCall.path("takeovers")), absences(onCall.path("absences")), feeds(onCall.path("feeds")))) {
             if (!more.isEmpty()) {

@@ -39,6 +39,7 @@ public final class OutageRouting {
     public static RowRouting of(
             Alert outage,
             RouteTable table,
+            RowSettings settings,
             Function<String, List<Map<String, String>>> labelsOfNode,
             Predicate<RowHours> inHours) {
         Severity severity = outage.severity();
@@ -51,19 +52,18 @@ public final class OutageRouting {
                 return null;
             }
             ofServers.addAll(rows);
-            sets.add(rows.stream().map(RouteRow::target).toList());
+            sets.add(settings.targets(rows));
         }
         List<RouteRow> own = table.applyingTo(outage, inHours);
-        List<RowTarget> kept = own.stream()
+        List<RouteRow> kept = own.stream()
                 .filter(row -> ofServers.contains(row)
                         || losses.stream().noneMatch(loss -> RouteTable.fits(row, loss, severity)))
-                .map(RouteRow::target)
                 .toList();
         if (kept.isEmpty()) {
             // by these sets, it keeps the shipped routes and escalation wherever one of its servers does
             return new RowRouting(outage, List.of(), List.copyOf(sets));
         }
-        return kept.size() == own.size() ? null : new RowRouting(outage, kept);
+        return kept.size() == own.size() ? null : new RowRouting(outage, settings.targets(kept));
     }
 
     /** The labels of the alert about each server. Those that are back count too, so that the routing stays while they return. */

@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,19 @@ public final class RouteTable {
     /** Whether a label can take an alert to a row that notifies no one, as {@code env=test} often does. */
     public boolean canMute(String label, String value) {
         return muting.stream().anyMatch(matchers -> matchers.asksFor(label, value));
+    }
+
+    /** By the place of each row, such as {@code routing/teams.csv:3}, all names that it can notify. The default escalation counts as its first rota. */
+    public Map<String, Set<String>> namesByRow() {
+        Map<String, Set<String>> all = new LinkedHashMap<>();
+        for (RouteRow row : rows()) {
+            Set<String> names = row.target().names();
+            if (row.target().escalation() == null) {
+                names.add(FallbackWarning.ROTA);
+            }
+            all.put(row.rule().place(), names);
+        }
+        return all;
     }
 
     /** All rows, in the order in which they count. */

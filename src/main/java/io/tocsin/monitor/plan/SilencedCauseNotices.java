@@ -3,13 +3,16 @@ package io.tocsin.monitor.plan;
 import io.tocsin.model.Ack;
 import io.tocsin.model.AffectedTeam;
 import io.tocsin.model.ChangeKind;
+import io.tocsin.model.Incident;
 import io.tocsin.model.Suppression;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * Tells the teams that a cause affects that another team has silenced it. Their own alerts are its consequences, so they would
- * otherwise hear nothing until the silence ends. It has the form of {@link SilenceNotices}, which calls nobody and opens no incident.
+ * otherwise hear nothing until the silence ends. It has the form of {@link SilenceNotices}, which calls nobody.
+ *
+ * <p>A team that has nothing but PagerDuty gets an incident that is acknowledged at once, as it does for a cause that somebody has taken.
  */
 public final class SilencedCauseNotices {
     private SilencedCauseNotices() {}
@@ -30,6 +33,8 @@ public final class SilencedCauseNotices {
         }
         Ack ack = new Ack(notices.now, silence.by(), silence.text(), silence.until(), false);
         Notice.News news = new Notice.News(ChangeKind.ACKNOWLEDGED, null, silence.text(), ack);
+        Notice.News taken = new Notice.News(
+                ChangeKind.ACKNOWLEDGED, null, silence.text() + "; " + silence.by() + Incident.TAKEN, ack);
         for (Audience audience : notices.audiences.teams()) {
             AffectedTeam team = audience.team();
             if (!teams.contains(team.key())) {
@@ -38,6 +43,12 @@ public final class SilencedCauseNotices {
             Audience routed = audience.named(team.route().receivers());
             Set<String> receivers =
                     new TreeSet<>(TeamNotifications.leastDisturbing(routed, notices.recipients, incidentReceivers));
+            Set<String> incidents = new TreeSet<>(routed.receivers());
+            incidents.retainAll(incidentReceivers);
+            incidents.retainAll(receivers);
+            // SilenceNotices acknowledges an incident that is open already
+            incidents.removeAll(notices.heard());
+            incidents.forEach(one -> notices.add(new Notice(one, routed, taken, Notice.Occasion.SILENCED_CAUSE)));
             receivers.removeAll(incidentReceivers);
             if (team.ack() == null) {
                 // they have been told already, for consequences of another severity

@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Checks, stores and describes absences. They are one shared document, so a change is in force on all members when it returns. */
 final class Absences {
@@ -46,8 +48,11 @@ final class Absences {
     private final OnCall onCall;
     private final SharedDocuments shared;
     private final Context context;
+    private final Supplier<Map<String, Set<String>>> rows;
 
-    Absences(OnCall onCall, SharedDocuments shared, Context context) {
+    /** @param rows gives those of {@link RowGaps} */
+    Absences(OnCall onCall, SharedDocuments shared, Context context, Supplier<Map<String, Set<String>>> rows) {
+        this.rows = rows;
         this.onCall = onCall;
         this.shared = shared;
         this.context = context;
@@ -153,6 +158,12 @@ final class Absences {
         return gaps;
     }
 
+    /** The same for the rows of routing tables, until the end of each absence. */
+    JsonArray rowGaps(Recipients recipients, Instant now) {
+        return new RowGaps(rows.get(), recipients)
+                .of(notEnded(recipients.timeOff().absences(), now), now);
+    }
+
     /** Computes up to a year of shifts. */
     private JsonObject withEffects(Absence absence) {
         Recipients with = onCall.get();
@@ -172,7 +183,10 @@ final class Absences {
                 }
             }
         });
-        return OnCallJson.write(absence).put("covers", covers).put("gaps", gaps);
+        return OnCallJson.write(absence)
+                .put("covers", covers)
+                .put("gaps", gaps)
+                .put("row_gaps", new RowGaps(rows.get(), with).of(List.of(absence), absence.from()));
     }
 
     private static JsonObject encode(String rota, Shift shift) {

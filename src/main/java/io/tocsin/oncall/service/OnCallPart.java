@@ -45,6 +45,7 @@ public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
     private Map<String, Rota> stored;
 
     private Supplier<ZoneId> timeZone = () -> ZoneOffset.UTC;
+    private Supplier<Map<String, Set<String>>> rows = Map::of;
     private Settings applied;
     private OnCallVerticle rotas;
     private ShiftNoticeVerticle notices;
@@ -88,6 +89,15 @@ public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
     }
 
     /**
+     * Has absences warn of the gaps that they leave in routing tables too. Call it before {@link #start}.
+     *
+     * @param names gives, by the place of each row in force, all names that it can notify
+     */
+    public void warnOfGapsIn(Supplier<Map<String, Set<String>>> names) {
+        rows = names;
+    }
+
+    /**
      * Stores the configured rotas, and puts them in force with the stored contact methods, absences and overrides. Call it before monitors
      * start, so that their first notification reaches the right person. Blocks.
      */
@@ -104,7 +114,7 @@ public final class OnCallPart implements AppliancePart<OnCallPart.Settings> {
         applied = settings;
         stored = settings.onCall().rotas();
         rotas = new OnCallVerticle(onCall, store.takeovers(), documents, ownership, clock::instant, ports);
-        verticles.deploy(rotas.inZone(timeZone).beside(OlderMembers.of(store, ownership)));
+        verticles.deploy(rotas.inZone(timeZone).withRows(rows).beside(OlderMembers.of(store, ownership)));
         notices = new ShiftNoticeVerticle(
                 onCall,
                 documents,

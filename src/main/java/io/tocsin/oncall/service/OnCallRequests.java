@@ -11,7 +11,7 @@ import java.time.Duration;
  * its sender allows the rota.
  */
 public interface OnCallRequests {
-    /** {@code {rotas, people, feeds, takeovers, absences, gaps, holidays}}, with the shifts of the time ahead. */
+    /** {@code {rotas, people, feeds, takeovers, absences, gaps, row_gaps, holidays}}, with the shifts of the time ahead. */
     Future<JsonObject> list(Duration ahead);
 
     /**
@@ -36,7 +36,8 @@ public interface OnCallRequests {
     Future<JsonObject> undoSwap(String id, AccountScope scope);
 
     /**
-     * Enters an absence. The result has {@code covers}, the shifts that others get, and {@code gaps}, in which everybody is away.
+     * Enters an absence. The result has {@code covers}, the shifts that others get, and {@code gaps} and {@code row_gaps}, in which
+     * everybody of a rota or of a row is away.
      *
      * @param request unchecked: {@code created_by}, {@code until}, and perhaps {@code person} and {@code from}
      */

@@ -58,6 +58,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     private final Duration patience;
     private OlderMembers older = OlderMembers.NONE;
     private Supplier<ZoneId> zone = () -> ZoneOffset.UTC;
+    private Supplier<Map<String, Set<String>>> rows = Map::of;
     private SharedDocuments shared;
     private Calendars calendars;
     private Absences absences;
@@ -102,6 +103,12 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         return this;
     }
 
+    /** Has it look for the gaps that absences leave in these {@linkplain RowGaps rows}. Call it before the deployment. */
+    OnCallVerticle withRows(Supplier<Map<String, Set<String>>> names) {
+        rows = names;
+        return this;
+    }
+
     private TimeParser times() {
         return new TimeParser(zone.get(), clock.get());
     }
@@ -110,7 +117,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
     public Future<?> start() {
         shared = new SharedDocuments(vertx, ownership, documents, new InForce(), patience);
         calendars = new Calendars(onCall, documents, shared, context);
-        absences = new Absences(onCall, shared, context);
+        absences = new Absences(onCall, shared, context, rows);
         ports.requests().serve(context, this);
         PersonStore people = new PersonStore(onCall, documents, shared, context);
         TestMessages messages = ports.testMessages().caller(SendResult.LONGEST);
@@ -314,6 +321,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
                 .put("feeds", calendars.list())
                 .put("absences", Absences.list(recipients, now))
                 .put("gaps", Absences.gaps(recipients, now, now.plus(HORIZON)))
+                .put("row_gaps", absences.rowGaps(recipients, now))
                 .put("holidays", OnCallJson.write(onCall.settings().holidays()))
                 .put(
                         "takeovers",
@@ -347,6 +355,7 @@ final class OnCallVerticle extends VerticleBase implements OnCallRequests {
         return new JsonObject()
                 .put("name", rota.name())
                 .put("zone", rota.zone().getId())
+                .put("people", new JsonArray(rota.members().stream().sorted().toList()))
                 .put("now", encode(coming.get(0), now, horizon))
                 .put("next", coming.size() == 1 ? null : encode(coming.get(1), now, horizon))
                 .put("shifts", shifts)

@@ -9,7 +9,8 @@
  *   <li>{@link TakeoverRequest} checks who may override a shift, and for how long. {@link OnCallVerticle} creates and
  *       ends the override.
  *   <li>{@link SwapRequest} finds the shifts that two people trade, and {@link Swap} is the pair of overrides for that.
- *   <li>{@link Absences} checks and stores who is away, and finds the gaps that this leaves.
+ *   <li>{@link Absences} checks and stores who is away, and finds the gaps that this leaves in rotas. {@link RowGaps} finds
+ *       those in routing tables.
  *   <li>{@link WayChanges} lets a person choose and test contact methods, and confirm a number.
  *   <li>{@link Calendars} has the events and feeds of calendars.
  *   <li>{@link ShiftNoticeText} words the notices about shifts.

@@ -6,4 +6,4 @@ keys:
   status: {type: number, min: 100, max: 599, example: 204, otherwise: any of 200 to 299, about: "with http: expected status"}
   body: {type: regex, example: ok|ready, about: "with http: regular expression that the body contains"}
   follow_redirects:
-    {type: flag, example: true, otherwise: "false, or true with defaults: 3", about: "with http: unless status is a 3xx"}
+    {type: flag, example: true, otherwise: "false, or true with defaults: 3 or higher", about: "with http: unless status is a 3xx"}

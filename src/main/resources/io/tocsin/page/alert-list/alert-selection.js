@@ -4,10 +4,9 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { ackDurations } from '../alert/alert-actions.js';
-import { canAcknowledge, canResolve, teamOf } from '../alert/alert-actions.js';
+import { ackDurations, canAcknowledge, canResolve, teamOf } from '../alert/alert-actions.js';
 import { countAlerts, isSilenced, SEVERITIES } from './alert-filter.js';
-import { canRespond, post } from '../api.js';
+import { canRespond, mayChange, post } from '../api.js';
 import { capitalize, formatCount, formatTime, inLocalTime, pluralize } from '../format.js';
 import { live } from '../live-state.js';
 import { invalidate } from '../query-cache.js';
@@ -28,7 +27,7 @@ const ACTIONS = {
     body: (name, note, duration) => ({ acknowledged_by: name, ack_message: note, ack_for: duration || null }),
   },
   silence: {
-    verb: 'Silence', past: 'Silenced', applies: (alert) => !isSilenced(alert), others: 'silenced already',
+    verb: 'Silence', past: 'Silenced', applies: (alert) => !isSilenced(alert) && mayChange('alert', alert), others: 'silenced already',
     effect: 'Receivers are not notified of them. Later alerts are not silenced.', durations: DURATIONS, duration: '2h',
     body: (name, note, duration) => ({ created_by: name, comment: note, for: duration }),
   },
@@ -111,7 +110,8 @@ async function act(name, ids) {
   const open = openAlerts(ids);
   const alerts = open.filter(action.applies);
   if (!alerts.length || outcome?.sending) return;
-  const leftOut = [[ids.length - open.length, 'resolved'], [open.length - alerts.length, action.others]];
+  const own = open.filter((alert) => mayChange(name === 'ack' ? 'response' : 'alert', alert)).length;
+  const leftOut = [[ids.length - open.length, 'resolved'], [open.length - own, 'of other teams'], [own - alerts.length, action.others]];
   const form = await confirm(action, alerts, leftOut);
   const user = form && await userName();
   const team = user && (name === 'ack' ? await teamOf(alerts, user) : {});

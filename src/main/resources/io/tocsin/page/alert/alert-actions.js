@@ -4,7 +4,7 @@
  * ended is sent again after the next log-in of the same user.
  * @module
  */
-import { beforeLogOut, canRespond, loginRequired, post, session } from '../api.js';
+import { beforeLogOut, loginRequired, mayChange, post, session } from '../api.js';
 import { formatDuration } from '../format.js';
 import { applyAlert } from '../live-state.js';
 import { cachedGet } from '../query-cache.js';
@@ -37,13 +37,18 @@ export function actionState({ id }) {
 }
 
 /** Whether the user can acknowledge an alert. */
-export function canAcknowledge({ id, state }) {
-  return canRespond() && state === 'firing' && !unsent.has(id) && !sending.has(id);
+export function canAcknowledge(alert) {
+  return alert.state === 'firing' && !unsent.has(alert.id) && canAnswer(alert);
+}
+
+/** Whether the user can escalate an alert, or change its acknowledgement. */
+export function canAnswer(alert) {
+  return (alert.state === 'firing' || alert.state === 'acknowledged') && !sending.has(alert.id) && mayChange('response', alert);
 }
 
 /** Whether the user can resolve an alert. */
-export function canResolve({ id, state }) {
-  return canRespond() && (state === 'firing' || state === 'acknowledged') && !sending.has(id);
+export function canResolve(alert) {
+  return canAnswer(alert) && mayChange('alert', alert);
 }
 
 /**

@@ -4,7 +4,7 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { actionState, canResolve, escalate } from './alert-actions.js';
+import { actionState, canAnswer, escalate } from './alert-actions.js';
 import { hasCause, isSilenced } from '../alert-list/alert-filter.js';
 import { get } from '../api.js';
 import { dialogButtons, showDialog } from '../ui.js';
@@ -14,7 +14,7 @@ let opening = false;
 
 /** The button; nothing for an alert that does not escalate. */
 export function escalateButton(alert) {
-  if (!canResolve(alert) || actionState(alert).sendAt || hasCause(alert) || isSilenced(alert)) return nothing;
+  if (!canAnswer(alert) || actionState(alert).sendAt || hasCause(alert) || isSilenced(alert)) return nothing;
   return html`<button class="button text" type="button" data-act="escalate" @click=${() => ask(alert)}>Escalate now</button>`;
 }
 

@@ -3,7 +3,7 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { canResolve, changeDuration, withdraw } from './alert-actions.js';
+import { canAnswer, changeDuration, withdraw } from './alert-actions.js';
 import { ACK_DURATIONS, dialogButtons, showDialog } from '../ui.js';
 
 /** @typedef {{id: string, state: string, incident?: ?{team_acks?: object[]}}} Alert */
@@ -14,7 +14,7 @@ import { ACK_DURATIONS, dialogButtons, showDialog } from '../ui.js';
  * @returns {unknown} a template
  */
 export function handBackButtons(alert) {
-  if (!canResolve(alert) || !(alert.state === 'acknowledged' || alert.incident?.team_acks?.length)) return nothing;
+  if (!canAnswer(alert) || !(alert.state === 'acknowledged' || alert.incident?.team_acks?.length)) return nothing;
   return html`<button class="button" type="button" data-act="unack" @click=${() => askToWithdraw(alert)}>Withdraw acknowledgement</button>
     <button class="button" type="button" data-act="ack-for" @click=${() => askForDuration(alert)}>Change duration</button>`;
 }

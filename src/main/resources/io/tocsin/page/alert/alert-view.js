@@ -4,10 +4,11 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { ackDurations, acknowledge, canAcknowledge, handsOff, notes, resolve } from './alert-actions.js';
+import { ackDurations, acknowledge, canAcknowledge, canResolve, handsOff, notes, resolve } from './alert-actions.js';
 import { consequencesOf, consequencesPanel } from './alert-consequences.js';
 import { escalateButton } from './alert-escalation.js';
 import { hasCause, isSilenced, startedAt } from '../alert-list/alert-filter.js';
+import { mayChange } from '../api.js';
 import { handBackButtons } from './alert-hand-back.js';
 import { chipsOf, labelLink } from './alert-labels.js';
 import { notesOf, notesPanel, previousNote } from './alert-notes.js';
@@ -185,7 +186,7 @@ function actions(alert) {
         <option value=${value} .selected=${value === duration}>${text}</option>`)}</select></label>
     <div class="actions"><button class="button primary" data-act="ack">Acknowledge</button>
       ${handBackButtons(alert)}${escalateButton(alert)}
-      <button class="button text" type="button" data-act="resolve" @click=${() => resolve(alert)}>Resolve</button></div>
+      ${canResolve(alert) ? html`<button class="button text" type="button" data-act="resolve" @click=${() => resolve(alert)}>Resolve</button>` : nothing}</div>
   </form>`;
 }
 
@@ -202,7 +203,7 @@ function acknowledgeWithNote(alert) {
 function recoveryStop(alert, transitions) {
   const recoveries = transitions.filter(isRecovery);
   const stopped = recoveries.some(({ detail }) => detail.includes('hands off: '));
-  if (!canAcknowledge(alert) || !recoveries.length || stopped) return nothing;
+  if (!canAcknowledge(alert) || !canResolve(alert) || !recoveries.length || stopped) return nothing;
   return html`<button class="button" data-act="hands-off" title="No further recovery actions for this alert"
     @click=${() => handsOff(alert)}>Stop recovery actions</button>`;
 }
@@ -213,7 +214,7 @@ function silencing(alert) {
   if (alert.state === 'resolved') return nothing;
   if (isSilenced(alert)) return silencedNotice(key, alert);
   const node = alert.node ? [[`all of ${alert.node}`, [equal('cluster', alert.cluster), equal('node', alert.node)]]] : [];
-  return silenceForm(key, [['this alert', matchersOf(alert)], ...node]);
+  return mayChange('alert', alert) ? silenceForm(key, [['this alert', matchersOf(alert)], ...node]) : nothing;
 }
 
 /** The last hour of the alert's windows and totals, and of its reading. The limit of a window is none of its readings. */

@@ -5,7 +5,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { isChange } from '../alert-list/alert-filter.js';
 import { rowText } from '../alert/alert-text.js';
-import { canRespond, post } from '../api.js';
+import { mayChange, post } from '../api.js';
 import { checkState, checkTable, loadChecks } from './check-table.js';
 import { hasOwnClusters } from '../alert-list/cluster-cards.js';
 import { clusterCharts } from './cluster-charts.js';
@@ -48,15 +48,16 @@ export function view() {
   const history = loadHistory(detailed, true);
   // a site that is only probed has no machine to show
   const probedOnly = checks.some(history.of) && probes.length === checks.length && !hasUsage(node);
+  const isOwn = mayChange('node', { ...which, labels: node?.labels });
   return html`<div class="stack">
     <header class="panel pad view-header ${toneClass(node && stateOf(node).word)}">
       <p class="breadcrumbs"><a href="#/nodes">Nodes</a>${hasOwnClusters() ? html` › <a href=${linkTo('cluster', cluster)}><bdi>${cluster}</bdi></a>` : nothing}</p>
       <div class="title-line"><h1><bdi>${name}</bdi></h1>${node ? [nodeState(node), silencedFlag(node)] : nothing}
         <span>${labelChips(node?.labels, (q) => navigate('nodes', '', { q }))}</span></div>
       ${node ? properties(node, probedOnly) : unknown(response)}
-      <div class="node-actions">${canRespond() ? html`<button class="button" data-act="plan-silence"
+      <div class="node-actions">${isOwn ? html`<button class="button" data-act="plan-silence"
           @click=${() => navigate('silences', '', live.clusters.size === 1 ? { node: name } : which)}>Silence…</button>` : nothing}
-        ${node && canRespond() ? html`<button class="button" data-act="forget" @click=${() => forget(which)}>Forget…</button>` : nothing}</div>
+        ${node && isOwn ? html`<button class="button" data-act="forget" @click=${() => forget(which)}>Forget…</button>` : nothing}</div>
       ${refusal?.cluster === cluster && refusal.node === name ? html`<p class="error" role="alert">${refusal.message}</p>` : nothing}
     </header>
     ${openAlerts(which)}

@@ -30,8 +30,8 @@ export function shiftText({ person, from, until }) {
 /**
  * The calendar.
  * @param {Map<string, object[]>} shifts by rota, as {@link shiftsOf} returns them
- * @param {{weeks: number, holidays: string[], people: string[], me: string, marked: string[], choose: Function|null}} options `marked` has keys of shifts, and
- *   `choose` gets a shift that is clicked
+ * @param {{weeks: number, holidays: string[], people: string[], me: string, marked: string[], choosable: string[], choose: Function}} options
+ *   `marked` has keys of shifts, and `choose` gets a shift that is clicked in one of the rotas `choosable`
  */
 export function calendar(shifts, options) {
   const today = new Date(serverNow());
@@ -56,7 +56,7 @@ function place(time) {
   return (((time.getDay() + 6) % 7) + (time.getHours() + time.getMinutes() / 60) / 24) / 7 * 100;
 }
 
-function bar(shift, monday, end, { people, me, marked, choose }) {
+function bar(shift, monday, end, { people, me, marked, choosable, choose }) {
   const from = new Date(shift.from ?? serverNow());
   const until = shift.until ? new Date(shift.until) : end;
   if (from >= end || until <= monday) return nothing;
@@ -70,6 +70,6 @@ function bar(shift, monday, end, { people, me, marked, choose }) {
   const text = html`<span aria-hidden="true"><bdi>${shift.person ?? 'No one'}</bdi> <small>${begins && shift.from ? `from ${clockText(from)}` : ''}${shift.override ? ' (override)' : ''}</small></span>`;
   const style = `left: ${left}%; width: ${width}%`;
   // the rest of a shift in a later week is no further stop for the keyboard
-  return choose ? html`<button type="button" class=${classes} .style=${style} title=${label} tabindex=${begins ? 0 : -1} @click=${() => choose(shift)}>${text}<b class="visually-hidden">${label}</b></button>`
+  return choosable.includes(shift.rota) ? html`<button type="button" class=${classes} .style=${style} title=${label} tabindex=${begins ? 0 : -1} @click=${() => choose(shift)}>${text}<b class="visually-hidden">${label}</b></button>`
     : html`<span class=${classes} .style=${style} title=${label} role="img" aria-label=${label}>${text}</span>`;
 }

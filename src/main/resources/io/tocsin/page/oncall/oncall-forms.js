@@ -192,18 +192,18 @@ function awayText(person, from, until) {
   return `${person} is away from ${spanText(from, until)}.`;
 }
 
-/** The warning about a time in which everybody of a rota is away. */
-export function gapText({ rota, person, starts_at: from, ends_at: until }) {
-  return `Nobody else is there in ${rota} from ${spanText(from, until)}, so ${person} is paged although away.`;
+/** The warning about a time in which everybody of a rota, or of a row of a routing table, is away. */
+export function gapText({ rota, row, person, starts_at: from, ends_at: until }) {
+  return `Nobody else is there in ${rota ?? row} from ${spanText(from, until)}, so ${person} is paged although away.`;
 }
 
 const iso = (time) => (time === null ? undefined : new Date(time).toISOString());
 
 function away(person, from, until) {
   return run(async (name) => {
-    const { covers, gaps } = await post(`${PATH}/absences`, { person, from: iso(from), until: iso(until), created_by: name });
+    const { covers, gaps, row_gaps: ofRows } = await post(`${PATH}/absences`, { person, from: iso(from), until: iso(until), created_by: name });
     const others = [...new Set(covers.map((one) => one.person))];
-    return [awayText(person, from, until), others.length ? `The shifts go to ${others.join(', ')}.` : '', ...gaps.slice(0, 1).map(gapText)].join(' ');
+    return [awayText(person, from, until), others.length ? `The shifts go to ${others.join(', ')}.` : '', ...[...gaps, ...ofRows].slice(0, 1).map(gapText)].join(' ');
   });
 }
 

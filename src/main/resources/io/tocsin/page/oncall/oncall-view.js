@@ -24,7 +24,7 @@ const shiftsOfResponse = new WeakMap();
 /** The view. */
 export function view() {
   const response = cachedGet(`${PATH}?days=${MANY_WEEKS * 7 + 1}`, REFRESH_MS);
-  const { rotas = [], people = [], takeovers = [], absences = [], gaps = [] } = response.data ?? {};
+  const { rotas = [], people = [], takeovers = [], absences = [], gaps = [], row_gaps: rowGaps = [] } = response.data ?? {};
   return html`<div class="title-line"><h1>On call</h1>
       <a class="push" href="#/routes">Who would be notified?</a><a href="#/ways">How to reach me</a></div>
     <div class="stack">
@@ -32,34 +32,49 @@ export function view() {
       ${response.data && !rotas.length ? html`<section class="panel pad"><p class="muted">No rotas. Add one under <code>oncall</code> in the configuration.</p></section>` : nothing}
       ${people.filter(({ receivers }) => !receivers.length).map(({ name }) => html`<p class="tone-warn">
         <a href=${linkTo('ways', name)}>${name}</a> has no way that works, and is passed over.</p>`)}
-      ${gaps.slice(0, MOST_GAPS).map((gap) => html`<p class="tone-warn">${gapText(gap)}</p>`)}
+      ${[...gaps, ...rowGaps].slice(0, MOST_GAPS).map((gap) => html`<p class="tone-warn">${gapText(gap)}</p>`)}
       ${rotas.length ? plan(response.data) : nothing}
       ${takeovers.length ? html`<section class="panel pad" aria-labelledby="overrides-title"><h2 id="overrides-title">Overrides</h2>
-        ${overrideTable(takeovers)}</section>` : nothing}
+        ${overrideTable(takeovers, rotas)}</section>` : nothing}
       ${absences.length ? html`<section class="panel pad" aria-labelledby="absences-title"><h2 id="absences-title">Absences</h2>
-        ${absenceTable(absences)}</section>` : nothing}
+        ${absenceTable(absences, rotas)}</section>` : nothing}
     </div>`;
+}
+
+/** Whether the user may change the shifts of a rota. An account with matchers has to be on it. */
+function mayPlan(rota) {
+  return canRespond() && (!session.matchers || Boolean(rota?.people.includes(session.user)));
+}
+
+/** Whether the user may enter and end the absences of a person, which change all rotas of that person. */
+function mayExcuse(person, rotas) {
+  if (!session?.matchers || person === session.user) return canRespond();
+  const changed = rotas.filter(({ people }) => people.includes(person));
+  return changed.length > 0 && changed.every(mayPlan);
 }
 
 function plan(data) {
   const { rotas, people, takeovers, holidays = [] } = data;
   if (!shiftsOfResponse.has(data)) shiftsOfResponse.set(data, new Map(rotas.map((rota) => [rota.name, shiftsOf(rota, takeovers)])));
   const shifts = shiftsOfResponse.get(data);
-  const all = [...shifts.values()].flat();
+  const choosable = rotas.filter(mayPlan).map(({ name }) => name);
+  const own = new Map(choosable.map((name) => [name, shifts.get(name)]));
+  const all = [...own.values()].flat();
   const names = people.map(({ name }) => name);
   const me = names.find((name) => name.toLowerCase() === (session?.user ?? savedName()).toLowerCase());
-  const ownRota = rotas.find(({ name }) => shifts.get(name).some(({ person }) => person === me)) ?? rotas[0];
+  const everybody = names.filter((name) => mayExcuse(name, rotas));
+  const ownRota = rotas.find(({ name }) => own.get(name)?.some(({ person }) => person === me)) ?? rotas.find(mayPlan);
   const weeks = route.query.has('more') ? MANY_WEEKS : FEW_WEEKS;
   return html`<section class="panel pad oncall-now" aria-label="On call now"><dl class="properties flat">${rotas.map(({ name, now, next }) => html`<div><dt><bdi>${name}</bdi></dt>
       <dd>${now.person ? iconLabel('healthy', now.person) : iconLabel('unhealthy', 'No one is on call')}
         ${now.ends_at ? `until ${timeText(now.ends_at)}` : ''}${next ? `, then ${next.person ?? 'no one'}` : ''}</dd></div>`)}</dl>
-      ${canRespond() ? html`<div class="choices"><button class="button" data-act="open-swap" @click=${() => openSwap(all, me)}>Swap shifts…</button>
-        <button class="button" data-act="open-override" @click=${() => openOverride(ownRota.name, me ?? ownRota.next?.person)}>Add override…</button>
+      ${own.size || everybody.length ? html`<div class="choices">${own.size ? html`<button class="button" data-act="open-swap" @click=${() => openSwap(all, me)}>Swap shifts…</button>
+        <button class="button" data-act="open-override" @click=${() => openOverride(ownRota.name, me ?? ownRota.next?.person)}>Add override…</button>` : nothing}
         <button class="button" data-act="open-absence" @click=${() => openAbsence(me)}>Add absence…</button></div>` : nothing}</section>
-    ${openForm({ shifts, me, everybody: names, people: people.filter(({ receivers }) => receivers.length).map(({ name }) => name) })}
+    ${openForm({ shifts: own, me, everybody, people: people.filter(({ receivers }) => receivers.length).map(({ name }) => name) })}
     <section class="panel pad" aria-labelledby="calendar-title"><div class="title-line"><h2 id="calendar-title">The next ${weeks} weeks</h2>
-        <span class="small">${canRespond() ? 'Choose a shift to swap or override it. ' : ''}Times are in ${ZONE}.</span></div>
-      ${calendar(shifts, { weeks, holidays, people: names, me, marked: markedShifts(), choose: canRespond() ? (shift) => openSwap(all, me, shift) : null })}
+        <span class="small">${own.size ? 'Choose a shift to swap or override it. ' : ''}Times are in ${ZONE}.</span></div>
+      ${calendar(shifts, { weeks, holidays, people: names, me, marked: markedShifts(), choosable, choose: (shift) => openSwap(all, me, shift) })}
       <div class="choices"><button class="button" @click=${() => updateQuery({ more: weeks === FEW_WEEKS ? 'yes' : '' })}>Show ${weeks === FEW_WEEKS ? MANY_WEEKS : FEW_WEEKS} weeks</button>
         <button class="button" aria-expanded=${route.query.has('list')} @click=${() => updateQuery({ list: route.query.has('list') ? '' : 'yes' })}>Shifts as a list</button>
         <p class="small">Subscribe in a calendar program: ${rotas.map(({ name }) => html`<a href=${relative(`${PATH}/calendars/${encodeURIComponent(name)}.ics`)}>${name}.ics</a> `)}</p></div>
@@ -67,12 +82,12 @@ function plan(data) {
         <ul>${ofRota.map((shift) => html`<li>${shiftText(shift)}${shift.override ? ' (override)' : ''}</li>`)}</ul></div>`) : nothing}</section>`;
 }
 
-function overrideTable(takeovers) {
+function overrideTable(takeovers, rotas) {
   return html`<div class="scroll" tabindex="0" role="region" aria-labelledby="overrides-title"><table class="responsive">
     <thead><tr><th>Person</th><th>Rota</th><th>From</th><th>Until</th><th>By</th><th><span class="visually-hidden">Actions</span></th></tr></thead>
     <tbody>${takeovers.map((one) => html`<tr><td class="title">${one.person}${one.swap_id ? html`<span class="flag">swap</span>` : nothing}</td><td data-label="rota">${one.rota}</td>
       <td data-label="from">${timeText(one.starts_at)}</td><td data-label="until">${timeText(one.ends_at)}</td><td data-label="by">${one.created_by}</td>
-      <td class="right">${canRespond() ? endButton(one) : nothing}</td></tr>`)}</tbody></table></div>`;
+      <td class="right">${mayPlan(rotas.find(({ name }) => name === one.rota)) ? endButton(one) : nothing}</td></tr>`)}</tbody></table></div>`;
 }
 
 function endButton(one) {
@@ -80,12 +95,12 @@ function endButton(one) {
   return html`<button class="button" data-act=${action} aria-label="${label} from ${timeText(one.starts_at)}" ?disabled=${isSending()} @click=${() => end(one, !!one.swap_id)}>${text}</button>`;
 }
 
-function absenceTable(absences) {
+function absenceTable(absences, rotas) {
   return html`<div class="scroll" tabindex="0" role="region" aria-labelledby="absences-title"><table class="responsive">
     <thead><tr><th>Person</th><th>From</th><th>Until</th><th>By</th><th><span class="visually-hidden">Actions</span></th></tr></thead>
     <tbody>${absences.map((one) => html`<tr><td class="title">${one.person}</td>
       <td data-label="from">${timeText(one.starts_at)}</td><td data-label="until">${timeText(one.ends_at)}</td><td data-label="by">${one.created_by}</td>
-      <td class="right">${canRespond() ? html`<button class="button" data-act="end-absence" aria-label="End the absence of ${one.person} from ${timeText(one.starts_at)}"
+      <td class="right">${mayExcuse(one.person, rotas) ? html`<button class="button" data-act="end-absence" aria-label="End the absence of ${one.person} from ${timeText(one.starts_at)}"
         ?disabled=${isSending()} @click=${() => endAbsence(one)}>End</button>` : nothing}</td></tr>`)}</tbody></table></div>`;
 }
 

@@ -4,7 +4,7 @@
  */
 import { html, nothing } from '../lib/lit-html.js';
 import { hasCause } from '../alert-list/alert-filter.js';
-import { canRespond, del, post } from '../api.js';
+import { canRespond, del, mayChange, post } from '../api.js';
 import { capitalize, formatTime, pluralize } from '../format.js';
 import { invalidate } from '../query-cache.js';
 import { requestRender } from '../render.js';
@@ -113,7 +113,7 @@ async function run(key, action) {
 export function silencedNotice(key, alert) {
   const { kind, id, comment } = alert.suppression;
   return html`<div class="silence-form"><span>${capitalize(suppressionText(alert))}${comment ? `: ${comment}` : ''}</span>
-    ${kind === 'silence' && canRespond() ? html`<button class="button" data-act="expire" ?disabled=${isSending(key)}
+    ${kind === 'silence' && mayChange('silence', { id }) ? html`<button class="button" data-act="expire" ?disabled=${isSending(key)}
       @click=${() => expire(key, id)}>Expire silence</button>` : nothing}
     ${silenceResult(key)}</div>`;
 }

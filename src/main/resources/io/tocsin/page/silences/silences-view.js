@@ -3,7 +3,7 @@
  * @module
  */
 import { html, nothing } from '../lib/lit-html.js';
-import { canRespond } from '../api.js';
+import { canRespond, mayChange } from '../api.js';
 import { pluralize } from '../format.js';
 import { iconLabel } from '../icons.js';
 import { timeText } from '../planned-time.js';
@@ -46,7 +46,7 @@ function matchersText({ matchers }) {
 
 function row(one) {
   const [icon, state] = STATES[one.state];
-  const ends = one.kind === 'silence' && one.state !== 'expired' && canRespond();
+  const ends = one.kind === 'silence' && one.state !== 'expired' && mayChange('silence', one);
   return html`<tr><td class="title"><code>${matchersText(one)}</code>${one.comment ? html`<div class="small">${one.comment}</div>` : nothing}</td>
     <td>${iconLabel(icon, state)}</td>
     <td class="right" data-label="suppressed">${one.alerts === undefined || one.state !== 'active' ? '–' : pluralize(one.alerts, 'alert')}</td>

@@ -9,6 +9,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.tocsin.Appliance;
 import io.tocsin.FreePorts;
 import io.tocsin.Slow;
+import io.tocsin.api.access.AccountChanges;
 import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.Overrides;
 import io.tocsin.fake.FakePushService;
@@ -201,6 +202,58 @@ class MembersInOneProcessTest {
         members.remove(1).close();
         await().untilAsserted(() -> assertThat(first.get(then).body()).contains("it may be on " + address(1)));
         assertThat(first.get(readings).json().getJsonArray("gaps").encode()).contains("it may be on " + address(1));
+    }
+
+    @Test
+    void matchersOfAnAccountHoldAtAnotherOwnerAndItsSilenceAndAbsenceOutliveAFailover() throws Exception {
+        Path tokens = folder.resolve("tokens");
+        String admin = AccountChanges.createToken(tokens, "root", "admin", null);
+        String limited = AccountChanges.createToken(tokens, "ann", "responder", null, "team=web");
+        moreKeys = Map.of("accounts.tokens_file", tokens.toString());
+        Path rules = EditedRules.only(folder.resolve("rules"), "threshold/memory", "routing/log")
+                .withTimes("0s", "1h")
+                .folder();
+        time = new RunningClock(Instant.parse("2026-03-02T02:00:00Z"));
+        start(rules, time.clock());
+        start(rules, time.clock());
+        HttpCaller root = new HttpCaller(members.get(0).address(), admin);
+        HttpCaller ann = new HttpCaller(members.get(0).address(), limited);
+        String cluster = CLUSTERS.stream()
+                .filter(one ->
+                        address(1).equals(MemberPorts.owners(ports, Set.of(one)).get(one)))
+                .findFirst()
+                .orElseThrow();
+        Map<String, String> ack = new HashMap<>();
+        for (String team : List.of("web", "db")) {
+            JsonObject reading =
+                    SampleMessages.memory(team, 97).put("cluster", cluster).put("ttl", "1h");
+            await().untilAsserted(() -> root.telemetry(reading.put("labels", JsonObject.of("team", team))));
+            String id = await().until(() -> root.alerts("&state=firing&node=" + team), found -> !found.isEmpty())
+                    .get(0)
+                    .getString("id");
+            ack.put(team, "/api/v1/alerts/" + id + "/ack");
+        }
+        await().until(() -> address(1).equals(owners(root).get(cluster)));
+        JsonObject none = new JsonObject();
+        await().until(() -> ann.post(ack.get("db"), none).status() == 403);
+        await().until(() -> ann.post(ack.get("web"), none).status() == 200);
+        HttpCaller atOwner = new HttpCaller(members.get(1).address(), limited);
+        JsonObject silence = JsonObject.of("matchers", JsonArray.of("cluster=" + cluster), "for", "1h");
+        await().until(() -> atOwner.post("/api/v1/silences", silence).status() == 200);
+        JsonObject absence = JsonObject.of("until", "2026-03-09");
+        await().until(() -> atOwner.post("/api/v1/oncall/absences", absence).status() == 200);
+
+        members.remove(1).close();
+        await().until(() -> address(0).equals(owners(root).get(cluster)));
+        await().until(() -> ann.post(ack.get("db"), none).status() == 403);
+        await().untilAsserted(() -> {
+            JsonObject kept =
+                    root.get("/api/v1/silences").json().getJsonArray("silences").getJsonObject(0);
+            assertThat(kept.getJsonArray("account_matchers")).containsExactly("team=\"web\"");
+            assertThat(kept.getInteger("alerts")).isOne();
+            assertThat(root.get("/api/v1/oncall").json().getJsonArray("absences"))
+                    .isNotEmpty();
+        });
     }
 
     @Test

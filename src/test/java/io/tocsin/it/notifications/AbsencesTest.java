@@ -144,6 +144,24 @@ class AbsencesTest {
     }
 
     @Test
+    void rowThatNamesNobodyElseIsWarnedOf() throws Exception {
+        Files.writeString(
+                Files.createDirectories(folder.resolve("rules/routing")).resolve("teams.csv"),
+                "labels,receivers,escalate\nteam=a,bob,never\nteam=b,bob,ann after 5m\nteam=c,bob,\n");
+        start(false);
+        run("oncall", "away", "--from", "2026-03-27", "--until", "2026-03-27", "--person", "ann");
+        String gap = "teams.csv:%d from 2026-03-%d 00:00 CET until 2026-03-%d 00:00 CET, so bob is paged although away";
+        String[] gaps = {gap.formatted(2, 26, 29), gap.formatted(3, 27, 28), gap.formatted(4, 27, 28)};
+
+        assertThat(run("oncall", "away", "--from", "2026-03-26", "--until", "2026-03-28", "--person", "bob"))
+                .contains(gaps);
+        assertThat(run("oncall")).contains(gaps);
+        assertThat(run("route", "test", "severity=critical", "team=b", "--at", "thu 03:00"))
+                .contains("fired ann ann/sms")
+                .doesNotContain("bob/sms");
+    }
+
+    @Test
     void jobWhoseScheduleIsReadInUtcIsWarnedOnce() throws Exception {
         start(false);
         assertThat(config.warnings())

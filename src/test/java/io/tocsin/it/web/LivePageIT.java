@@ -26,4 +26,8 @@ class LivePageIT {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class OnCall extends OnCallCases {}
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Teams extends PageTeamCases {}
 }

@@ -92,6 +92,7 @@ final class Site implements AutoCloseable {
     private final ClusterSimulator simulator;
     Topology topology;
     List<TransientNodeSettings> transientNodes = List.of();
+    int defaults = 1;
     int second;
     private final String table;
 
@@ -109,7 +110,7 @@ final class Site implements AutoCloseable {
         return rules.withRouteTables(new RouteFiles(Map.of("routing/teams.csv", table)));
     }
 
-    private static Recipients recipients() {
+    private Recipients recipients() {
         Set<String> receivers = new HashSet<>(Set.of("log", "slack", "pagerduty", "db-chat", "db-pager", "web-chat"));
         Map<String, List<Contact>> people = new HashMap<>();
         Map<String, Rota> rotas = new HashMap<>();
@@ -120,7 +121,7 @@ final class Site implements AutoCloseable {
                     List.of(person), LocalDateTime.of(2025, 1, 6, 9, 0), Duration.ofDays(7), false, List.of());
             rotas.put(rota, new Rota(rota, ZoneOffset.UTC, List.of(always)));
         });
-        return new Recipients(receivers, new OnCallSettings(Map.of(), people, rotas), List.of());
+        return new Recipients(receivers, new OnCallSettings(Map.of(), people, rotas).withDefaults(defaults), List.of());
     }
 
     /** The names from {@code s001} on, both ends included. */
