@@ -297,21 +297,22 @@ public final class RuleSession implements AutoCloseable {
     }
 
     /**
-     * Removes the series of a kind that a label distinguishes, as {@link #forget(String)} does.
+     * Removes the series that a varying label distinguishes, as {@link #forget(String)} does.
      *
+     * @param byKind where the label varies, by the kind of series
      * @return the newest reading of each series that they are without the label, to be put after {@link #endForgetting}
      */
-    public Collection<Reading> forget(VaryingLabel label) {
+    public Collection<Reading> forget(String label, Map<String, VaryingLabel> byKind) {
         Stream<Reading> packed = facts.series()
                 .packed()
-                .filter(row -> row.page().labels(row.row()).containsKey(label.label()))
+                .filter(row -> row.page().labels(row.row()).containsKey(label))
                 .map(UnreadSeries.Row::newest);
         List<Series> distinguished = Stream.concat(
                         facts.series().unpacked().stream().map(Series::newest), packed)
-                .filter(one -> one.labels().containsKey(label.label())
-                        && !one.head().infoLabels().contains(label.label())
-                        && label.covers(one.node())
-                        && label.kind().equals(one.kind()))
+                .filter(one -> one.labels().containsKey(label)
+                        && !one.head().infoLabels().contains(label)
+                        && byKind.containsKey(one.kind())
+                        && byKind.get(one.kind()).covers(one.node()))
                 .map(one -> facts.series().get(one.key()))
                 .sorted(Comparator.comparingLong(Series::number))
                 .toList();

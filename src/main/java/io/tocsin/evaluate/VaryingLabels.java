@@ -12,6 +12,7 @@ import io.tocsin.model.Timing;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -145,9 +146,19 @@ public final class VaryingLabels {
         return true;
     }
 
-    /** The labels found since the last call. */
-    public List<VaryingLabel> drainFound() {
-        return drain(found);
+    /**
+     * The labels found since the last call, by their name and then by the kind of series. A label that was found on several nodes
+     * is there once, with all of them: a rollout shows it on hundreds of nodes in one batch, and each would cost a search of all series.
+     */
+    public Map<String, Map<String, VaryingLabel>> drainFound() {
+        if (found.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Map<String, VaryingLabel>> byName = new LinkedHashMap<>();
+        for (VaryingLabel one : drain(found)) {
+            byName.computeIfAbsent(one.label(), any -> new LinkedHashMap<>()).put(one.kind(), one);
+        }
+        return byName;
     }
 
     /** The labels that distinguish series again since the last call. */

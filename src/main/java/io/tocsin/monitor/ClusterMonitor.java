@@ -319,19 +319,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     /** Adds findings about the names in telemetry: labels that vary or make too many groups, and nodes that differ in letter case only. */
     private void updateNameFindings() {
-        for (VaryingLabel label : session.varyingLabels().drainFound()) {
-            Collection<Reading> newest = session.forget(label);
-            String because = "label " + label.label() + " takes a new value in each reading";
-            evidence.labelVaries(label, true);
-            endForgotten(because);
-            for (Reading reading : newest) {
-                if (reading.fresh()) {
-                    take(reading);
-                } else {
-                    session.restore(reading, now);
-                }
-            }
-        }
+        session.varyingLabels().drainFound().forEach(this::leaveOut);
         session.varyingLabels().drainEnded().forEach(label -> evidence.labelVaries(label, false));
         Collection<Set<String>> similar = session.sources().drainSimilar();
         if (similar != null) {
@@ -358,6 +346,20 @@ public final class ClusterMonitor implements AutoCloseable {
         List<Standing> doubts = nodeResolver.drainDoubts();
         if (doubts != null) {
             evidence.replace(Set.of(InternalFindings.DOUBTFUL_NODE), doubts);
+        }
+    }
+
+    /** Merges the series that differ only in a label which varies. */
+    private void leaveOut(String label, Map<String, VaryingLabel> byKind) {
+        Collection<Reading> newest = session.forget(label, byKind);
+        byKind.values().forEach(found -> evidence.labelVaries(found, true));
+        endForgotten("label " + label + " takes a new value in each reading");
+        for (Reading reading : newest) {
+            if (reading.fresh()) {
+                take(reading);
+            } else {
+                session.restore(reading, now);
+            }
         }
     }
 

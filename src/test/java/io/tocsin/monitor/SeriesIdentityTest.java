@@ -388,6 +388,20 @@ class SeriesIdentityTest extends SharedRulesFixture {
         assertThat(subjects("slow")).as("it varies on so many nodes").containsExactly("n1/write");
     }
 
+    /** Node after node, each would cost a search of all series and a change of the alert, while no other alert is evaluated. */
+    @Test
+    void labelThatVariesOnManyNodesAtOnceIsLeftOutInOneStep() {
+        for (int pod = 0; pod < 200; pod++) {
+            List<LatencyMetric> batch = new ArrayList<>();
+            for (int node = 0; node < 30; node++) {
+                batch.add(latencyOf("test-" + node, pod, 9, "pod-" + pod));
+            }
+            fixture.put(pod, batch.toArray(LatencyMetric[]::new));
+        }
+        assertThat(fixture.alert("label_varies").firedMessage()).startsWith("label pool of latency write takes");
+        assertThat(fixture.monitor().session().size()).isEqualTo(30);
+    }
+
     private static LatencyMetric latencyOf(String node, double second, double ms, String pool) {
         return new LatencyMetric(head(node, second, Map.of("pool", pool)), "write", ms, Percentile.P95, null);
     }
