@@ -68,17 +68,13 @@ class HeapLimitIT {
         }
     }
 
+    /**
+     * The pods are spread over so many metrics that none has a hundred of them on a node. Otherwise, once a slow run has taken
+     * five minutes, {@code pod} counts as a label that varies, its series are merged, and the heap never fills.
+     */
     private HttpCaller.Answer send(IntFunction<String> pod) {
         List<Sample> samples = IntStream.range(0, SAMPLES)
-                .mapToObj(i -> new Sample(
-                        Map.of(
-                                "__name__", "requests_" + i % 10,
-                                "instance", "10.0.0." + i % 200 + ":9100",
-                                "job", "node",
-                                "namespace", "shop",
-                                "pod", "checkout-7d9f8b6c5-" + pod.apply(i)),
-                        i,
-                        0))
+                .mapToObj(i -> sample(i, pod.apply(i)))
                 .toList();
         byte[] body = WriteRequests.compressed(WriteRequests.version1(samples));
         // as senders do, repeats what is to be tried again
@@ -86,6 +82,18 @@ class HeapLimitIT {
                 .until(
                         () -> appliance.http().post("/api/v1/write", "application/x-protobuf", body),
                         answer -> answer.status() != 503);
+    }
+
+    private static Sample sample(int i, String pod) {
+        return new Sample(
+                Map.of(
+                        "__name__", "requests_" + Math.floorMod(pod.hashCode(), 499),
+                        "instance", "10.0.0." + i % 200 + ":9100",
+                        "job", "node",
+                        "namespace", "shop",
+                        "pod", "checkout-7d9f8b6c5-" + pod),
+                i,
+                0);
     }
 
     private void printFigures(int megabytes, List<Duration> refusals) {
