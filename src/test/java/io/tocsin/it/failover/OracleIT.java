@@ -290,7 +290,9 @@ class OracleIT {
         String told = history(http, alert.getString("id"), "transitions").stream()
                 .filter(one -> !SILENT.contains(one.getString("kind")))
                 .map(one -> one.getString("kind") + " (" + one.getString("detail") + ")")
-                .collect(Collectors.joining(", "));
+                .collect(Collectors.joining(", "))
+                // the two worlds run by real clocks, and a history waits for members that restart
+                .replaceAll("back after \\w+,", "back soon,");
         return String.join(
                 " ",
                 alert.getString("cluster"),
