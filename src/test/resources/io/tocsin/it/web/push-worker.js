@@ -14,11 +14,14 @@
   let opened = null;
   clients.openWindow = async (url) => { opened = url; };
 
+  // Chromium forgets a notification that it is about to show if it is asked for the list meanwhile, so this waits for its turn
+  const listed = () => self.inTurn(() => registration.getNotifications());
+
   const requests = {
-    list: async () => (await registration.getNotifications()).map((one) => [
+    list: async () => (await listed()).map((one) => [
       one.title, one.body.split('\n')[0], one.silent ? 'silent' : 'rings', ...one.actions.map(({ title }) => title)].join(' | ')),
     async press({ action }) {
-      const [notification] = await registration.getNotifications();
+      const [notification] = await listed();
       let handled;
       dispatchEvent(Object.assign(new Event('notificationclick'), { notification, action, waitUntil: (work) => { handled = work; } }));
       await handled;
