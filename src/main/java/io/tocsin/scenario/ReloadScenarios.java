@@ -54,7 +54,7 @@ public final class ReloadScenarios {
      * Runs the scenarios below a folder, except the guards, which {@link GuardCheck} runs. Blocks.
      *
      * @param files selects and orders the names of the scenario files
-     * @param giveWay asked before each case; once it is true, the rest is skipped
+     * @param giveWay asked before each case and each of its actions, on any thread; once it is true, the rest is skipped
      */
     public Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> files, BooleanSupplier giveWay) {
         long end = System.nanoTime() + limit.toNanos();
@@ -83,10 +83,10 @@ public final class ReloadScenarios {
             try {
                 Scenario scenario = ScenarioReader.read(tree.files().get(name));
                 for (Scenario.Case one : scenario.guard() ? List.<Scenario.Case>of() : scenario.cases()) {
-                    if (giveWay.getAsBoolean()) {
+                    CaseResult result = giveWay.getAsBoolean() ? null : runner.run(scenario.file(), one, giveWay);
+                    if (result == null) {
                         break;
                     }
-                    CaseResult result = runner.run(scenario.file(), one);
                     cases.add(new Case(name, Text.clean(result.name()), result.line(), result.passed()));
                     if (!result.passed()) {
                         problems.add(failure(name, result));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Runs cases under one rule set, with the shipped receivers and those that the rules route to. Thread-safe. */
@@ -76,10 +77,20 @@ public final class ScenarioRunner {
      * @param file the name of the scenario file, for the result
      */
     public CaseResult run(String file, Scenario.Case one) {
+        return run(file, one, () -> false);
+    }
+
+    /**
+     * The same for a case that something more urgent may end, as a long one takes a second or more.
+     *
+     * @param giveWay asked before each action, on the thread of the case
+     * @return null if the case has given way
+     */
+    CaseResult run(String file, Scenario.Case one, BooleanSupplier giveWay) {
         long began = System.nanoTime();
         AtomicReference<Scenario.TimedAction> current = new AtomicReference<>();
         try {
-            return threads.run(tracker -> run(file, one, tracker, current));
+            return threads.run(tracker -> run(file, one, tracker, current, giveWay));
         } catch (CaseThreads.StuckException stuck) {
             Scenario.TimedAction at = current.get();
             ExpectationMismatch failure = ExpectationMismatch.failed(
@@ -100,7 +111,11 @@ public final class ScenarioRunner {
     }
 
     private CaseResult run(
-            String file, Scenario.Case one, WorkTracker tracker, AtomicReference<Scenario.TimedAction> current) {
+            String file,
+            Scenario.Case one,
+            WorkTracker tracker,
+            AtomicReference<Scenario.TimedAction> current,
+            BooleanSupplier giveWay) {
         long began = System.nanoTime();
         AddedAlerts added = new AddedAlerts(rules, file);
         ObservedChanges observed = new ObservedChanges(one.start().at(), added::isAdded);
@@ -117,6 +132,9 @@ public final class ScenarioRunner {
                 observed::add)) {
             Map<String, Long> firedBefore = Map.of();
             for (Scenario.TimedAction action : one.timeline()) {
+                if (giveWay.getAsBoolean()) {
+                    return null;
+                }
                 current.set(action);
                 WorkTracker.Work work = tracker.begin(one.name(), rules);
                 simulator.advance(action.at());

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,6 +158,20 @@ class ReloadScenariosTest {
                 .isEqualTo("case \"50 is silent\": line 6, at 0s: rule: rule \"memory is high\" (memory.drl:6) did not"
                         + " return within 6s");
         assertThat(result.problems().get(1).what()).contains("90 fires");
+    }
+
+    @Test
+    void caseThatHasBegunGivesWayAndHasNoResult() throws Exception {
+        Thread caller = Thread.currentThread();
+        AtomicInteger actions = new AtomicInteger();
+        BooleanSupplier afterOneAction = () -> actions.addAndGet(Thread.currentThread() == caller ? 0 : 1) > 1;
+        try (RuleSet set = RuleSet.load(rules)) {
+            ReloadScenarios.Result result = new ReloadScenarios(Duration.ofMinutes(1), threads)
+                    .run(set, rules, UnaryOperator.identity(), afterOneAction);
+            assertThat(actions).hasValue(2);
+            assertThat(result.cases()).isEmpty();
+            assertThat(result.problems()).isEmpty();
+        }
     }
 
     @Test

@@ -17,7 +17,7 @@ record DeferredScenarios(RuleSetCheck check, ThresholdOnlyChange change, UnaryOp
     /**
      * Runs them, and reports every problem as a warning. Blocks.
      *
-     * @param giveWay asked before each case; the result is incomplete once it has been true
+     * @param giveWay asked before and during each case; the result is incomplete once it has been true
      */
     RuleSetCheck.Result run(RuleSet inForce, Path folder, BooleanSupplier giveWay) {
         RuleSetCheck.Result result = check.run(inForce, folder, order, giveWay);

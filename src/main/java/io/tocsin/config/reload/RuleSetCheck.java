@@ -16,7 +16,7 @@ interface RuleSetCheck {
      * @param rules the compiled rules
      * @param folder the folder of the rules and their scenarios
      * @param selection selects and orders the scenario files to run, from the names of all
-     * @param giveWay asked before each case; once it is true, the rest is skipped
+     * @param giveWay asked before and during each case, on any thread; once it is true, the rest is skipped
      */
     Result run(RuleSet rules, Path folder, UnaryOperator<List<String>> selection, BooleanSupplier giveWay);
 
