@@ -11,15 +11,21 @@ public final class FailedRule {
 
     private FailedRule() {}
 
-    /** The rule's name; null if neither the exception nor its causes tell it. */
+    /**
+     * The rule's name; null if neither the exception nor its causes tell it. It is also null if they name several, as in
+     * {@code [Rule "a", "b" in x.drl]}. Those are all rules that had the constraint when it was compiled, and "a" may have been
+     * corrected or quarantined since.
+     */
     public static String of(Throwable thrown) {
         if (thrown instanceof ConsequenceException consequence && consequence.getRule() != null) {
             return consequence.getRule().getName();
         }
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            Matcher name = NAME.matcher(String.valueOf(cause.getMessage()));
+            String message = String.valueOf(cause.getMessage());
+            Matcher name = NAME.matcher(message);
             if (name.find()) {
-                return name.group(1) != null ? name.group(1) : name.group(2);
+                String first = name.group(1) != null ? name.group(1) : name.group(2);
+                return message.startsWith(", \"", name.end()) || name.find() ? null : first;
             }
         }
         return null;

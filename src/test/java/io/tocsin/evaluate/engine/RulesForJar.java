@@ -4,6 +4,7 @@ import io.tocsin.evaluate.parse.RuleFolder;
 import io.tocsin.evaluate.rules.RuleFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,7 +23,7 @@ public final class RulesForJar {
                 new RuleFiles(RuleFolder.read(rules, false).withoutDrafts().texts());
         Map<String, String> texts = files.compilable();
         if (!texts.isEmpty() && !ShippedRuleModule.contains(texts)) {
-            RuleCompiler.discard(CompiledRuleCache.compile(texts, cache, CompiledRuleCache.build(jar)));
+            CompiledRuleCache.compile(texts, List.of(), cache, CompiledRuleCache.build(jar));
         }
     }
 }
