@@ -413,7 +413,10 @@ public final class Appliance implements AutoCloseable {
                 memberHealth::check,
                 clock,
                 registry,
-                ports.monitor().members()));
+                ports.monitor().members(),
+                settings.hazelcast()
+                        .openPorts(settings.http().accounts().required())
+                        .orElse(null)));
     }
 
     private void startReload() throws StartFailure {

@@ -68,7 +68,8 @@ final class StartupBanner {
                         members.address() == null
                                 ? "local to this process"
                                 : "Hazelcast " + settings.hazelcast().clusterName() + " at " + members.address() + ", "
-                                        + Text.counted(members.size(), "member"))
+                                        + Text.counted(members.size(), "member")
+                                        + (members.keyId() == null ? "" : ", key " + members.keyId()))
                 .with("Stop", "Ctrl-C");
     }
 

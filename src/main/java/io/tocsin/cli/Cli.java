@@ -3,6 +3,7 @@ package io.tocsin.cli;
 import io.tocsin.cli.admin.BackupCommand;
 import io.tocsin.cli.admin.CompletionCommand;
 import io.tocsin.cli.admin.HelpCommand;
+import io.tocsin.cli.admin.KeyCommand;
 import io.tocsin.cli.admin.RestoreCommand;
 import io.tocsin.cli.admin.TokenCommand;
 import io.tocsin.cli.admin.UserCommand;
@@ -165,6 +166,7 @@ public final class Cli {
         all.put("new", () -> new NewCommand());
         all.put("user", () -> new UserCommand());
         all.put("token", () -> new TokenCommand());
+        all.put("key", () -> new KeyCommand());
         all.put("backup", () -> new BackupCommand());
         all.put("restore", () -> new RestoreCommand());
         all.put("rules", () -> new RulesCommand());

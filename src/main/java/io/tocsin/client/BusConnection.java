@@ -69,19 +69,25 @@ final class BusConnection {
      * @throws IOException if that is not possible at present; the message is for people
      */
     static BusConnection open(JoinSettings settings, List<Handlers.Subscription> subscriptions) throws IOException {
-        MemberProbe.Reached reached = MemberProbe.reach(settings.members());
+        // read for each join, so that an application which a new key has locked out returns once its file is replaced
+        MemberKey key = settings.keyFile() == null ? null : MemberKey.read(settings.keyFile());
+        MemberProbe.Reached reached = MemberProbe.reach(settings.members(), key);
         String host = settings.host() == null
                 ? reached.localAddress()
                 : InetAddress.getByName(settings.host()).getHostAddress();
         Config config = config(settings, host, reached.members());
         BusConnection connection = null;
         try {
-            connection = new BusConnection(Hazelcast.newHazelcastInstance(config));
+            connection = new BusConnection(
+                    key == null
+                            ? Hazelcast.newHazelcastInstance(config)
+                            : PatchedHazelcast.start(
+                                    config, key, peer -> log.log(Level.DEBUG, "refused a connection: " + peer)));
             // the oldest process looks for separated members, also for those that did not answer just now
             settings.members()
                     .forEach(member ->
                             config.getNetworkConfig().getJoin().getTcpIpConfig().addMember(member.toString()));
-            connection.startBus(settings, host, subscriptions);
+            connection.startBus(settings, host, key, subscriptions);
             return connection;
         } catch (ExecutionException | TimeoutException | RuntimeException | LinkageError failure) {
             if (connection != null) {
@@ -110,7 +116,7 @@ final class BusConnection {
         return config;
     }
 
-    private void startBus(JoinSettings settings, String host, List<Handlers.Subscription> subscriptions)
+    private void startBus(JoinSettings settings, String host, MemberKey key, List<Handlers.Subscription> subscriptions)
             throws ExecutionException, TimeoutException {
         if (members().isEmpty()) {
             throw new IllegalStateException("Hazelcast answers, but no member of Tocsin is in the cluster \""
@@ -124,6 +130,9 @@ final class BusConnection {
         bus.setConnectTimeout(2000);
         bus.setClusterPingInterval(2000);
         bus.setClusterPingReplyInterval(10_000);
+        if (key != null) {
+            MemberTls.secure(bus, key);
+        }
         vertx = await(
                 Vertx.builder().with(options).withClusterManager(new Manager()).buildClustered(), START_LIMIT);
         context = vertx.getOrCreateContext();

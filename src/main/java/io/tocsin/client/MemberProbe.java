@@ -4,11 +4,8 @@ import io.tocsin.model.Text;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +17,6 @@ import java.util.regex.Pattern;
 final class MemberProbe {
     private static final int DEFAULT_PORT = 5701;
     private static final int TIMEOUT_MS = 2000;
-    private static final byte[] GREETING = "HZC".getBytes(StandardCharsets.US_ASCII);
     private static final Pattern FORM = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[\\w.-]+)(?::(\\d{1,5}))?");
 
     private MemberProbe() {}
@@ -53,25 +49,34 @@ final class MemberProbe {
     }
 
     /**
-     * Greets each address of each member. Blocks for up to four seconds for each.
+     * Greets each address of each member. Blocks for some seconds for each that does not respond.
      *
+     * @param key null for none
      * @throws IOException if none answers; the message has the reason of each
      */
-    static Reached reach(List<Place> members) throws IOException {
+    static Reached reach(List<Place> members, MemberKey key) throws IOException {
         List<String> answering = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
         String local = null;
+        boolean keysDiffer = false;
         for (Place member : members) {
             for (InetAddress address : addresses(member, reasons)) {
                 String host = address.getHostAddress();
                 String place = new Place(host.contains(":") ? "[" + host + "]" : host, member.port()).toString();
-                try {
-                    local = greet(new InetSocketAddress(address, member.port()));
+                MemberGreeting answer =
+                        MemberGreeting.of(new InetSocketAddress(address, member.port()), key, TIMEOUT_MS);
+                if (answer.outcome() == MemberGreeting.Outcome.ACCEPTED) {
+                    local = answer.detail();
                     answering.add(place);
-                } catch (IOException silent) {
-                    reasons.add(place + ": " + silent.getMessage());
+                } else {
+                    reasons.add(answer.describe(place));
+                    keysDiffer |= answer.keysDiffer();
                 }
             }
+        }
+        if (answering.isEmpty() && keysDiffer) {
+            throw new IOException(String.join("; ", reasons)
+                    + "; keyFile must name the same key as the hazelcast.key_file of the members");
         }
         if (answering.isEmpty()) {
             throw new IOException("no member answers (" + String.join("; ", reasons) + ")");
@@ -85,19 +90,6 @@ final class MemberProbe {
         } catch (UnknownHostException unknown) {
             reasons.add(member + ": the name cannot be resolved");
             return List.of();
-        }
-    }
-
-    /** Returns the local address of the connection. */
-    private static String greet(InetSocketAddress member) throws IOException {
-        try (Socket socket = new Socket()) {
-            socket.connect(member, TIMEOUT_MS);
-            socket.setSoTimeout(TIMEOUT_MS);
-            socket.getOutputStream().write(GREETING);
-            if (!Arrays.equals(socket.getInputStream().readNBytes(GREETING.length), GREETING)) {
-                throw new IOException("this is not the hazelcast.port of a member");
-            }
-            return socket.getLocalAddress().getHostAddress();
         }
     }
 }

@@ -7,6 +7,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,10 +18,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps an application on Tocsin's event bus. Thread-safe; no method blocks.
+ * Keeps an application on Tocsin's event bus. Thread-safe; no method waits for the network.
  *
  * <pre>{@code
  * TocsinClient tocsin = TocsinClient.builder("127.0.0.1:5701")
+ *         .keyFile(Path.of("secrets/members.pem"))
  *         .onAlert(alert -> System.out.println(alert.getString("state") + " " + alert.getString("message")))
  *         .join();
  * }</pre>
@@ -102,6 +106,7 @@ public final class TocsinClient {
         private String host;
         private int port;
         private int busPort;
+        private Path keyFile;
         private Consumer<JsonObject> onAlert;
         private Runnable onJoin = () -> {};
         private Consumer<String> onLoss = reason -> {};
@@ -113,6 +118,15 @@ public final class TocsinClient {
         /** Sets the value of Tocsin's {@code hazelcast.cluster_name}; {@code tocsin} by default. */
         public Builder clusterName(String name) {
             clusterName = Objects.requireNonNull(name, "name");
+            return this;
+        }
+
+        /**
+         * Sets the key, a copy of the file that Tocsin's {@code hazelcast.key_file} names. With it, both ports of the application use
+         * mutual TLS, and it never joins members that have no key. The file is read again for each join. By default there is none.
+         */
+        public Builder keyFile(Path file) {
+            keyFile = Objects.requireNonNull(file, "file");
             return this;
         }
 
@@ -181,10 +195,14 @@ public final class TocsinClient {
         /**
          * Starts to join in the background, and tries until the client is closed.
          *
-         * @throws IllegalStateException if Hazelcast is missing from the class path, or has another minor version than Tocsin's
+         * @throws IllegalStateException if Hazelcast is missing from the class path, or has another minor version than Tocsin's. With
+         *     a {@linkplain #keyFile key}, also if it has another patch version, or if the file is missing or damaged
          */
         public TocsinClient join() {
-            Libraries.check();
+            Libraries.check(keyFile != null);
+            if (keyFile != null) {
+                checkKey();
+            }
             Handlers handlers = new Handlers(onAlert, List.copyOf(subscriptions), onJoin, onLoss);
             HandlerQueue queue = HandlerQueue.on(Vertx.currentContext());
             KnownAlerts alerts = onAlert == null
@@ -192,9 +210,21 @@ public final class TocsinClient {
                     : new KnownAlerts(
                             alert -> queue.add(() -> handlers.onAlert().accept(alert)));
             Reconnector reconnector = new Reconnector(
-                    new JoinSettings(members, clusterName, host, port, busPort), handlers, queue, alerts);
+                    new JoinSettings(members, clusterName, host, port, busPort, keyFile), handlers, queue, alerts);
             reconnector.start();
             return new TocsinClient(alerts, reconnector);
+        }
+
+        private void checkKey() {
+            try {
+                MemberKey.read(keyFile);
+                String warning = MemberKey.permissionWarning(keyFile);
+                if (warning != null) {
+                    System.getLogger(TocsinClient.class.getPackageName()).log(Level.WARNING, warning);
+                }
+            } catch (IOException unusable) {
+                throw new IllegalStateException("keyFile: " + unusable.getMessage(), unusable);
+            }
         }
     }
 }

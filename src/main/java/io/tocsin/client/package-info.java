@@ -12,6 +12,8 @@
  *       merges that with published changes.
  *   <li>{@link HandlerQueue} calls the handlers of the application.
  *   <li>{@link CommonHazelcastConfig} has the settings that applications share with members.
+ *   <li>{@link MemberKey} is the key that they share too, and {@link MemberTls} makes mutual TLS of it. {@link PatchedHazelcast} puts
+ *       a {@link TlsChannel} on each connection of Hazelcast. {@link MemberGreeting} finds out why a member refuses a process.
  * </ul>
  */
 package io.tocsin.client;

@@ -161,10 +161,23 @@ public final class ConfigLoader {
     /** Empty if it lacks what a start needs by now, such as the password of the store. */
     private static Optional<LoadedConfig> loadCopy(ConfigSource source, LastInForce.Saved saved) {
         try {
+            keepKeyFile(
+                    ConfigFile.read(source.present(), new ProblemCollector()).keys(), saved.keys());
             ConfigFile file = new ConfigFile(source.present(), saved.keys(), null);
             return Optional.of(validParts(source, file, new ProblemCollector(), saved.copy()));
         } catch (ConfigProblems unusable) {
             return Optional.empty();
+        }
+    }
+
+    /** A copy from before {@code hazelcast.key_file} was added to the file would open the ports that the user has closed. */
+    private static void keepKeyFile(YamlNode.Mapping file, YamlNode.Mapping copy) {
+        if (file.get("hazelcast") instanceof YamlNode.Mapping written && written.get("key_file") != null) {
+            YamlNode.Mapping section = copy.get("hazelcast") instanceof YamlNode.Mapping copied
+                    ? copied
+                    : new YamlNode.Mapping(written.place());
+            section.entries().put("key_file", written.entries().get("key_file"));
+            copy.entries().put("hazelcast", new YamlNode.Entry(section.place(), section));
         }
     }
 
@@ -272,7 +285,8 @@ public final class ConfigLoader {
         RulesSettings rules = rules(rulesSection);
         StoreSettings store =
                 StoreReader.read(root.section("store"), data, http.accounts().session());
-        HazelcastSettings hazelcast = HazelcastReader.read(root.section("hazelcast"));
+        HazelcastSettings hazelcast =
+                HazelcastReader.read(root.section("hazelcast"), http.accounts().required());
         ConfigSection collect = root.section("collect");
         String link = HttpReader.link(root, apiUrl(http));
         ReceiversReader receiversReader =

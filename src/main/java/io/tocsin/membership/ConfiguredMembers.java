@@ -90,7 +90,7 @@ final class ConfiguredMembers {
     private void lookUp() {
         Map<String, String> found = byPlace == null ? new HashMap<>() : new HashMap<>(byPlace);
         for (String node : nodes) {
-            HostAndPort written = HostAndPort.parseAuthority(node, UnresponsiveMembers.DEFAULT_PORT);
+            HostAndPort written = HostAndPort.parseAuthority(node, MemberGreetings.DEFAULT_PORT);
             if (written != null) {
                 try {
                     String address = InetAddress.getByName(written.host()).getHostAddress();
@@ -111,7 +111,7 @@ final class ConfiguredMembers {
      * @param name the host name; decides while DNS does not resolve the entry yet, such as that of a new pod
      */
     static boolean isMe(String member, HazelcastSettings settings, String address, String name) {
-        HostAndPort written = HostAndPort.parseAuthority(member, UnresponsiveMembers.DEFAULT_PORT);
+        HostAndPort written = HostAndPort.parseAuthority(member, MemberGreetings.DEFAULT_PORT);
         if (written == null || written.port() != settings.port()) {
             return false;
         }

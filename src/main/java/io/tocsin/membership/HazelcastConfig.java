@@ -3,16 +3,18 @@ package io.tocsin.membership;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.spi.properties.ClusterProperty;
+import io.tocsin.bus.ProductVersion;
 import io.tocsin.client.CommonHazelcastConfig;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * The Hazelcast configuration: members found by a list or by Kubernetes, one bound interface, no calls to the outside.
  */
 final class HazelcastConfig {
     /**
-     * The version that members and other applications need: the cluster refuses another minor version. This package
-     * extends internal classes of Hazelcast, so compare {@link PatchedHazelcast} with them before a change.
+     * The version that members and other applications need: the cluster refuses another minor version. See {@link
+     * io.tocsin.client.PatchedHazelcast} before a change.
      */
     static final String VERSION = CommonHazelcastConfig.VERSION;
 
@@ -31,6 +33,9 @@ final class HazelcastConfig {
         CommonHazelcastConfig.applyTo(config);
         config.setProperty(ClusterProperty.LOGGING_TYPE.getName(), "slf4j");
         AnnouncementMap.configure(config);
+        config.getMemberAttributeConfig()
+                .setAttribute(MemberAnnouncer.ID, UUID.randomUUID().toString())
+                .setAttribute(MemberAnnouncer.VERSION, ProductVersion.running().text());
         return config;
     }
 

@@ -1,9 +1,12 @@
 package io.tocsin.membership;
 
+import io.tocsin.client.MemberKey;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Topology;
 import io.tocsin.platform.settings.ConfigSection;
 import io.tocsin.platform.settings.Key;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,10 +15,16 @@ public final class HazelcastReader {
     /** The monitored cluster whose nodes are the members. */
     private static final String MEMBERS_CLUSTER = "tocsin";
 
+    private static final String KEY_FILE = "key_file";
+
     private HazelcastReader() {}
 
-    /** Reads the section. Mistakes are reported to it. */
-    public static HazelcastSettings read(ConfigSection section) {
+    /**
+     * Reads the section. Mistakes are reported to it.
+     *
+     * @param accounts whether the HTTP API requires an account
+     */
+    public static HazelcastSettings read(ConfigSection section, boolean accounts) {
         String serviceDns = section.section("kubernetes").text("service_dns");
         List<String> members = section.list("members");
         if (serviceDns != null && !members.equals(section.declared("members").list(Key.Attribute.DEFAULT))) {
@@ -27,18 +36,44 @@ public final class HazelcastReader {
         if (read.busPort() == read.port()) {
             section.problem("bus_port", read.port() + " is hazelcast.port already; write another port, or 0 for any");
         }
-        if (read.enabled() && !Loopback.is(read.host())) {
-            section.warning(
-                    "host",
-                    read.host()
-                            + " can be reached from other hosts: every process that can connect to this port can join");
-        } else if (read.enabled() && serviceDns != null) {
+        if (read.enabled() && section.node(KEY_FILE) != null) {
+            checkKey(section, read.keyFile());
+        } else {
+            read.openPorts(accounts)
+                    .ifPresent(open -> section.warning(Loopback.is(read.host()) ? KEY_FILE : "host", open));
+        }
+        if (read.enabled() && Loopback.is(read.host()) && serviceDns != null) {
             section.problem(
                     "host",
                     read.host() + " is not reachable from other pods; write the address of this pod, such as"
                             + " TOCSIN__HAZELCAST__HOST from status.podIP");
         }
         return read;
+    }
+
+    /** @param file null if the value is empty or invalid */
+    private static void checkKey(ConfigSection section, Path file) {
+        if (file == null) {
+            // as from a template whose variable is not set, which must not open the ports
+            if (section.isValid(KEY_FILE)) {
+                section.problem(KEY_FILE, "has no value; name the file of the key, or leave the line out");
+            }
+            return;
+        }
+        try {
+            if (MemberKey.read(file).acceptsFormer()) {
+                section.warning(
+                        KEY_FILE,
+                        "still accepts the former key; once all members and applications run with this file, run"
+                                + " \"tocsin key finish\"");
+            }
+            String readable = MemberKey.permissionWarning(file);
+            if (readable != null) {
+                section.warning(KEY_FILE, readable);
+            }
+        } catch (IOException unusable) {
+            section.problem(KEY_FILE, unusable.getMessage());
+        }
     }
 
     /** The clusters with that of the members added, unless it is configured. */

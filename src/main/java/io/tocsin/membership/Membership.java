@@ -7,6 +7,9 @@ import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tocsin.bus.LogBlock;
 import io.tocsin.bus.LogFamily;
+import io.tocsin.client.MemberKey;
+import io.tocsin.client.MemberTls;
+import io.tocsin.client.PatchedHazelcast;
 import io.tocsin.model.Loopback;
 import io.tocsin.model.Text;
 import io.vertx.core.Future;
@@ -23,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +57,7 @@ public final class Membership {
     private final MeterRegistry registry;
 
     private MembersSeen seen = MembersSeen.all();
+    private volatile MemberKey key;
     private volatile Vertx vertx;
     private volatile HazelcastInstance hazelcast;
     private volatile RepairingClusterManager manager;
@@ -98,7 +103,7 @@ public final class Membership {
      * seconds. Starts a new cluster if no listed member answers.
      *
      * @return Vert.x; failed with an {@link IllegalStateException} whose message is for the user if the address cannot
-     *     be bound, or if this member or another one has a store that the others cannot reach
+     *     be bound, if the key cannot be read, or if this member or another one has a store that the others cannot reach
      */
     public Future<Vertx> start() {
         if (!settings.enabled()) {
@@ -108,10 +113,15 @@ public final class Membership {
         }
         HazelcastLog.use();
         try {
+            key = readKey();
             String host = BindAddress.of(settings);
             bus(options.getEventBusOptions(), host);
             List<String> list = new ArrayList<>(settings.members());
-            list.removeAll(UnresponsiveMembers.among(settings.members()));
+            MemberGreetings greetings = MemberGreetings.of(settings.members(), key);
+            list.removeAll(greetings.silent());
+            if (greetings.keyProblem() != null) {
+                log.error(LogFamily.FAILURE, "❌ {}", greetings.keyProblem());
+            }
             // not a chain of Vert.x futures: their thread ends when a refused member leaves
             CompletableFuture<Vertx> done = new CompletableFuture<>();
             Config config = HazelcastConfig.of(settings, host, list);
@@ -119,6 +129,14 @@ public final class Membership {
             return Future.fromCompletionStage(done);
         } catch (IllegalStateException e) {
             return Future.failedFuture(e);
+        }
+    }
+
+    private MemberKey readKey() {
+        try {
+            return settings.keyFile() == null ? null : MemberKey.read(settings.keyFile());
+        } catch (IOException unusable) {
+            throw new IllegalStateException("hazelcast.key_file: " + Text.clean(unusable.getMessage()), unusable);
         }
     }
 
@@ -133,15 +151,25 @@ public final class Membership {
                 .setConnectTimeout(BUS_CONNECT_MS)
                 .setClusterPingInterval(BUS_PING_MS)
                 .setClusterPingReplyInterval(BUS_PING_REPLY_MS);
+        if (key != null) {
+            MemberTls.secure(bus, key);
+        }
     }
 
     private void join(Config config, CompletableFuture<Vertx> done) {
+        RefusedPeers refused = new RefusedPeers(registry, self.nanos());
         try {
-            hazelcast = PatchedHazelcast.start(config);
+            hazelcast = PatchedHazelcast.start(config, key, refused);
             // also those that did not respond: Hazelcast looks for them every few seconds and merges the clusters
             config.getNetworkConfig().getJoin().getTcpIpConfig().setMembers(settings.members());
         } catch (RuntimeException e) {
-            done.completeExceptionally(startFailure(e));
+            // such as an application with a former key that is the oldest process, whose consent every join needs
+            IllegalStateException failure = startFailure(e);
+            done.completeExceptionally(
+                    refused.latest() == null
+                            ? failure
+                            : new IllegalStateException(
+                                    failure.getMessage() + "; a connection was refused: " + refused.latest(), e));
             return;
         }
         manager = new RepairingClusterManager(hazelcast);
@@ -170,6 +198,21 @@ public final class Membership {
     /** The address of this member; the name of its host if the bus is local. */
     public String memberName() {
         return address == null ? self.name() : address;
+    }
+
+    /** The id of the key in use, which is no secret; null without one. */
+    public String keyId() {
+        return key == null ? null : key.id();
+    }
+
+    /**
+     * Greets processes, and says which of them this member cannot join because of the keys. Blocks for some seconds at most.
+     *
+     * @param places their {@code host:port}
+     * @return a text for the user; null if the keys are not the reason
+     */
+    public String keyProblem(Collection<String> places) {
+        return settings.enabled() ? MemberGreetings.of(places, key).keyProblem() : null;
     }
 
     /** Whether this process is part of its cluster; always true if the bus is local. */
@@ -403,7 +446,7 @@ public final class Membership {
                 InetAddress address = InetAddress.getByName(settings.host());
                 if (address.isAnyLocalAddress()) {
                     throw new IllegalStateException("hazelcast.host: " + Text.clean(settings.host())
-                            + " would open the bus, which has no authentication, on every interface; write one address of this"
+                            + " stands for every interface, but a member announces the address that it binds; write one address of this"
                             + " host, such as 127.0.0.1");
                 }
                 return address.getHostAddress();

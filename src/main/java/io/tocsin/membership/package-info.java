@@ -6,7 +6,7 @@
  * <h2>Where things are</h2>
  *
  * <ul>
- *   <li>{@link HazelcastConfig} says how members find one another.
+ *   <li>{@link HazelcastConfig} says how members find one another, and {@link MemberGreetings} why they do not.
  *   <li>{@link Placement} decides which member owns a cluster or serves a receiver.
  *   <li>{@link SettledOwnership} and {@link MinorityStepDown} handle a lost member, a minority and a network partition.
  *   <li>{@link ConsistencyCheck} finds members that differ in rules, version or clock.

@@ -240,7 +240,10 @@ configuration:
     keys:
       enabled: {type: flag, default: true, about: "false: a bus within this process only"}
       cluster_name: {default: tocsin, about: members with the same name join}
-      host: {default: 127.0.0.1, about: "address to bind; any process that reaches it can join, so keep it private"}
+      host: {default: 127.0.0.1, about: "address to bind; without key_file, any process that reaches it can join"}
+      key_file:
+        {type: path, example: secrets/members.pem, about: "written by ./tocsin key create, the same on all members and
+         applications. Only those who have it can join, and both ports are encrypted"}
       port: {type: number, default: 5701, min: 1, max: 65535, about: at which members join}
       bus_port:
         {type: number, default: 0, min: 0, max: 65535, about: "of the event bus, on which members exchange telemetry, 0 for any

@@ -67,15 +67,21 @@ class ClientPartsTest {
         try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             String silent = "127.0.0.1:" + frozen.getLocalPort();
             String down = "127.0.0.1:" + FreePorts.free();
-            assertThatThrownBy(() -> MemberProbe.reach(List.of(MemberProbe.parse(silent), MemberProbe.parse(down))))
-                    .hasMessageContainingAll(silent + ": Read timed out", down + ": Connection refused");
+            assertThatThrownBy(
+                            () -> MemberProbe.reach(List.of(MemberProbe.parse(silent), MemberProbe.parse(down)), null))
+                    .hasMessageContainingAll(
+                            silent + " does not respond: Read timed out",
+                            down + " does not respond: Connection refused");
         }
     }
 
     @Test
     void anotherMinorVersionOfHazelcastIsRefused() {
-        Libraries.checkVersion("5.7.1");
-        assertThatThrownBy(() -> Libraries.checkVersion("5.6.0"))
+        Libraries.checkVersion("5.7.1", false);
+        Libraries.checkVersion("5.7.0", true);
+        assertThatThrownBy(() -> Libraries.checkVersion("5.7.1", true))
+                .hasMessageContaining("a key works only with 5.7.0");
+        assertThatThrownBy(() -> Libraries.checkVersion("5.6.0", false))
                 .hasMessageContainingAll("Hazelcast 5.6.0 is on the class path", "com.hazelcast:hazelcast:5.7.0");
     }
 

@@ -10,6 +10,7 @@ import io.tocsin.KeptRules;
 import io.tocsin.ProductCommands;
 import io.tocsin.api.TestCertificate;
 import io.tocsin.cli.CapturedTerminal;
+import io.tocsin.client.MemberKey;
 import io.tocsin.docs.CodeBlocks.Block;
 import io.tocsin.plugin.VerticleJar;
 import java.io.IOException;
@@ -170,6 +171,7 @@ final class ExampleInstallation {
                 file,
                 switch (key) {
                     case "url_file" -> "https://service.example.org/hook";
+                    case "key_file" -> MemberKey.generate().fileText();
                     case "tokens_file" -> "";
                     case "app_token_file" -> "xapp-" + "1".repeat(32);
                     default -> "0123456789abcdef0123456789abcdef";

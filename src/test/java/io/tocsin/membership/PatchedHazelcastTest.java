@@ -6,6 +6,8 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.tocsin.Slow;
+import io.tocsin.client.MemberKey;
+import io.tocsin.client.PatchedHazelcast;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.net.InetAddress;
@@ -20,7 +22,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Slow
 class PatchedHazelcastTest {
@@ -34,8 +37,9 @@ class PatchedHazelcastTest {
     }
 
     /** The kernel accepts connections and no process reads from them, as with a frozen member. */
-    @Test
-    void silentMemberUsesNoProcessorTimeOfOthers() throws Exception {
+    @ParameterizedTest(name = "with a key: {0}")
+    @ValueSource(booleans = {false, true})
+    void silentMemberUsesNoProcessorTimeOfOthers(boolean withKey) throws Exception {
         try (ServerSocket frozen = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             int port = frozen.getLocalPort();
             HazelcastSettings settings =
@@ -43,18 +47,18 @@ class PatchedHazelcastTest {
             Duration spent = Duration.ZERO;
             // on a busy machine, this thread may stand still while the other one joins
             for (int tries = 0; spent.isZero() && tries < 3; tries++) {
-                spent = spentOnJoining(settings);
+                spent = spentOnJoining(settings, withKey ? MemberKey.generate() : null);
             }
             assertThat(spent).isBetween(Duration.ofNanos(1), Duration.ofMillis(1500));
         }
     }
 
-    private Duration spentOnJoining(HazelcastSettings settings) throws InterruptedException {
+    private Duration spentOnJoining(HazelcastSettings settings, MemberKey key) throws InterruptedException {
         Config config = HazelcastConfig.of(settings, "127.0.0.1", settings.members())
                 .setInstanceName(settings.clusterName())
                 .setProperty(ClusterProperty.MAX_JOIN_SECONDS.getName(), "4");
         // it waits for the answer as long as allowed, then gives up
-        Future<HazelcastInstance> joining = alone.submit(() -> PatchedHazelcast.start(config));
+        Future<HazelcastInstance> joining = alone.submit(() -> PatchedHazelcast.start(config, key, refused -> {}));
         Duration spent = Duration.ZERO;
         while (!joining.isDone()) {
             Duration now = network(settings.clusterName());

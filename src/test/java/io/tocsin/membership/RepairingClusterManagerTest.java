@@ -14,6 +14,7 @@ import com.hazelcast.multimap.impl.MultiMapService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tocsin.FreePorts;
 import io.tocsin.Slow;
+import io.tocsin.client.PatchedHazelcast;
 import io.tocsin.notify.LogCapture;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -164,7 +165,7 @@ class RepairingClusterManagerTest {
 
     private HazelcastInstance instance(int at) {
         HazelcastInstance instance = PatchedHazelcast.start(
-                HazelcastConfig.of(settings(at), "127.0.0.1", settings(at).members()));
+                HazelcastConfig.of(settings(at), "127.0.0.1", settings(at).members()), null, refused -> {});
         instances.add(instance);
         return instance;
     }

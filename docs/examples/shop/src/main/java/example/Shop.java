@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -17,23 +18,28 @@ import java.util.TreeSet;
 public final class Shop extends AbstractVerticle {
     private final String members;
     private final int port;
+    private final Path key;
     private final String node;
     private final Set<String> open = new TreeSet<>();
     private TocsinClient tocsin;
     private String status = "healthy";
     private boolean reported;
 
-    /** Takes the addresses of Tocsin's members, separated by commas, and the port to listen on. */
-    public Shop(String members, int port) {
+    /** Takes the addresses of Tocsin's members, separated by commas, the port to listen on, and their key or null. */
+    public Shop(String members, int port, Path key) {
         this.members = members;
         this.port = port;
+        this.key = key;
         this.node = "shop-" + port;
     }
 
     @Override
     public void start() {
-        tocsin = TocsinClient.builder(members.split(","))
-                .port(port)
+        TocsinClient.Builder builder = TocsinClient.builder(members.split(","));
+        if (key != null) {
+            builder.keyFile(key);
+        }
+        tocsin = builder.port(port)
                 .onAlert(this::heard)
                 .onJoin(() -> say("joined by way of " + members))
                 .join();

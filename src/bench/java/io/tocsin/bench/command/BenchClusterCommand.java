@@ -8,7 +8,9 @@ import io.tocsin.config.ConfigLoader;
 import io.tocsin.config.ConfigProblems;
 import io.tocsin.config.Overrides;
 import io.tocsin.config.Settings;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -83,6 +85,12 @@ final class BenchClusterCommand implements Callable<Integer> {
             description = "Length of each throughput measurement in seconds. Default: 10.")
     private int seconds;
 
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description = "Key that the members use, from key create. Default: none.")
+    private Path keyFile;
+
     @Mixin
     private Output output;
 
@@ -110,13 +118,18 @@ final class BenchClusterCommand implements Callable<Integer> {
                             TYPE,
                             "if there is none: docker run --rm -p 127.0.0.1:5432:5432 -e POSTGRES_PASSWORD=password postgres:17"));
         }
+        Map<String, String> sets = new HashMap<>(Map.of("store.url", store));
+        if (keyFile != null) {
+            sets.put("hazelcast.key_file", keyFile.toAbsolutePath().toString());
+        }
         try {
-            return ConfigLoader.load(null, Map.of("store.url", store), Map.of(), Overrides.NONE)
-                    .settings();
+            return ConfigLoader.load(null, sets, Map.of(), Overrides.NONE).settings();
         } catch (ConfigProblems problems) {
             List<String> lines = new ArrayList<>();
             problems.problems()
-                    .forEach(one -> lines.add((lines.isEmpty() ? "" : "tocsin: ") + "--store " + one.message()));
+                    .forEach(one -> lines.add((lines.isEmpty() ? "" : "tocsin: ")
+                            + (one.key().startsWith("hazelcast") ? "--key-file " : "--store ")
+                            + one.message()));
             lines.add(TYPE);
             throw Exit.failure(lines);
         }

@@ -25,6 +25,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -131,8 +132,13 @@ public final class MembersBench {
         context.show("starting three members");
         SharedDatabase database = cleanup.closeAtEnd(new SharedDatabase(plan.settings()));
         version = database.version();
+        Map<String, String> environment = database.environment();
+        Path key = plan.settings().hazelcast().keyFile();
+        if (key != null) {
+            environment.put("TOCSIN__HAZELCAST__KEY_FILE", key.toString());
+        }
         ThreeMembers threeMembers = cleanup.closeAtEnd(
-                new ThreeMembers(context, new MemberSetup(folder, receivers, database.environment(), List.of())));
+                new ThreeMembers(context, new MemberSetup(folder, receivers, environment, List.of())));
         threeMembers.start();
         return threeMembers;
     }

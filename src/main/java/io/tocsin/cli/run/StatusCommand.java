@@ -279,6 +279,10 @@ public final class StatusCommand extends RemoteCommand {
             if (!members.summary().isEmpty()) {
                 lines.add(row("members", members.summary()));
             }
+            if (status.path("members").hasNonNull("key")) {
+                lines.add(row("key", Json.text(status.path("members"), "key")));
+            }
+            Json.texts(status.path("members").path("warnings")).forEach(warning -> note("", warning));
             status.path("stats")
                     .path("by_receiver")
                     .properties()

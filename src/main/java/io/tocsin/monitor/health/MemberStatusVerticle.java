@@ -21,8 +21,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Answers which members there are and what each owns, and updates the metrics of members once a
@@ -42,12 +44,15 @@ public final class MemberStatusVerticle extends VerticleBase {
     private final LabelledGauge beats;
     private final MeterRegistry registry;
     private final Port<StatusReport> port;
+    private final String openPorts;
     private SplitBrainDetector splits;
+    private KeyMismatch keys;
 
     /**
      * Reports for this member.
      *
      * @param everySecond runs once a second, before the metrics are updated
+     * @param openPorts the warning about ports without a key; null for none
      */
     public MemberStatusVerticle(
             Leases leases,
@@ -55,13 +60,15 @@ public final class MemberStatusVerticle extends VerticleBase {
             Runnable everySecond,
             Clock clock,
             MeterRegistry registry,
-            Port<StatusReport> port) {
+            Port<StatusReport> port,
+            String openPorts) {
         this.leases = leases;
         this.members = members;
         this.everySecond = everySecond;
         this.clock = clock;
         this.registry = registry;
         this.port = port;
+        this.openPorts = openPorts;
         this.epochs = new LabelledGauge(
                 registry, "tocsin_cluster_epoch", "How often the owner of a cluster of this member has changed");
         this.clusters =
@@ -73,6 +80,7 @@ public final class MemberStatusVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         splits = new SplitBrainDetector(vertx.eventBus(), clock);
+        keys = new KeyMismatch(vertx, members);
         Gauge.builder("tocsin_members_strangers", splits, all -> all.found().size())
                 .description("Processes that use the same store but are not members")
                 .register(registry);
@@ -80,6 +88,7 @@ public final class MemberStatusVerticle extends VerticleBase {
         vertx.setPeriodic(EVERY_MS, any -> {
             everySecond.run();
             splits.check(members.members(), leases.processes());
+            keys.check(splits.found());
             measure();
         });
         return Future.succeededFuture();
@@ -108,7 +117,13 @@ public final class MemberStatusVerticle extends VerticleBase {
                 .put("member", members.memberName())
                 .put("minority", members.ownership().minority())
                 .put("members", all)
-                .put("strangers", new JsonArray(List.copyOf(new TreeSet<>(splits.found()))));
+                .put("strangers", new JsonArray(List.copyOf(new TreeSet<>(splits.found()))))
+                .put("key", members.keyId())
+                .put(
+                        "warnings",
+                        new JsonArray(Stream.of(openPorts, keys.problem())
+                                .filter(Objects::nonNull)
+                                .toList()));
     }
 
     private Map<String, Integer> owned() {

@@ -1,4 +1,4 @@
-package io.tocsin.membership;
+package io.tocsin.client;
 
 import static com.hazelcast.internal.networking.ChannelOption.DIRECT_BUF;
 import static com.hazelcast.internal.networking.ChannelOption.SO_KEEPALIVE;
@@ -32,38 +32,47 @@ import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.networking.ChannelInitializer;
 import com.hazelcast.internal.networking.HandlerStatus;
+import com.hazelcast.internal.nio.IOUtil;
+import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.server.tcp.ChannelInitializerFunction;
 import com.hazelcast.internal.server.tcp.UnifiedProtocolDecoder;
 import com.hazelcast.internal.server.tcp.UnifiedProtocolEncoder;
 import com.hazelcast.spi.properties.HazelcastProperties;
-import io.tocsin.bus.ProductVersion;
-import java.util.UUID;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 
 /**
- * Starts Hazelcast with a fix for a fault of 5.7.0. The kernel of a frozen member still accepts connections, but the
- * member never sends the first bytes. Hazelcast then spins on a thread that serves other connections too: it uses a
- * whole core while the member is frozen, and healthy members lose one another. With the fix the connection waits for
- * the answer.
+ * Starts Hazelcast with handlers of our own on its connections. They extend internal classes of the open-source edition, so compare
+ * them with those before a change of its version. Internal: not for other applications, as any version may change it.
+ *
+ * <p>With a key, each connection runs through a {@link TlsChannel}.
+ *
+ * <p>The other handler mends a fault of 5.7.0. The kernel of a frozen member still accepts connections, but the member never sends
+ * the first bytes. Hazelcast then spins on a thread that serves other connections too: it uses a whole core while the member is
+ * frozen, and healthy members lose one another. With the fix the connection waits for the answer.
  */
-final class PatchedHazelcast {
+public final class PatchedHazelcast {
     private PatchedHazelcast() {}
 
     /**
      * Starts a member; blocks until it has joined the members that it found.
      *
-     * @throws IllegalStateException if the class path has another version of Hazelcast than {@link HazelcastConfig#VERSION}
+     * @param key null for plain connections
+     * @param refused gets a sentence for each connection that is closed for want of the key, such as {@code 10.0.0.9 has no key}. It
+     *     must not block
+     * @throws IllegalStateException if the class path has another version of Hazelcast than {@link CommonHazelcastConfig#VERSION}
      */
-    static HazelcastInstance start(Config config) {
+    public static HazelcastInstance start(Config config, MemberKey key, Consumer<String> refused) {
         String found = BuildInfoProvider.getBuildInfo().getVersion();
-        if (!found.equals(HazelcastConfig.VERSION)) {
+        if (!found.equals(CommonHazelcastConfig.VERSION)) {
             throw new IllegalStateException("Hazelcast " + found + " is on the class path, only "
-                    + HazelcastConfig.VERSION + " is allowed: members of other versions refuse each other");
+                    + CommonHazelcastConfig.VERSION + " is allowed: members of other versions refuse each other");
         }
-        config.getMemberAttributeConfig()
-                .setAttribute(MemberAnnouncer.ID, UUID.randomUUID().toString())
-                .setAttribute(MemberAnnouncer.VERSION, ProductVersion.running().text());
+        SSLContext tls = key == null ? null : MemberTls.context(key, () -> {});
         return HazelcastInstanceFactory.newHazelcastInstance(
                 config, config.getInstanceName(), new DefaultNodeContext() {
                     @Override
@@ -72,7 +81,7 @@ final class PatchedHazelcast {
                             @Override
                             public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(
                                     ServerContext context) {
-                                ChannelInitializerFunction channels = new Channels(context, node.getConfig());
+                                ChannelInitializerFunction channels = new Channels(context, node, tls, refused);
                                 channels.init();
                                 return channels;
                             }
@@ -83,10 +92,16 @@ final class PatchedHazelcast {
 
     private static final class Channels extends ChannelInitializerFunction {
         private final ServerContext context;
+        private final Node node;
+        private final SSLContext tls;
+        private final Consumer<String> refused;
 
-        Channels(ServerContext context, Config config) {
-            super(context, config);
+        Channels(ServerContext context, Node node, SSLContext tls, Consumer<String> refused) {
+            super(context, node.getConfig());
             this.context = context;
+            this.node = node;
+            this.tls = tls;
+            this.refused = refused;
         }
 
         @Override
@@ -94,7 +109,7 @@ final class PatchedHazelcast {
             return this::initialize;
         }
 
-        /** The same as in Hazelcast, except for the encoder. */
+        /** The same as in Hazelcast, except for the handlers. */
         private void initialize(Channel channel) {
             HazelcastProperties given = context.properties();
             channel.options()
@@ -108,8 +123,50 @@ final class PatchedHazelcast {
                     .setOption(TCP_KEEPCOUNT, given.getInteger(SOCKET_KEEP_COUNT))
                     .setOption(TCP_KEEPINTERVAL, given.getInteger(SOCKET_KEEP_INTERVAL));
             UnifiedProtocolEncoder encoder = new WaitingEncoder(context);
-            channel.outboundPipeline().addLast(encoder);
-            channel.inboundPipeline().addLast(new UnifiedProtocolDecoder(context, encoder));
+            UnifiedProtocolDecoder decoder = new UnifiedProtocolDecoder(context, encoder);
+            if (tls == null) {
+                channel.outboundPipeline().addLast(encoder);
+                channel.inboundPipeline().addLast(decoder);
+                return;
+            }
+            TlsChannel secured = new TlsChannel(channel, tls);
+            channel.outboundPipeline().addLast(encoder, secured.encoder());
+            channel.inboundPipeline().addLast(secured.decoder(), decoder);
+            secured.admitted().exceptionally(failure -> {
+                notAdmitted(channel, failure);
+                return null;
+            });
+        }
+
+        private void notAdmitted(Channel channel, Throwable failure) {
+            ServerConnection connection =
+                    (ServerConnection) channel.attributeMap().get(ServerConnection.class);
+            boolean late = failure instanceof TimeoutException;
+            if (failure instanceof TlsChannel.Refusal) {
+                refused.accept(peer(channel) + " " + failure.getMessage());
+            } else if (late && !channel.isClientMode()) {
+                refused.accept(
+                        peer(channel) + " has shown no key within " + MemberTls.HANDSHAKE_LIMIT.toSeconds() + " s");
+            }
+            if (late && connection != null) {
+                connection.close("the TLS handshake has not ended", null);
+            } else if (late) {
+                IOUtil.closeResource(channel);
+            }
+            // Hazelcast takes any byte for the sign of a member, and would never start without one that has another key
+            if (channel.isClientMode()
+                    && connection != null
+                    && connection.getRemoteAddress() != null
+                    && !node.getClusterService().isJoined()) {
+                context.onFailedConnection(connection.getRemoteAddress());
+            }
+        }
+
+        /** With the port only if this process has connected to it, as that of a caller is another one each time. */
+        private static String peer(Channel channel) {
+            return channel.remoteSocketAddress() instanceof InetSocketAddress peer
+                    ? peer.getAddress().getHostAddress() + (channel.isClientMode() ? ":" + peer.getPort() : "")
+                    : "a process";
         }
     }
 

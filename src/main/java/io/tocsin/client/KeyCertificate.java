@@ -1,0 +1,82 @@
+package io.tocsin.client;
+
+import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import javax.security.auth.x500.X500Principal;
+
+/** Writes the certificate of a {@link MemberKey} as RFC 5280 lays it out. Java has no public API for that. */
+final class KeyCertificate {
+    static final String ALGORITHM = "SHA256withECDSA";
+
+    private static final int INTEGER = 0x02;
+    private static final int BIT_STRING = 0x03;
+    private static final int UTC_TIME = 0x17;
+    private static final int GENERALIZED_TIME = 0x18;
+    private static final int SEQUENCE = 0x30;
+
+    private static final byte[] VERSION_3 = HexFormat.of().parseHex("a003020102");
+    private static final byte[] ECDSA_WITH_SHA256 = HexFormat.of().parseHex("300a06082a8648ce3d040302");
+
+    /** The only extension: basic constraints, critical, with {@code CA:TRUE}, so that the key can sign the next one. */
+    private static final byte[] EXTENSIONS = HexFormat.of().parseHex("a3133011300f0603551d130101ff040530030101ff");
+
+    /** From 1970 on and without an end, so that neither a wrong clock nor a forgotten date separates the members. */
+    private static final byte[] VALIDITY = der(
+            SEQUENCE,
+            der(UTC_TIME, "700101000000Z".getBytes(StandardCharsets.US_ASCII)),
+            der(GENERALIZED_TIME, "99991231235959Z".getBytes(StandardCharsets.US_ASCII)));
+
+    private KeyCertificate() {}
+
+    /** @param name both the subject and the issuer */
+    static X509Certificate sign(X500Principal name, PublicKey key, PrivateKey signer) {
+        byte[] serial = new BigInteger(100, new SecureRandom()).setBit(100).toByteArray();
+        byte[] content = der(
+                SEQUENCE,
+                VERSION_3,
+                der(INTEGER, serial),
+                ECDSA_WITH_SHA256,
+                name.getEncoded(),
+                VALIDITY,
+                name.getEncoded(),
+                key.getEncoded(),
+                EXTENSIONS);
+        try {
+            Signature signature = Signature.getInstance(ALGORITHM);
+            signature.initSign(signer);
+            signature.update(content);
+            byte[] noUnusedBits = {0};
+            return MemberKey.certificate(
+                    der(SEQUENCE, content, ECDSA_WITH_SHA256, der(BIT_STRING, noUnusedBits, signature.sign())));
+        } catch (GeneralSecurityException failure) {
+            throw new IllegalStateException("the certificate cannot be signed", failure);
+        }
+    }
+
+    /** A value of less than 64 KiB: its tag, its length in the shortest form, and its parts. */
+    private static byte[] der(int tag, byte[]... parts) {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (byte[] part : parts) {
+            content.writeBytes(part);
+        }
+        ByteArrayOutputStream value = new ByteArrayOutputStream();
+        value.write(tag);
+        if (content.size() > 0xff) {
+            value.write(0x82);
+            value.write(content.size() >> 8);
+        } else if (content.size() > 0x7f) {
+            value.write(0x81);
+        }
+        value.write(content.size());
+        value.writeBytes(content.toByteArray());
+        return value.toByteArray();
+    }
+}
